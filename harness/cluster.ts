@@ -36,6 +36,8 @@ export function nameOf(node: NodeLike): string {
   return typeof node === 'string' ? node : node.name
 }
 
+type JointLease = Pick<Lease, 'hold' | 'heal'> & AsyncDisposable
+
 export class Cluster<T extends Target = Target> {
   readonly target: T
   readonly access: Access<T>
@@ -65,5 +67,17 @@ export class Cluster<T extends Target = Target> {
   /** Does the fault, proves it and gives the lease by which it is undone; rejects when it could not be proven. */
   inject(fault: Fault, options: InjectOptions = {}): Promise<Lease> {
     return this.#leases.inject(fault, options)
+  }
+
+  /** Faults that are one event, as a cut that takes rules on several nodes: they are done, held and undone together. */
+  async injectAll(faults: readonly Fault[], options: InjectOptions = {}): Promise<JointLease> {
+    const leases = await Promise.all(faults.map(fault => this.inject(fault, options)))
+    const ofEach = async (act: (lease: Lease) => PromiseLike<void>): Promise<void> =>
+      void (await Promise.all(leases.map(act)))
+    return {
+      hold: (length, signal) => ofEach(lease => lease.hold(length, signal)),
+      heal: () => ofEach(lease => lease.heal()),
+      [Symbol.asyncDispose]: () => ofEach(lease => lease[Symbol.asyncDispose]()),
+    }
   }
 }

@@ -4,6 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { sample } from 'fast-check'
 import { textOf } from '../../harness/error-text.ts'
+import { readHistory, type HistoryEvent } from '../../harness/history.ts'
 import { plain } from '../../reports/redact.ts'
 import { buildOf, type Failure } from '../../reports/run-file.ts'
 import { count } from '../../reports/say.ts'
@@ -158,6 +159,16 @@ type Played = Pick<ScenarioResult, 'verdict' | 'why'> & { failures: Failed[]; ru
 
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
 
+/** What broke later often follows from what broke first: that one is shortened, and names what was found. */
+export function earliestFirst(failures: Failed[], history: readonly HistoryEvent[]): Failed[] {
+  const since = new Map(
+    history.flatMap(event =>
+      event.type === 'verdict' ? [[event.check, Math.min(event.t, ...event.at)] as const] : [],
+    ),
+  )
+  return failures.toSorted((a, b) => (since.get(a.check) ?? 0) - (since.get(b.check) ?? 0))
+}
+
 /** A real cluster that was not whole, or is not healed, suffers nothing more; a twin is a new one each time. */
 function requireWhole({ real }: OpenTarget, { verdict, why }: Pick<ScenarioResult, 'verdict' | 'why'>): void {
   if (real && (verdict === 'unhealed' || verdict === 'unfit'))
@@ -213,7 +224,8 @@ class Player {
     await removed
     const [ended] = result.scenarios
     if (!ended) throw new ExitError(exitCodes.inconclusive, 'the run ended without a word about its scenario')
-    const failures = ended.failures.filter(({ verdict }) => verdict === 'fail')
+    const failed = ended.failures.filter(({ verdict }) => verdict === 'fail')
+    const failures = failed.length > 1 ? earliestFirst(failed, readHistory(join(runDir, 'history.jsonl'))) : failed
     if (ended.verdict === 'pass') for (const path of [runDir, file]) rmSync(path, { recursive: true, force: true })
     return {
       verdict: ended.verdict,

@@ -1,6 +1,6 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
 import type { Target } from '../../harness/target.ts'
-import { kinds } from './kinds.ts'
+import { kindOf } from './kinds.ts'
 import { roles, say, scheduleOf, type Sequence } from './sequence.ts'
 
 const leases = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth'] as const
@@ -11,12 +11,12 @@ export function scenarioFile(
   sequence: Sequence,
   { why, mayLose }: { why: string[] } & Pick<Target, 'mayLose'>,
 ): string {
-  const used = sequence.map(({ does }) => kinds[does])
-  const imports = new Set(used.map(({ from, name }) => `import { ${name} } from 'haywire/faults/${from}'`))
+  const used = sequence.map(({ does }) => kindOf(does))
+  const imports = new Set(used.flatMap(kind => kind.imports ?? []))
   const needs = [...new Set(used.flatMap(kind => kind.needs))]
   const last = Math.max(...sequence.map(({ to }) => to))
-  return `${why.map(line => `// ${line}\n`).join('')}${[...imports].sort().join('\n')}
-${last > 0 ? "import { othersThan } from 'haywire/systems/any-cluster'\n" : ''}
+  if (last > 0) imports.add("import { othersThan } from 'haywire/systems/any-cluster'")
+  return `${[...why.map(line => `// ${line}`), ...[...imports].sort()].map(line => `${line}\n`).join('')}
 export default {
   id: 'any/${name}',
   title: ${JSON.stringify(titleOf(sequence))},
@@ -50,14 +50,13 @@ function titleOf(sequence: Sequence): string {
 function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
   const schedule = scheduleOf(sequence)
   const begins = schedule.map(({ move, begins }, index) => {
-    const { name, options } = kinds[move.does]
     const before = leases[index - 1]
     return {
       at: begins,
       order: 1,
       lines: [
         ...(before ? [`await ${before}.hold('${move.afterS}s', story.signal)`] : []),
-        `await using ${leases[index]} = await cluster.inject(${name}(${[roles[move.to], options].filter(Boolean).join(', ')}))`,
+        `await using ${leases[index]} = await ${kindOf(move.does).injects(roles[move.to] ?? '')}`,
       ],
     }
   })
@@ -65,7 +64,7 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
     at: ends,
     order: 0,
     lines: [
-      ...(kinds[move.does].isOver ? [] : [`await ${leases[index]}.hold('${move.forS}s', story.signal)`]),
+      ...(kindOf(move.does).isOver ? [] : [`await ${leases[index]}.hold('${move.forS}s', story.signal)`]),
       `await ${leases[index]}.heal()`,
       ...(mayLose === 'one node' && index < sequence.length - 1 ? ['await any.expectWhole()'] : []),
     ],

@@ -2,10 +2,10 @@
 import { constantFrom, nat, noShrink, option, record, tuple, type Arbitrary } from 'fast-check'
 import { z } from 'zod'
 import type { Target } from '../../harness/target.ts'
-import { kinds, type KindName } from './kinds.ts'
+import { isKindName, kindOf, type KindName } from './kinds.ts'
 
 const move = z.object({
-  does: z.enum(Object.keys(kinds) as KindName[]),
+  does: z.custom<KindName>(isKindName, 'is no fault that exploring does'),
   /** 0: the node that held the service at first; from 1 on, the others in their order */
   to: z.int().min(0).max(2),
   /** after the fault before it took effect, in s */
@@ -42,12 +42,11 @@ export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose
     if (!move) return before
     const schedule = scheduleOf([...before, move])
     const own = schedule.at(-1)
+    const mayOverlap = (other: Move): boolean =>
+      other.to !== move.to && mayLose !== 'one node' && ![move, other].some(({ does }) => kindOf(does).takesAll)
     const isFree = schedule
       .slice(0, -1)
-      .every(
-        earlier =>
-          (earlier.move.to !== move.to && mayLose !== 'one node') || earlier.ends + restS <= (own?.begins ?? 0),
-      )
+      .every(earlier => mayOverlap(earlier.move) || earlier.ends + restS <= (own?.begins ?? 0))
     return isFree ? [...before, move] : before
   }, [])
 }
@@ -100,7 +99,7 @@ export function say(sequence: Sequence): string {
   const called = ['the node that holds the service', 'another node', 'a third node']
   return sequence
     .map(({ does, to, afterS, forS }, index) => {
-      const { says, isOver } = kinds[does]
+      const { says, isOver } = kindOf(does)
       const what = `${called[to]} ${says}${isOver ? '' : ` for ${forS} s`}`
       return index === 0 ? what : `${afterS} s later ${what}`
     })

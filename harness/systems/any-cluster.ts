@@ -47,9 +47,10 @@ export interface AnyCluster {
 export interface AnyServices extends AnyCluster {
   /** All of it together: the node and the others hear nothing of each other, and clients reach all of them. */
   cutFromOthers(node: ClusterNode): Fault[]
-  /** One for each service. */
-  killed(node: ClusterNode): Fault[]
-  hangs(node: ClusterNode): Fault[]
+  /** Those that may be killed and made to hang. */
+  services: readonly string[]
+  killed(node: ClusterNode, service: string): Fault
+  hangs(node: ClusterNode, service: string): Fault
   stopped(node: ClusterNode): Fault
 }
 

@@ -119,6 +119,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   configuration: Configuration<T>
   /** by name, beside those that every cluster may have */
   capabilities: Record<string, Capability<T>>
+  /** those of a node that scenarios for any cluster may kill, and make hang */
+  services(target: T): string[]
   /** kinds of fault that only this product knows */
   faults: FaultKind[]
   /** by kind, asked before it is done: why the product on that node would not come back from it, if so */
@@ -147,6 +149,7 @@ const usual = {
   residue: { folders: { paths: [], mayChange: [] }, sections: () => ({}), read: () => ({}) },
   configuration: { read: () => undefined, undo: () => [] },
   capabilities: {},
+  services: () => [],
   faults: [],
   refuses: {},
   forAny: () => undefined,

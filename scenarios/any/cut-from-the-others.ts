@@ -15,13 +15,13 @@ export default {
 
     story.stage('fault')
     // If this machine dies, the nodes undo all parts of the cut at the same time.
-    const cuts = await Promise.all(any.cutFromOthers(lost).map(cut => cluster.inject(cut, { for: '30min' })))
+    await using cut = await cluster.injectAll(any.cutFromOthers(lost), { for: '30min' })
     story.stage('observe')
     await any.expectServed([...othersThan(lost, cluster), lost])
-    await Promise.all(cuts.map(cut => cut.hold(any.noticed, story.signal)))
+    await cut.hold(any.noticed, story.signal)
 
     story.stage('heal')
-    await Promise.all(cuts.map(cut => cut.heal()))
+    await cut.heal()
     story.stage('settle')
     await any.expectWhole()
   },

@@ -9,9 +9,8 @@ export default {
   needs: ['root-shell', 'services'],
   async body(any: AnyServices) {
     const { cluster, story } = any
-    for (const index of any.hangs(await any.holder()).keys()) {
-      const hang = any.hangs(await any.holder())[index]
-      if (!hang) return
+    for (const service of any.services) {
+      const hang = any.hangs(await any.holder(), service)
       story.stage('fault')
       await using hanging = await cluster.inject(hang)
       story.stage('observe')

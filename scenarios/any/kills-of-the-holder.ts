@@ -8,9 +8,8 @@ export default {
   needs: ['root-shell', 'services'],
   async body(any: AnyServices) {
     const { cluster, story } = any
-    for (const index of any.killed(await any.holder()).keys()) {
-      const kill = any.killed(await any.holder())[index]
-      if (!kill) return
+    for (const service of any.services) {
+      const kill = any.killed(await any.holder(), service)
       story.stage('fault')
       await using killed = await cluster.inject(kill)
       story.stage('observe')

@@ -12,13 +12,13 @@ export default {
     const holder = await any.holder()
     for (const failure of ['gone', 'wrong address'] as const) {
       story.stage('fault')
-      const failures = await Promise.all(cluster.nodes.map(node => cluster.inject(nameServer(node, failure))))
+      await using failing = await cluster.injectAll(cluster.nodes.map(node => nameServer(node, failure)))
       story.stage('observe')
       await any.expectStays(holder)
       await any.expectServed([holder])
 
       story.stage('heal')
-      await Promise.all(failures.map(lease => lease.heal()))
+      await failing.heal()
     }
     story.stage('settle')
     await any.expectWhole()

@@ -120,15 +120,16 @@ export class Described implements AnyServices, AnyUpgrades {
     return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]
   }
 
-  killed(node: ClusterNode): Fault[] {
-    const { services = [], start } = this.cluster.target.onNodes
-    return services.map(service => killService(node, service, start))
+  get services(): readonly string[] {
+    return this.cluster.target.onNodes.services ?? []
   }
 
-  hangs(node: ClusterNode): Fault[] {
-    return (this.cluster.target.onNodes.services ?? []).map(service =>
-      onService<Fault>(service, node, { whole: pauseProcess, alone: pauseProcessWith }),
-    )
+  killed(node: ClusterNode, service: string): Fault {
+    return killService(node, service, this.cluster.target.onNodes.start)
+  }
+
+  hangs(node: ClusterNode, service: string): Fault {
+    return onService<Fault>(service, node, { whole: pauseProcess, alone: pauseProcessWith })
   }
 
   stopped(node: ClusterNode): Fault {

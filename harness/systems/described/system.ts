@@ -49,6 +49,7 @@ export const described = systemWith<Described, DescribedTarget>({
   },
   log: productLog,
   capabilities,
+  services: ({ onNodes }) => onNodes.services ?? [],
   faults: [stopNodeKind, killServiceKind, unheardNodeKind],
   writer: target => new Records(target),
   async open({ cluster, story, workload }) {

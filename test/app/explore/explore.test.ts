@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
 import { rehearse } from '../../../app/catalogue/rehearse.ts'
-import { explore, tryAll } from '../../../app/explore/explore.ts'
+import { earliestFirst, explore, tryAll } from '../../../app/explore/explore.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
 import { Exploration, isKnown } from '../../../app/explore/exploration.ts'
 import { scenarioFile } from '../../../app/explore/scenario-file.ts'
@@ -15,6 +15,7 @@ import { encounters, fitted, say, sequences, type Move, type Sequence } from '..
 import { shorten } from '../../../app/explore/shorten.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/screen.ts'
+import { pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 let folder = ''
@@ -37,8 +38,8 @@ test('a node has one fault at a time, and several nodes may have theirs at once'
 })
 
 test('every sequence is a scenario that can be run on each system', async () => {
-  for (const { system, described } of Object.values(twins)) {
-    const target = described()
+  for (const target of [...Object.values(twins).map(({ described }) => described()), pair]) {
+    const { system } = target
     const kinds = kindsFor(target)
     expect(kinds).toContain('power-off')
     const sampled = await sample(sequences(kinds, target.nodes.length), { seed: 1, numRuns: 60 })
@@ -53,11 +54,40 @@ test('every sequence is a scenario that can be run on each system', async () => 
       expect(lackingFor(target, scenario)).toBeUndefined()
       const faults: string[] = []
       await rehearse(target, scenario, told => {
-        if (told.does === 'fault') faults.push(told.fault.node)
+        if (told.does === 'fault' && told.fault.kind !== 'unheard-node') faults.push(told.fault.node)
       })
       expect(faults).toHaveLength(sequence.length)
     }
   }
+})
+
+test('services, splits and neighbours are tried where the system says what it promises then', () => {
+  const ssm = twins['ssm-twin']?.described()
+  if (!ssm) throw new Error('there is no twin of SSM')
+  expect(kindsFor(pair).filter(kind => !kindsFor(ssm).includes(kind))).toEqual([
+    'split',
+    'stop',
+    'less-processor',
+    'less-memory',
+    'disk-traffic',
+    'kill web',
+    'hang web',
+    'kill cluster',
+    'hang cluster',
+  ])
+})
+
+test('a split takes all nodes: none has another fault meanwhile', () => {
+  const split: Move = { does: 'split', to: 0, afterS: 3, forS: 12 }
+  expect(fitted([split, off(1, 3, 3), off(1, 30, 3)], undefined)).toEqual([split, off(1, 30, 3)])
+  expect(fitted([off(1, 3, 12), split], undefined)).toEqual([off(1, 3, 12)])
+})
+
+test('what broke first names a failure', () => {
+  const verdicts = Object.entries({ pages: [400], untimed: [], holders: [70, 58] })
+  const history = verdicts.map(([check, at]) => ({ type: 'verdict', t: 500, check, at }))
+  const failures = verdicts.map(([check]) => ({ check, why: '' }))
+  expect(earliestFirst(failures, history).map(({ check }) => check)).toEqual(['holders', 'pages', 'untimed'])
 })
 
 test('a real cluster suffers only what its nodes turn out to allow', async () => {
