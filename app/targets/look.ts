@@ -1,8 +1,10 @@
-// What of a target works, seen without changing anything: logins, root, power, pages, the client, and the cluster's health.
+// What of a target works, seen without changing anything: logins, root, power, pages, the client, commands, and the
+// cluster's health.
 import { textOf } from '../../harness/error-text.ts'
 import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import { Cluster } from '../../harness/cluster.ts'
+import { versionOf } from '../../harness/faults/upgrade.ts'
 import { RehearsedStory } from '../../harness/rehearsal.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
@@ -12,7 +14,8 @@ import { describePrograms, lackingOnNode, lookAsRoot } from './root-look.ts'
 
 /** One thing that the target file promises. */
 export interface Finding {
-  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health'
+  /** one of these, or the key of a command in the file: `upgrade.version` */
+  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | `${string}.${string}`
   node?: string
   works: boolean
   /** what was seen, or why it does not work */
@@ -31,7 +34,7 @@ export async function lookAt(
 ): Promise<Finding[]> {
   const access = accessTo(target)
   const browser = new KeptBrowser()
-  const { introduce, page } = systemOf(target).setup
+  const { introduce, page, looks } = systemOf(target).setup
   const look = async (
     subject: Pick<Finding, 'what' | 'node'>,
     see: (signal: AbortSignal) => Promise<string | string[]>,
@@ -66,9 +69,21 @@ export async function lookAt(
       ...(target.client ? [look({ what: 'client' }, signal => lookAtClient(access, signal))] : []),
     ])
     // It would only say again what one of them has said.
-    return findings.every(({ works }) => works)
-      ? [...findings, await look({ what: 'health' }, signal => healthOf(target, access, browser, signal))]
-      : findings
+    if (!findings.every(({ works }) => works)) return findings
+    const { upgrade, nodes } = target
+    const ofCommands = await Promise.all([
+      ...(looks?.(target) ?? []).map(({ key, see }) => look({ what: key }, signal => see(access, signal))),
+      ...(upgrade && 'command' in upgrade
+        ? nodes.map(({ name: node }) =>
+            look({ what: 'upgrade.version', node }, signal => versionOf(node, upgrade.version, { access, signal })),
+          )
+        : []),
+    ])
+    return [
+      ...findings,
+      ...ofCommands,
+      await look({ what: 'health' }, signal => healthOf(target, access, browser, signal)),
+    ]
   } finally {
     await browser.close()
     await access.close()

@@ -21,6 +21,15 @@ export interface Setup<T extends Target = Target> {
    * are none: then no browser is started.
    */
   page?(target: T, browser: KeptBrowser, signal: AbortSignal): Promise<string>
+  /** What else that file counts on. */
+  looks?(target: T): CommandLook<T>[]
+}
+
+interface CommandLook<T extends Target> {
+  /** its place in a target file: `onNodes.services` */
+  key: `${string}.${string}`
+  /** Changes nothing. Rejects where it does not work. */
+  see(access: Access<T>, signal: AbortSignal): Promise<string>
 }
 
 export interface Question<T extends Target = Target> {

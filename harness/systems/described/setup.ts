@@ -1,5 +1,6 @@
 // What a first evening with any cluster takes: a command for each thing that Haywire has to know, tried as it is typed.
 import { quote, type Access } from '../../access.ts'
+import { messageOf } from '../../error-text.ts'
 import { shellOn } from '../../own-commands.ts'
 import type { Question, Setup } from '../setup.ts'
 import { closedDoors } from './health.ts'
@@ -39,19 +40,7 @@ const asks: Question<DescribedTarget>[] = [
     key: 'onNodes.services',
     asks: 'Units of systemd, or names of processes, that may be killed and made to hang; or nothing',
     usual: nothing,
-    async tried(access, signal) {
-      const { nodes, onNodes } = access.target
-      const names = (onNodes.services ?? []).map(quote).join(' ')
-      const look = `for name in ${names}; do systemctl is-active -q "$name" 2>/dev/null || pidof -x "$name" >/dev/null || echo "$name"; done`
-      const missing = await Promise.all(
-        nodes.map(async ({ name }) => {
-          const { stdout } = await shellOn(access, name).run(look, { signal })
-          return stdout.trim() === '' ? [] : [`${name}: ${stdout.trim().split('\n').join(', ')}`]
-        }),
-      )
-      if (missing.flat().length > 0) throw new Error(`these do not run: ${missing.flat().join('; ')}`)
-      return 'they run on each node'
-    },
+    tried: servicesRun,
   },
   {
     key: 'onNodes.stop',
@@ -113,6 +102,10 @@ export const setup: Setup<DescribedTarget> = {
   entries: [undefined],
   networks: ['public'],
   asks,
+  looks: ({ onNodes, onThisHost }) => [
+    ...(onNodes.services ? [{ key: 'onNodes.services', see: servicesRun } as const] : []),
+    ...(onThisHost.read === undefined ? [] : [{ key: 'onThisHost.read', see: readEnds } as const]),
+  ],
   async introduce(access, node, signal) {
     const { stdout } = await access.console(node).run('uname -n', { signal })
     const name = stdout.trim().split('.')[0]
@@ -121,6 +114,31 @@ export const setup: Setup<DescribedTarget> = {
     const word = (holds ?? whole) === undefined ? {} : await askNode(access, node, signal)
     return { role: sayWord(word), ...(name ? { name } : {}), others: [] }
   },
+}
+
+async function servicesRun(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  const { nodes, onNodes } = access.target
+  const names = (onNodes.services ?? []).map(quote).join(' ')
+  const look = `for name in ${names}; do systemctl is-active -q "$name" 2>/dev/null || pidof -x "$name" >/dev/null || echo "$name"; done`
+  const missing = await Promise.all(
+    nodes.map(async ({ name }) => {
+      const { stdout } = await shellOn(access, name).run(look, { signal })
+      return stdout.trim() === '' ? [] : [`${name}: ${stdout.trim().split('\n').join(', ')}`]
+    }),
+  )
+  if (missing.flat().length > 0) throw new Error(`these do not run: ${missing.flat().join('; ')}`)
+  return 'they run on each node'
+}
+
+/** Before the first run there may be nothing to list, and `once` has not made it. */
+async function readEnds({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  try {
+    await new Records(target).names(triedName, signal)
+    return 'it ends with 0'
+  } catch (error) {
+    if (target.onThisHost.once === undefined) throw error
+    return `not known before \`once\` has run, which changes the cluster; ${messageOf(error)}`
+  }
 }
 
 function sayWord({ holds, whole }: NodeWord): string {
