@@ -1,5 +1,5 @@
-// The node that holds the service has a neighbour that takes what it can get: the processors, then the memory, then the
-// disk.
+// The node that holds the service has a neighbour that takes what it can get: the processors, then the disk, then the
+// memory. Want of memory comes last, as it keeps the disk busy, too.
 import { diskTraffic } from '../../harness/faults/disk-traffic.ts'
 import { lessMemory } from '../../harness/faults/less-memory.ts'
 import { lessProcessor } from '../../harness/faults/less-processor.ts'
@@ -15,8 +15,8 @@ export default {
     const { cluster, story } = any
     const greedy = [
       () => any.holder().then(holder => lessProcessor(holder, 20)),
-      () => any.holder().then(holder => lessMemory(holder, 10)),
       () => any.holder().then(diskTraffic),
+      () => any.holder().then(holder => lessMemory(holder, 10)),
     ]
     for (const next of greedy) {
       story.stage('fault')
