@@ -114,6 +114,7 @@ export type StepEvent = {
  * - `cut-apart`: it runs, clients reach it, and the other nodes do not hear it
  * - `blips`: it is cut off again and again, each time for a moment
  * - `stopped`: its part of the cluster was stopped in good order; the machine runs
+ * - `upgraded`: it gets another version, for which its part of the cluster, or the machine, may stop and start again
  * - `restarted`: it runs with a part that is broken, until it is switched off and on to mend that
  * - `hurt`: it runs and is heard, and a part of it is broken
  * - `unharmed`: nothing on it is broken; something around it is
@@ -126,6 +127,7 @@ export const effects = [
   'cut-apart',
   'blips',
   'stopped',
+  'upgraded',
   'restarted',
   'hurt',
   'unharmed',

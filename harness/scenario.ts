@@ -66,6 +66,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   covers: string[]
   /** names of the checks that judge it */
   promises: string[]
+  /** those of them that the product's documents take back for what happens here, with why: the report names them */
+  waived?: Record<string, string>
   /** its own limits, by name; a target may override them */
   bounds: Record<string, Bound>
   /** the body is ended after that long: a scenario that hangs is inconclusive */

@@ -88,7 +88,7 @@ function outageLines(outages: Outage[]): string[] {
   const few = outages.length <= 4
   return (few ? outages : longest).map(
     ({ fault, node, ms, errorMs, boundMs, countedFrom }) =>
-      `  without service: ${few ? '' : 'at most '}${sayOutage(ms, errorMs)} after ${fault}${node ? ` on ${node}` : ''}${sayCounted(countedFrom)}${boundMs === undefined ? '' : ` (${sayMs(boundMs)} allowed)`}`,
+      `  without service: ${few || ms === 0 ? '' : 'at most '}${sayOutage(ms, errorMs)} after ${fault}${node ? ` on ${node}` : ''}${sayCounted(countedFrom)}${boundMs === undefined ? '' : ` (${sayMs(boundMs)} allowed)`}`,
   )
 }
 

@@ -16,7 +16,7 @@ jobs:
   scenarios:
     runs-on: ubuntu-latest
     # Setting up, what is run, and keeping its results. A job that is late is cancelled, and leaves nothing.
-    timeout-minutes: 280
+    timeout-minutes: 305
     strategy:
       fail-fast: false
       matrix:
@@ -34,6 +34,10 @@ jobs:
         # As by Ctrl-C: what has run until then is told.
         timeout-minutes: 170
         run: timeout --signal=INT 160m npx haywire run --target ${{ matrix.system }}-twin --retake 4 --build "${GITHUB_SHA::7}" --out runs/tonight
+      - name: Upgrades
+        if: ${{ !cancelled() }}
+        timeout-minutes: 25
+        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --retake 2 --out runs/upgrades
       # The document shows the product twice, at other addresses and in another version: rows SSM-43 to SSM-45.
       - name: The second demonstration
         if: ${{ !cancelled() && matrix.system == 'ssm' }}

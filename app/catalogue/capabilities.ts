@@ -111,24 +111,25 @@ export function lackedBy(target: Target): string[] {
 /** The promises that nobody can judge there, by name, with why; the scenario is run for the others. */
 export function unseenOn(
   target: Target,
-  { promises, needs = [] }: Pick<Scenario, 'promises'> & Partial<Pick<Scenario, 'needs'>>,
+  { promises, needs = [], waived = {} }: Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>,
 ): Map<string, string> {
   const { checks } = systemOf(target)
-  const changesNodes = needs.includes('upgrade') && upgradesForGood(target)
+  const changesNodes = upgradesForGood(target, { needs })
   return new Map(
     promises.flatMap(check => {
       const lacking =
-        changesNodes && check === 'nothing-left-behind'
+        changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
           ? 'what a new version has changed cannot be told from what a fault has left'
           : lackingFor(target, { needs: checks.find(({ name }) => name === check)?.needs ?? [] })
-      return lacking === undefined ? [] : [[check, lacking] as const]
+      const why = waived[check] ?? lacking
+      return why === undefined ? [] : [[check, why] as const]
     }),
   )
 }
 
-/** Whether nodes that are upgraded there keep the new version. */
-export function upgradesForGood({ upgrade }: Target): boolean {
-  return upgrade !== undefined && 'forGood' in upgrade
+/** Whether the scenario upgrades nodes there that keep the new version. */
+export function upgradesForGood({ upgrade }: Target, { needs }: Pick<Scenario, 'needs'>): boolean {
+  return needs.includes('upgrade') && upgrade !== undefined && 'forGood' in upgrade
 }
 
 /** Whether the scenario needs it, or makes use of it. */

@@ -11,6 +11,8 @@ export interface Asked {
   /** the twin is wanted afterwards */
   keep?: boolean
   repeat?: number
+  /** for the queue of a fleet, where other jobs need the cluster */
+  queued?: boolean
 }
 
 /**
@@ -20,7 +22,7 @@ export interface Asked {
 export async function chooseFor(
   names: string[],
   { system, real }: { system: string; real: string | undefined },
-  { handBack = false, destroy = false, short = false, keep = false, repeat = 1 }: Asked,
+  { handBack = false, destroy = false, short = false, keep = false, repeat = 1, queued = false }: Asked,
 ): Promise<CatalogueEntry[]> {
   if (handBack && destroy)
     throw new ExitError(
@@ -39,7 +41,10 @@ export async function chooseFor(
       exitCodes.usage,
       `${closing.id} ends a run and is none by itself: add ${closing.onlyWith ?? ''} to the run of other scenarios`,
     )
-  const destroying = names.length > 0 ? all.findLast(({ destroys }) => destroys) : undefined
+  // Like no name at all, `any` asks for what can be run.
+  const named = names.filter(name => name !== 'any')
+  const destroying =
+    named.length > 0 ? (await chooseScenarios(named, system)).findLast(({ destroys }) => destroys) : undefined
   if (destroying?.destroys === 'for good' && handBack)
     throw new ExitError(
       exitCodes.usage,
@@ -48,13 +53,13 @@ export async function chooseFor(
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
-      `${destroying.id} takes the cluster apart: to run it on ${real}, say so with --destroy`,
+      `${destroying.id} takes the cluster apart: to run it on ${real}, ${queued ? 'book that, and use `haywire run --destroy`' : 'say so with --destroy'}`,
     )
   const chosen = all.filter(
     ({ destroys }) =>
       !destroys ||
       ((real === undefined || destroy) &&
-        !((handBack || (keep && real === undefined && names.length === 0)) && destroys === 'for good')),
+        !((handBack || (keep && real === undefined && named.length === 0)) && destroys === 'for good')),
   )
   if (real !== undefined && repeat > 1 && chosen.some(({ destroys }) => destroys === 'for good'))
     throw new ExitError(

@@ -58,7 +58,7 @@ export async function compareConfiguration(
   return { healed: [], left: text === undefined ? [] : [configurationText({ path, text })] }
 }
 
-/** A cluster that was taken apart has another one, or none. */
+/** A cluster that was taken apart, or keeps a new version, has another one, or none. */
 export function dropConfiguration({ journal, by }: Parts): void {
   const { path } = journal.read().configuration ?? {}
   if (path !== undefined) journal.append({ type: 'configuration', phase: 'gone', by, path })

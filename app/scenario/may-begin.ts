@@ -25,8 +25,7 @@ export async function whyNot(
   if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
   const { made: left, leases } = journal.read()
   if (
-    scenario.needs.includes('upgrade') &&
-    upgradesForGood(context.target) &&
+    upgradesForGood(context.target, scenario) &&
     leases.some(({ fault, phase }) => fault.kind === upgradeKind.name && phase !== 'cancelled')
   )
     return notBegun(scenario, 'skipped', 'an earlier scenario has upgraded the nodes, and there is no way back')

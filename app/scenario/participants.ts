@@ -12,7 +12,7 @@ import type { Story } from '../../harness/story.ts'
 import { now } from '../../harness/time/clock.ts'
 import { limited } from '../../harness/time/limit.ts'
 import type { Writer } from '../../harness/workload.ts'
-import { asksFor, lackingFor } from '../catalogue/capabilities.ts'
+import { asksFor, lackingFor, upgradesForGood } from '../catalogue/capabilities.ts'
 import type { Clients } from './clients.ts'
 import { compareConfiguration, dropConfiguration, noteConfiguration } from './configuration.ts'
 import type { Faces } from './faces.ts'
@@ -109,7 +109,7 @@ function configuration({ scenario, session: { context, access, journal } }: Arou
     ends: 'configuration',
     start: signal => noteConfiguration(parts, context.runDir, signal),
     async stop() {
-      if (scenario.destroys) return dropConfiguration(parts)
+      if (scenario.destroys || upgradesForGood(context.target, scenario)) return dropConfiguration(parts)
       using comparing = limited(faultLimitMs(context.target))
       return compareConfiguration(parts, comparing.signal)
     },

@@ -5,8 +5,11 @@ import { centralHost, products } from './surroundings.ts'
 
 export const nodeNames = ['primary-node', 'secondary-node'] as const
 
+/** The release to which each is upgraded. */
+export const nextVersions = { '8-202006': '8-202008', '8-202105': '8-202108', '9-202406': '9-202407' } as const
+
 interface SsmDemonstration extends Demonstration {
-  version: '8-202006' | '8-202105' | '9-202406'
+  version: keyof typeof nextVersions
   nodes: typeof nodeNames
 }
 

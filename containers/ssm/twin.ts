@@ -11,6 +11,7 @@ import { certifiedNames, clusterConf, nodeConf, productConf } from './configurat
 import { demonstrations, nodeNames } from './demonstrations.ts'
 import { forming, guiPort } from './forming.ts'
 import { fqdn, products } from './surroundings.ts'
+import { upgradeOf } from './upgrade.ts'
 
 /** Where a server's database is: its own disk is mounted there, and the database's user may write to it. */
 const databaseDisk = { path: '/var/lib/postgresql/15', user: 'postgres', largestGiB: 1 }
@@ -134,6 +135,7 @@ function target(lab: Lab): SsmTarget {
     ...(wants('surroundings') ? { surroundings: surroundings(lab) } : {}),
     ...(wants('database-disk') ? { databaseDisk } : {}),
     clocks,
+    upgrade: upgradeOf(lab),
     capabilities: { nft: true, iptables: false, recorder: true, sql: true },
     bounds: {},
     workload: { prefix: 'hw', perSecond: 10, cleanUp: 'keep' },

@@ -8,6 +8,7 @@ import { bmcPowers, bmcsOf, certifiedBmcs, describeBmcs, lackingBmcs } from './b
 import { clusterConfiguration, nodeConf, primaryStorage } from './configuration.ts'
 import { apiPort, forming } from './forming.ts'
 import { demonstrations, managementVm, nodesOf, storageServer } from './nodes.ts'
+import { suiteFile, upgradeOf } from './upgrade.ts'
 
 const uiPort = 5000
 /** The VM's network card is one: /dev/net/tun, devices.txt of the kernel. */
@@ -88,7 +89,8 @@ function target(lab: Lab): ZstackTarget {
       ssh: ssh(managementVm, 'root'),
     },
     businessVms: 'all',
-    suite: { file: '/root/ZStack-Enterprise-HA-Suite-2.x.bin', password: `file:${join(dir, 'password')}` },
+    suite: { file: suiteFile, password: `file:${join(dir, 'password')}` },
+    upgrade: upgradeOf(lab),
     capabilities: { nft: true, iptables: true, recorder: true, sql: false },
     bounds: {},
     workload: { prefix: 'hw', perSecond: 5, cleanUp: 'keep' },

@@ -39,7 +39,7 @@ export const upgradeKind: FaultKind<Upgrade> = {
   what: 'A node gets another version of what it runs, by the command of the target file.',
   details:
     'It is proven when the node says that it runs another version than before. The node keeps that: its former version comes back by a command of its own, if there is one.',
-  effect: () => 'stopped',
+  effect: () => 'upgraded',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
 

@@ -6,13 +6,20 @@ import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
 import type { OwnUpgrade, Target } from '../target.ts'
-import { othersThan, type AnyCluster, type Upgrades } from './any-cluster.ts'
+import { othersThan, type AnyCluster, type AnyUpgrades, type Upgrades } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
 
 /** Longer than an upgrade of one node may take. */
 const oneNode: Duration = '90min'
 /** All of them, there and back. */
 const allNodes: Duration = '1440min'
+
+/** How long a scenario may take that upgrades all nodes. */
+export const upgradingLimit: Duration = '720min'
+
+export function withOwnUpgrades(any: AnyCluster): AnyUpgrades {
+  return { ...any, upgrades: new OwnUpgrades(any) }
+}
 
 export class OwnUpgrades implements Upgrades {
   readonly #any: AnyCluster
@@ -75,11 +82,18 @@ function howOn({ name, upgrade }: Target): OwnUpgrade {
   throw new Error(`the target ${name} has no commands that upgrade a node`)
 }
 
-/** For a product that has no way of its own. */
-export function byOwnCommands<T extends Target>(): Capability<T> {
+/** For a product that has no way of its own. `consoleIsShell`: whether commands can be run where its administrator logs in. */
+export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}): Capability<T> {
+  const canRun = ({ upgrade, nodes }: Target): boolean =>
+    consoleIsShell ||
+    nodes.every(({ root }) => root) ||
+    Object.values(upgrade ?? {}).every(part => typeof part !== 'string')
   return {
-    has: ({ upgrade }) => upgrade !== undefined && 'command' in upgrade,
-    called: 'commands that upgrade a node (`upgrade`)',
+    has: target => target.upgrade !== undefined && 'command' in target.upgrade && canRun(target),
+    called: target =>
+      canRun(target)
+        ? 'commands that upgrade a node (`upgrade`)'
+        : 'root shell on its nodes, in which the commands of `upgrade` could run',
     remedy: {
       name: 'commands that upgrade a node, and tell its version (`upgrade`)',
       apply: target => ({ ...target, upgrade: { command: ':', version: ':', back: ':' } }),

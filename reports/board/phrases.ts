@@ -18,6 +18,7 @@ export const phrases = [
   'cut off from the others',
   'cut off for moments',
   'stopped',
+  'is being upgraded',
   'broken, restarts',
   'at work on it',
   'serves',

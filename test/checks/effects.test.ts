@@ -4,6 +4,7 @@ import { scenariosOf } from '../../harness/check.ts'
 import { effectByName, faultsOf } from '../../harness/checks/reading/faults.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
+import { closed } from '../../harness/systems/zstack/checks/doors.ts'
 import type { HistoryEvent } from '../../harness/history.ts'
 import { fault, viewOf } from './literal.ts'
 import { stories, tell } from './story.ts'
@@ -29,4 +30,17 @@ test.each([...effectByName])('in histories that know its name alone %s is %s, as
 test('an effect that this version does not know leaves the name', () => {
   const odd = fault(1, 'it', 'power-off').map(event => ({ ...event, effect: 'singing' }) as unknown as HistoryEvent)
   expect(faultsOf(viewOf({}, odd)).map(({ effect }) => effect)).toEqual(['off'])
+})
+
+test('the management VM may be away while HA is stopped, and not while one node is upgraded', () => {
+  const excused = (kind: string) => {
+    const effect = faultKinds[kind]?.effect({})
+    return closed(
+      viewOf(
+        {},
+        fault(1, 'it', kind).map(event => ({ ...event, effect }) as HistoryEvent),
+      ),
+    ).length
+  }
+  expect([excused('zsha-stop'), excused('upgrade')]).toEqual([1, 0])
 })

@@ -39,7 +39,7 @@ function addRuns(): Command {
     .description('run scenarios, each in a run of its own: the words are those of `haywire run`; this is the default')
     .option('--seeds <n>', 'run each so many times, each time with another seed', wholeNumber, 1)
     .action(async (typed: string[], options: Choosing & Seeds & { yes?: string }) => {
-      const { usual, all, defects } = await meantBy(typed, options)
+      const { usual, all, defects } = await meantBy(typed, { ...options, queued: true })
       checkDefects(defects, usual.described)
       const ids = all.map(({ id }) => id)
       await checkNames(defects, ids)

@@ -203,9 +203,9 @@ function placesOf(view: ScenarioView, probe: string, { node }: DoorFacts): strin
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
 }
 
-/** Whether no door of the fault's node can be open: it has no power, is frozen, stopped, or out of the clients' reach. */
+/** Whether no door of the fault's node can be open: it has no power, is frozen, stopped, upgraded, or out of the clients' reach. */
 export function takesDoorAway({ effect }: FaultStory): boolean {
-  return ['off', 'frozen', 'stopped', 'cut-off', 'restarted'].includes(effect)
+  return ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(effect)
 }
 
 /** When a door is silent because its node is. */

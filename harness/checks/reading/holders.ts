@@ -68,7 +68,7 @@ export function holdsOr(earlier: Says): Says {
 /** What is broken on a node may keep it from telling, until it tells again. */
 function hurt(view: ScenarioView, node: string, told: Reading<boolean>[]): Watch[] {
   return faultsOf(view)
-    .filter(fault => fault.node === node && ['hurt', 'stopped'].includes(fault.effect))
+    .filter(fault => fault.node === node && ['hurt', 'stopped', 'upgraded'].includes(fault.effect))
     .map(fault => ({ from: fault.began, to: told.find(({ t }) => t >= ended(fault))?.t ?? Infinity }))
 }
 

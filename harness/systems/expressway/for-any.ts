@@ -1,18 +1,33 @@
 // How Expressway is judged by scenarios for any cluster: every peer serves, and the primary holds the configuration.
-import type { AnyScenario, Befalling } from '../any-cluster.ts'
+import type { AnyScenario, AnyUpgrades, Befalling } from '../any-cluster.ts'
+import { upgradingLimit } from '../own-upgrades.ts'
 import { endpointsAfterAll } from './bounds.ts'
 import { expectToServe } from './endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
+import { PeerUpgrades } from './upgrades.ts'
+
+type Judged = Partial<Pick<ExpresswayScenario, 'promises' | 'waived' | 'bounds' | 'destroys' | 'limit'>>
+
+const ofTwoVersions =
+  'peers of two versions copy no configuration, and have the alarm 20008; that this ends with the last upgrade is asserted'
+const upgraded: Judged = {
+  promises: ['console-as-documented'],
+  waived: { 'joined-peers-keep-up': ofTwoVersions, 'cluster-converges': ofTwoVersions },
+  destroys: 'for good',
+  limit: upgradingLimit,
+}
 
 /** Besides what always is. Peers know each other by names, so that a name server that fails parts them. */
-const promised: Partial<Record<Befalling, Partial<Pick<ExpresswayScenario, 'promises' | 'bounds'>>>> = {
+const promised: Partial<Record<Befalling, Judged>> = {
   'the holder is lost': { promises: ['reads-see-no-gap'] },
   'another node is lost': { promises: ['reads-see-no-gap', 'no-write-fails'] },
   'all nodes are lost': { bounds: { endpointsMs: endpointsAfterAll } },
   'the holder is cut off': { promises: ['reads-see-no-gap'] },
   'the holder is cut off for moments': {},
   "the holder's disk is full": {},
+  'its nodes are upgraded': upgraded,
+  'a node is lost during an upgrade': upgraded,
   'one fault after another': { bounds: { endpointsMs: endpointsAfterAll } },
 }
 
@@ -23,9 +38,9 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): Expre
     id,
     {
       ...definition,
+      limit: '30min',
       ...judged,
       covers: [],
-      limit: '30min',
       needs: ['second-peer', ...definition.needs],
       uses: ['sip'],
     },
@@ -33,7 +48,9 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): Expre
       const { cluster, story, patience } = expressway
       const primary = await expressway.primary()
       const changes: string[] = []
-      await body({
+      const upgrades = new PeerUpgrades(expressway)
+      const any: AnyUpgrades = {
+        upgrades,
         cluster,
         story,
         noticed: patience.notice,
@@ -43,15 +60,18 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): Expre
           // Without its primary a cluster keeps no change, and a full disk takes none.
           if (!by.includes(primary) || befalls === "the holder's disk is full") return
           changes.push(await expressway.change(primary, `served-${changes.length + 1}`))
-          await expressway.expectToHave(by, changes)
+          await expressway.expectToHave(upgrades.behind.length > 0 ? primary : by, changes)
         },
         // The role is set by hand, and goes to no other peer.
         expectStays: () => story.step('the others have time to notice', () => expressway.wait(patience.notice)),
         async expectWhole() {
           await expressway.answers(cluster.nodes)
-          await expectFollowing(expressway, primary, { changes })
+          await (upgrades.behind.length > 0
+            ? upgrades.expectInTouch()
+            : expectFollowing(expressway, primary, { changes }))
         },
-      })
+      }
+      await body(any)
     },
   )
 }

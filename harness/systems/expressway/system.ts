@@ -15,6 +15,7 @@ import { databaseDamagedKind } from './faults/database-damaged.ts'
 import { databaseDestroyedKind } from './faults/database-destroyed.ts'
 import { diagnosticLoggingKind } from './faults/diagnostic-logging.ts'
 import { mappedKind } from './faults/mapped.ts'
+import { newSoftwareKind } from './faults/new-software.ts'
 import { restartedKind } from './faults/restarted.ts'
 import { settingKind } from './faults/setting.ts'
 import { health } from './health.ts'
@@ -60,6 +61,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   faults: [
     clusteredKind,
     restartedKind,
+    newSoftwareKind,
     settingKind,
     certifiedKind,
     mappedKind,

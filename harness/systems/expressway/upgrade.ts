@@ -3,10 +3,8 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { haveOptionKey } from './factory-reset.ts'
+import { newSoftware } from './faults/new-software.ts'
 import { systemUnit } from './system-unit.ts'
-
-/** Real machines unpack some gigabytes, in ms. */
-const upgradeLimitMs = 1_200_000
 
 /** With the package of the target; it may be there already. Its pages answer again in the end. */
 export async function upgrade(expressway: Expressway, node: ClusterNode, promised: Promised = {}): Promise<void> {
@@ -14,22 +12,9 @@ export async function upgrade(expressway: Expressway, node: ClusterNode, promise
   const { file = '', version = '' } = cluster.target.upgrade ?? {}
   await haveOptionKey(expressway, node)
   const before = await ownSettings(expressway, node, story.signal)
-  await story.step(`upgrade ${node} to ${version}`, () =>
-    expressway
-      .pagesOf(node)
-      .administer(
-        ['Maintenance', 'Upgrade'],
-        [
-          { choose: 'Select the software image file', file },
-          { press: 'Upgrade' },
-          { press: 'Continue with upgrade' },
-          { press: 'Reboot system' },
-        ],
-        story.signal,
-        upgradeLimitMs,
-      ),
-  )
-  await expressway.comesBack(node)
+  await using rebooting = await cluster.inject(newSoftware(node, { file, version }))
+  await rebooting.heal()
+  await expressway.answers(node)
   // What its page shows leads nowhere any more.
   await expressway.pagesOf(node).close()
   await story.expect(`the version of ${node}`, {

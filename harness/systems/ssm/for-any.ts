@@ -1,11 +1,13 @@
 // How SSM On-Prem is judged by scenarios for any cluster: one server serves, the other one stands by.
 import type { AnyScenario, Befalling } from '../any-cluster.ts'
+import { upgradingLimit, withOwnUpgrades } from '../own-upgrades.ts'
 import {
   bothLost,
   convergenceOfTheFailed,
   diskRefuses,
   giveUp,
   outageAfterGivingUp,
+  plannedOutage,
   readGap,
   takeOver,
   unplannedOutage,
@@ -52,6 +54,15 @@ const promised: Partial<Record<Befalling, Judged>> = {
     bounds: { outageMs: diskRefuses, writeStallMs: writeOutage, convergenceMs: convergenceOfTheFailed },
     expectedLines: diskIsFull,
   },
+  'its nodes are upgraded': {
+    promises: [...taken, 'views-agree', 'no-automatic-failback'],
+    bounds: { outageMs: plannedOutage, writeStallMs: writeOutage },
+  },
+  'a node is lost during an upgrade': {
+    promises: [...taken, 'views-agree', 'no-automatic-failback'],
+    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
+    expectedLines: cardTaken,
+  },
   'one fault after another': {
     promises: ['outage-shorter-than-bound'],
     bounds: { outageMs: bothLost, writeStallMs: bothLost, convergenceMs: convergenceOfTheFailed },
@@ -69,7 +80,7 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): SsmSc
     {
       ...definition,
       ...more,
-      limit: '10min',
+      limit: definition.needs.includes('upgrade') ? upgradingLimit : '10min',
       covers: [],
       promises: [
         ...underLoad.filter(check => !unsettled || !ofPairs.includes(check)),
@@ -80,22 +91,24 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): SsmSc
     },
     ssm => {
       const { cluster, story, patience } = ssm
-      return body({
-        cluster,
-        story,
-        noticed: patience.alone,
-        holder: () => ssm.active(),
-        async expectServed(by) {
-          await ssm.expectVipServedByOneOf([...by], { within: patience.takeover })
-          await ssm.expectAcknowledged('accounts are acknowledged', { within: patience.service })
-        },
-        expectStays: holder => ssm.expectVipServedBy(holder, { for: patience.alone }),
-        async expectWhole() {
-          await ssm.expectSteady({ within: patience.mended })
-          const active = await ssm.active()
-          await ssm.expectFollows(cluster.otherThan(active), active)
-        },
-      })
+      return body(
+        withOwnUpgrades({
+          cluster,
+          story,
+          noticed: patience.alone,
+          holder: () => ssm.active(),
+          async expectServed(by) {
+            await ssm.expectVipServedByOneOf([...by], { within: patience.takeover })
+            await ssm.expectAcknowledged('accounts are acknowledged', { within: patience.service })
+          },
+          expectStays: holder => ssm.expectVipServedBy(holder, { for: patience.alone }),
+          async expectWhole() {
+            await ssm.expectSteady({ within: patience.mended })
+            const active = await ssm.active()
+            await ssm.expectFollows(cluster.otherThan(active), active)
+          },
+        }),
+      )
     },
   )
 }

@@ -5,6 +5,7 @@ import type { Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { ssmTargetSchema } from './target-schema.ts'
 import { mayMakeAccounts, portOf, type SsmTarget } from './target.ts'
+import { byOwnCommands } from '../own-upgrades.ts'
 import { rehearsedLoad, systemWith } from '../system.ts'
 import { SsmAccounts } from './accounts.ts'
 import { ssmChecks } from './checks/index.ts'
@@ -61,6 +62,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
           ? 'workload, which alone allows to create accounts'
           : 'leave to make local accounts: on a real server each waits for an approval, with a login at Cisco',
     },
+    upgrade: byOwnCommands({ consoleIsShell: false }),
     surroundings: {
       has: ({ surroundings }) => surroundings !== undefined,
       called: 'Cisco Software Central and products around it, as a twin has',

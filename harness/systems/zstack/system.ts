@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Peripheral } from '../../access.ts'
 import type { SshAccess } from '../../target.ts'
 import type { ClusterNode } from '../../cluster.ts'
+import { byOwnCommands } from '../own-upgrades.ts'
 import { rehearsedLoad, systemWith } from '../system.ts'
 import { ZstackApi } from './api.ts'
 import { zstackChecks } from './checks/index.ts'
@@ -96,6 +97,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
       has: ({ twin }) => twin === true,
       called: "set-up that is known to be the manual's, as a twin's is",
     },
+    upgrade: byOwnCommands(),
     suite: {
       has: target => target.suite !== undefined,
       called: "HA suite's installer on its nodes",

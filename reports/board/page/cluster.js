@@ -113,6 +113,7 @@ const effectWords = /** @type {const} */ ({
   'cut-apart': 'cut off from the others',
   blips: 'cut off for moments',
   stopped: 'stopped',
+  upgraded: 'is being upgraded',
   restarted: 'broken, restarts',
   hurt: 'hurt',
   unharmed: 'at work on it',

@@ -156,7 +156,7 @@ export class Moment {
       fault =>
         fault.node === node &&
         fault.phase !== 'proven-healed' &&
-        ['off', 'frozen', 'stopped', 'cut-off', 'restarted'].includes(fault.effect ?? ''),
+        ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(fault.effect ?? ''),
     )
   }
 

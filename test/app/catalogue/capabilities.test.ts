@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { askedOfTwin, lackingFor, unseenOn, withWholePower } from '../../../app/catalogue/capabilities.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
+import { systems } from '../../../harness/systems/index.ts'
 import { pair } from '../../systems/described/pair.ts'
 
 const bare = { ...memoryTarget, twin: false, capabilities: { ...memoryTarget.capabilities, nft: false } }
@@ -110,4 +111,21 @@ test('where nodes keep a new version nobody can tell what else was left on them'
   ])
   expect([...unseenOn(kept, { promises, needs: ['power'] })]).toEqual([])
   expect([...unseenOn(pair, { promises, needs: ['upgrade'] })]).toEqual([])
+})
+
+test('what a product does not promise meanwhile is named, with why', () => {
+  const waived = { 'cluster-converges': 'two versions' }
+  expect([...unseenOn(pair, { promises: ['cluster-converges', 'service-is-held'], waived })]).toEqual([
+    ['cluster-converges', 'two versions'],
+  ])
+})
+
+test('no command of an upgrade is typed into a console that is no shell', () => {
+  const here = { here: './upgrade', folder: '/' }
+  const rootless = { ...pair, system: 'ssm', nodes: pair.nodes.map(({ root: _, ...node }) => node) }
+  const lacking = target =>
+    systems.ssm.capabilities.upgrade.has(target) || systems.ssm.capabilities.upgrade.called(target)
+  expect(lacking(rootless)).toBe('root shell on its nodes, in which the commands of `upgrade` could run')
+  expect(lacking({ ...rootless, upgrade: { command: here, version: here, forGood: true } })).toBe(true)
+  expect(lacking({ ...rootless, nodes: pair.nodes })).toBe(true)
 })

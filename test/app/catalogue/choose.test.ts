@@ -63,3 +63,12 @@ test('what is to be handed back is not destroyed', async () => {
     'there is no scenario that hands a cluster of zstack back: run it without --hand-back',
   )
 })
+
+test('all scenarios for any cluster upgrade real peers for good only with --destroy', async () => {
+  const of = async (names: string[], asked: Asked) =>
+    (await chooseFor(names, { system: 'expressway', real: 'edge' }, asked)).map(({ id }) => id)
+  expect((await of(['any'], {})).filter(id => id.includes('upgrade'))).toEqual([])
+  expect(await of(['any'], { destroy: true })).toContain('any/upgrade')
+  await expect(of(['any', 'any/upgrade'], {})).rejects.toThrow('to run it on edge, say so with --destroy')
+  await expect(of(['any/upgrade'], { queued: true })).rejects.toThrow('book that, and use `haywire run --destroy`')
+})

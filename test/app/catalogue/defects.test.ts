@@ -25,7 +25,7 @@ const debian = [
   'proc/sys/net/ipv4/conf/all/arp_ignore',
   'etc/ssm/postgresql/pg_hba.conf',
 ]
-const conf = 'PEER_PUBLIC_IP=10.1.0.10\nPEER_HEARTBEAT_IP=10.2.0.5\nVIP=10.1.0.12\nGATEWAY=10.1.0.1\n'
+const conf = 'PEER_PUBLIC_IP=10.1.0.10\nPEER_HEARTBEAT_IP=10.2.0.5\nVIP=10.1.0.12\nGATEWAY=10.1.0.1\nVERSION=8-202006\n'
 /**
  * The only commands that a script finds here: those that read and write files, and in place of those that act on what
  * runs, nothing.

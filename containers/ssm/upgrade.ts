@@ -1,0 +1,15 @@
+// How a server of the twin gets another version: by commands such as a user would write, while HA is stopped on it.
+import type { OwnUpgrade } from '../../harness/target.ts'
+import type { Lab } from '../twin.ts'
+import { demonstrations, nextVersions, type DemonstrationName } from './demonstrations.ts'
+
+const conf = '/etc/ssm/cluster.conf'
+
+export function upgradeOf({ demonstration }: Lab): OwnUpgrade {
+  const { version } = demonstrations[demonstration as DemonstrationName]
+  return { command: install(nextVersions[version]), back: install(version), version: `sed -n s/^VERSION=//p ${conf}` }
+}
+
+function install(version: string): string {
+  return `onprem-console ha_cluster_stop && sed -i s/^VERSION=.*/VERSION=${version}/ ${conf} && onprem-console ha_cluster_start`
+}

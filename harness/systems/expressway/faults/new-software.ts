@@ -1,0 +1,43 @@
+// A peer gets new software by Maintenance > Upgrade, and reboots into it.
+import { nameOf, type NodeLike } from '../../../cluster.ts'
+import type { Fault, FaultKind } from '../../../fault.ts'
+import type { SoftwarePackage } from '../../../target.ts'
+import { restartedKind } from './restarted.ts'
+import { withPages } from './with-pages.ts'
+
+/** Real machines unpack some gigabytes, in ms. */
+const upgradeLimitMs = 1_200_000
+
+export function newSoftware(node: NodeLike, software: SoftwarePackage): Fault<SoftwarePackage> {
+  const name = nameOf(node)
+  return { kind: 'new-software', node: name, parameters: software, title: `upgrade ${name} to ${software.version}` }
+}
+
+export const newSoftwareKind: FaultKind<SoftwarePackage> = {
+  name: 'new-software',
+  what: 'A peer is upgraded by its page, with the software package of the target file.',
+  details: 'It reboots, and the other peers lose it meanwhile. Nothing brings its former version back.',
+  effect: () => 'off',
+  needs: ['upgrade'],
+  lastsMs: upgradeLimitMs,
+
+  inject: ({ file }, node, context) =>
+    withPages(node, context, async pages => {
+      await pages.administer(
+        ['Maintenance', 'Upgrade'],
+        [
+          { choose: 'Select the software image file', file },
+          { press: 'Upgrade' },
+          { press: 'Continue with upgrade' },
+          { press: 'Reboot system' },
+        ],
+        context.signal,
+        upgradeLimitMs,
+      )
+    }),
+
+  prove: (_parameters, node, context) => restartedKind.prove({}, node, context),
+  heal: () => Promise.resolve(),
+  proveHealed: (_parameters, node, context) => restartedKind.proveHealed({}, node, context),
+  undo: ({ version }, node) => `nothing undoes it: ${node} keeps ${version}`,
+}

@@ -1,0 +1,51 @@
+// Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing, and say so
+// by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
+import type { ClusterNode } from '../../cluster.ts'
+import type { Upgrades } from '../any-cluster.ts'
+import { expectGreen } from './clustering-shown.ts'
+import { expectToServe } from './endpoints-expected.ts'
+import type { Expressway } from './expectations.ts'
+import { upgrade } from './upgrade.ts'
+
+export class PeerUpgrades implements Upgrades {
+  readonly #expressway: Expressway
+  readonly #upgraded = new Set<ClusterNode>()
+
+  constructor(expressway: Expressway) {
+    this.#expressway = expressway
+  }
+
+  /** Those that still have the former version while others have the new one. */
+  get behind(): ClusterNode[] {
+    const { nodes } = this.#expressway.cluster
+    return this.#upgraded.size === 0 ? [] : nodes.filter(node => !this.#upgraded.has(node))
+  }
+
+  async inTurn(): Promise<ClusterNode[]> {
+    const { primary, others } = await this.#expressway.roles()
+    return [primary, ...others]
+  }
+
+  async upgrade(node: ClusterNode): Promise<void> {
+    const { cluster, story } = this.#expressway
+    story.stage('fault')
+    await upgrade(this.#expressway, node)
+    this.#upgraded.add(node)
+    story.stage('observe')
+    await this.expectInTouch()
+    await expectToServe(this.#expressway, cluster.nodes)
+  }
+
+  /** The product takes no older version. */
+  async bringBack(): Promise<void> {}
+
+  /** All that peers of two versions have of a whole cluster. */
+  async expectInTouch(): Promise<void> {
+    const { cluster, story } = this.#expressway
+    await expectGreen(this.#expressway, cluster.nodes)
+    if (this.behind.length > 0)
+      await story.step('peers of two versions copy no configuration, and say so', () =>
+        this.#expressway.expectAlarms(this.behind, ['20008'], { besides: ['20012', '40055'] }),
+      )
+  }
+}
