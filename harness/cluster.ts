@@ -70,8 +70,9 @@ export class Cluster<T extends Target = Target> {
   }
 
   /** Faults that are one event, as a cut that takes rules on several nodes: they are done, held and undone together. */
-  async injectAll(faults: readonly Fault[], options: InjectOptions = {}): Promise<JointLease> {
-    const leases = await Promise.all(faults.map(fault => this.inject(fault, options)))
+  async injectAll(faults: readonly Fault[]): Promise<JointLease> {
+    // If this machine dies, the nodes undo all parts at the same time.
+    const leases = await Promise.all(faults.map(fault => this.inject(fault, { for: '30min' })))
     const ofEach = async (act: (lease: Lease) => PromiseLike<void>): Promise<void> =>
       void (await Promise.all(leases.map(act)))
     return {

@@ -4,9 +4,9 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { sample } from 'fast-check'
 import { textOf } from '../../harness/error-text.ts'
-import { readHistory, type HistoryEvent } from '../../harness/history.ts'
+import { readHistory } from '../../harness/history.ts'
 import { plain } from '../../reports/redact.ts'
-import { buildOf, type Failure } from '../../reports/run-file.ts'
+import { buildOf } from '../../reports/run-file.ts'
 import { count } from '../../reports/say.ts'
 import type { Screen } from '../../reports/screen.ts'
 import { chooseScenarios } from '../catalogue/catalogue.ts'
@@ -20,6 +20,7 @@ import type { ScenarioResult } from '../scenario/result.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { kindsFor } from './kinds.ts'
 import { Exploration, isKnown } from './exploration.ts'
+import { earliestFirst, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
 import { encounters, fitted, say, scheduleOf, sequences, type Sequence } from './sequence.ts'
 import { shorten } from './shorten.ts'
@@ -107,11 +108,12 @@ async function shortenToScenario(
   { target, out, untilMs, interrupts, screen, record, all, player }: Exploring,
   { name, sequence, failure, played }: { name: string; sequence: Sequence; failure: Failed; played: Played },
 ): Promise<void> {
-  const { check, why } = failure
+  const { check, why, begun } = failure
   const { mayLose } = target.described
   let last = played
   const shortest = await shorten({
     sequence,
+    begun,
     all,
     mayLose,
     untilMs,
@@ -154,20 +156,9 @@ async function shortenToScenario(
   if (shortest.stopped !== undefined) throw shortest.stopped
 }
 
-type Failed = Pick<Failure, 'check' | 'why'>
 type Played = Pick<ScenarioResult, 'verdict' | 'why'> & { failures: Failed[]; run?: string }
 
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
-
-/** What broke later often follows from what broke first: that one is shortened, and names what was found. */
-export function earliestFirst(failures: Failed[], history: readonly HistoryEvent[]): Failed[] {
-  const since = new Map(
-    history.flatMap(event =>
-      event.type === 'verdict' ? [[event.check, Math.min(event.t, ...event.at)] as const] : [],
-    ),
-  )
-  return failures.toSorted((a, b) => (since.get(a.check) ?? 0) - (since.get(b.check) ?? 0))
-}
 
 /** A real cluster that was not whole, or is not healed, suffers nothing more; a twin is a new one each time. */
 function requireWhole({ real }: OpenTarget, { verdict, why }: Pick<ScenarioResult, 'verdict' | 'why'>): void {
@@ -225,7 +216,7 @@ class Player {
     const [ended] = result.scenarios
     if (!ended) throw new ExitError(exitCodes.inconclusive, 'the run ended without a word about its scenario')
     const failed = ended.failures.filter(({ verdict }) => verdict === 'fail')
-    const failures = failed.length > 1 ? earliestFirst(failed, readHistory(join(runDir, 'history.jsonl'))) : failed
+    const failures = failed.length > 0 ? earliestFirst(failed, readHistory(join(runDir, 'history.jsonl'))) : failed
     if (ended.verdict === 'pass') for (const path of [runDir, file]) rmSync(path, { recursive: true, force: true })
     return {
       verdict: ended.verdict,

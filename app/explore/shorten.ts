@@ -1,10 +1,12 @@
 // The fewest faults and the shortest waits with which a sequence still fails.
-import { assert, asyncProperty, interruptAfterTimeLimit, skipEqualValues, type Arbitrary } from 'fast-check'
+import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
 import { fitted, most, type Move, type Sequence } from './sequence.ts'
 
 interface ShortenOptions {
   sequence: Sequence
+  /** how many of its faults had begun when it broke, where that is known */
+  begun?: number | undefined
   all: Arbitrary<(Move | null)[]>
   mayLose: Target['mayLose']
   /** by `performance.now()` */
@@ -20,6 +22,7 @@ interface ShortenOptions {
  */
 export async function shorten({
   sequence,
+  begun = 0,
   all,
   mayLose,
   untilMs,
@@ -29,32 +32,33 @@ export async function shorten({
   let shortest = sequence
   let tries = 0
   let stopped: unknown
+  const outcomes = new Map([[keyOf(sequence), 'fails']])
   /** Whether it does not fail: nothing that is shorter than it is tried then. */
   const holds = async (shorter: Sequence): Promise<boolean> => {
-    tries += 1
-    try {
-      if (!(await fails(shorter, tries))) return true
-    } catch (error) {
-      stopped = error
-      return true
+    const key = keyOf(shorter)
+    if (!outcomes.has(key)) {
+      if (shorter.length === 0 || signal.aborted || stopped !== undefined || performance.now() >= untilMs) return true
+      tries += 1
+      try {
+        outcomes.set(key, (await fails(shorter, tries)) ? 'fails' : 'holds')
+      } catch (error) {
+        stopped = error
+      }
     }
+    if (outcomes.get(key) !== 'fails') return true
     shortest = shorter
     return false
   }
+  // A run takes minutes, and mostly the last fault before the failure is its cause, or the last two are.
+  for (const faults of [1, 2, begun]) if (!(await holds(sequence.slice(0, begun).slice(-faults)))) break
+
   let last: Promise<boolean> | undefined
-  const property = asyncProperty(all, async moves => {
-    const shorter = fitted(moves, mayLose)
-    if (shorter.length === 0 || signal.aborted || stopped !== undefined) return true
-    // That it fails is known.
-    if (JSON.stringify(shorter) === JSON.stringify(sequence)) return false
-    last = holds(shorter)
-    return last
-  })
-  const padded = [...sequence, ...Array<null>(most - sequence.length).fill(null)]
+  const property = asyncProperty(all, moves => (last = holds(fitted(moves, mayLose))))
+  const padded = [...shortest, ...Array<null>(most - shortest.length).fill(null)]
   await assert(property, {
     numRuns: 1,
     examples: [[padded]],
-    plugins: [skipEqualValues(), interruptAfterTimeLimit(Math.max(0, untilMs - performance.now()))],
+    plugins: [interruptAfterTimeLimit(Math.max(0, untilMs - performance.now()))],
   }).catch((error: unknown) => {
     // That is how it says that something fails, or that the time was over before anything could be tried.
     if (!(error instanceof Error && /^Property (?:failed|interrupted)/.test(error.message))) throw error
@@ -63,4 +67,9 @@ export async function shorten({
   await last
   const isCut = stopped !== undefined || signal.aborted || performance.now() >= untilMs
   return { sequence: shortest, tries, isCut, stopped }
+}
+
+/** The same for sequences that do the same: nothing is waited for before the first fault. */
+function keyOf(sequence: Sequence): string {
+  return JSON.stringify(sequence.map(({ does, to, afterS, forS }, index) => [does, to, index === 0 ? 0 : afterS, forS]))
 }

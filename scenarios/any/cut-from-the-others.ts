@@ -14,8 +14,7 @@ export default {
     await any.expectServed([lost])
 
     story.stage('fault')
-    // If this machine dies, the nodes undo all parts of the cut at the same time.
-    await using cut = await cluster.injectAll(any.cutFromOthers(lost), { for: '30min' })
+    await using cut = await cluster.injectAll(any.cutFromOthers(lost))
     story.stage('observe')
     await any.expectServed([...othersThan(lost, cluster), lost])
     await cut.hold(any.noticed, story.signal)

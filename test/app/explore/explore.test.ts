@@ -7,7 +7,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
 import { rehearse } from '../../../app/catalogue/rehearse.ts'
-import { earliestFirst, explore, tryAll } from '../../../app/explore/explore.ts'
+import { explore, tryAll } from '../../../app/explore/explore.ts'
+import { earliestFirst } from '../../../app/explore/failures.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
 import { Exploration, isKnown } from '../../../app/explore/exploration.ts'
 import { scenarioFile } from '../../../app/explore/scenario-file.ts'
@@ -85,9 +86,30 @@ test('a split takes all nodes: none has another fault meanwhile', () => {
 
 test('what broke first names a failure', () => {
   const verdicts = Object.entries({ pages: [400], untimed: [], holders: [70, 58] })
-  const history = verdicts.map(([check, at]) => ({ type: 'verdict', t: 500, check, at }))
+  const history = [
+    ...[10_000, 10_020, 50_000, 90_000].map(t => ({ type: 'fault', phase: 'requested', t })),
+    ...verdicts.map(([check, at]) => ({ type: 'verdict', t: 500_000, check, at: at.map(s => 1000 * s) })),
+  ]
   const failures = verdicts.map(([check]) => ({ check, why: '' }))
-  expect(earliestFirst(failures, history).map(({ check }) => check)).toEqual(['holders', 'pages', 'untimed'])
+  expect(earliestFirst(failures, history).map(({ check, begun }) => [check, begun])).toEqual([
+    ['holders', 2],
+    ['pages', 3],
+    ['untimed', 3],
+  ])
+})
+
+test('the last faults before a failure are tried first, and nothing twice', async () => {
+  const tried: Sequence[] = []
+  const shortest = await shorten({
+    sequence: [off(0, 3, 3), off(1, 12, 3), cut(0, 30, 3), off(1, 3, 3), off(0, 12, 3), off(1, 12, 3)],
+    begun: 3,
+    all: sequences(['power-off', 'isolation'], 2),
+    mayLose: undefined,
+    untilMs: performance.now() + 60_000,
+    signal: untilEnd(),
+    fails: async shorter => tried.push(shorter) > 0 && shorter.some(({ does }) => does === 'isolation'),
+  })
+  expect([shortest.sequence, tried]).toEqual([[cut(0, 3, 3)], [[cut(0, 30, 3)]]])
 })
 
 test('a real cluster suffers only what its nodes turn out to allow', async () => {
