@@ -7,8 +7,8 @@ const page = readFileSync('docs/known-failures.md', 'utf8')
 const failures = failuresIn(page)
 
 test('each row of the page can be tried', () => {
-  // Two lines are the table's head.
-  expect(failures).toHaveLength(page.split('\n').filter(line => line.startsWith('|')).length - 2)
+  // Two lines are the head of each of its two tables.
+  expect(failures).toHaveLength(page.split('\n').filter(line => line.startsWith('|')).length - 4)
 })
 
 test('a planted defect says of itself what its row says', () => {
@@ -16,7 +16,11 @@ test('a planted defect says of itself what its row says', () => {
     if (defect !== undefined) expect(readDefect(defect)).toMatchObject({ breaks: [check], scenarios: [scenario] })
 })
 
-test('every planted defect of a cluster has its row', () => {
+test('every planted defect of a cluster has its row, but for those that only exploring finds', () => {
   const rows = failures.flatMap(({ defect }) => defect ?? [])
-  expect(rows.toSorted()).toEqual(globSync('clusters/*/defects/*').toSorted())
+  expect(rows.toSorted()).toEqual(
+    globSync('clusters/*/defects/*')
+      .filter(folder => readDefect(folder).scenarios)
+      .toSorted(),
+  )
 })
