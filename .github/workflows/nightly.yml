@@ -35,9 +35,10 @@ jobs:
         timeout-minutes: 170
         run: timeout --signal=INT 160m npx haywire run --target ${{ matrix.system }}-twin --retake 4 --build "${GITHUB_SHA::7}" --out runs/tonight
       - name: Upgrades
+        id: upgrades
         if: ${{ !cancelled() }}
         timeout-minutes: 25
-        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --retake 2 --out runs/upgrades
+        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --retake 2 --build "${GITHUB_SHA::7}" --out runs/upgrades
       # The document shows the product twice, at other addresses and in another version: rows SSM-43 to SSM-45.
       - name: The second demonstration
         if: ${{ !cancelled() && matrix.system == 'ssm' }}
@@ -106,6 +107,13 @@ jobs:
         with:
           name: run-${{ matrix.system }}
           path: runs/tonight
+          retention-days: 7
+      - name: Keep upgrades that did not pass
+        if: ${{ !cancelled() && steps.upgrades.outcome == 'failure' }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: upgrades-${{ matrix.system }}
+          path: runs/upgrades
           retention-days: 7
 
   # Clusters that Haywire has no code for fail as it is known of them, and pass with the better setting.

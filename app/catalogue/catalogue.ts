@@ -127,10 +127,14 @@ export async function requireBounds(names: string[], system: string): Promise<vo
     )
 }
 
-/** What takes the cluster apart comes after what does not; after what leaves none nothing can be run. */
+/**
+ * What takes the cluster apart comes after what does not; after what leaves none nothing can be run. An upgrade
+ * comes after other faults: nodes may keep their new version.
+ */
 function destroyingLast(scenarios: CatalogueEntry[]): CatalogueEntry[] {
   const rank = ({ destroys }: CatalogueEntry): number => [undefined, 'for a while', 'for good'].indexOf(destroys)
-  return scenarios.toSorted((a, b) => rank(a) - rank(b))
+  const upgrades = ({ needs, destroys }: CatalogueEntry): number => Number(!destroys && needs.includes('upgrade'))
+  return scenarios.toSorted((a, b) => rank(a) - rank(b) || upgrades(a) - upgrades(b))
 }
 
 function systemsOf(all: CatalogueEntry[]): string[] {

@@ -3,6 +3,9 @@ import type { Scenario } from '../../harness/scenario.ts'
 import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
 import { systems } from '../../harness/systems/index.ts'
 
+/** Each node may take an hour, and as long again on its way back. */
+const upgradingLimit = '720min'
+
 /** What the file of a scenario exports. */
 export type Exported = Scenario | AnyScenario
 
@@ -13,6 +16,7 @@ export function isForAny(scenario: Pick<Exported, 'id'>): scenario is AnyScenari
 export function perSystem(scenario: Exported): Scenario[] {
   if (!isForAny(scenario)) return [scenario]
   const own = Object.values(systems).flatMap(({ forAny }): Scenario[] => [forAny(scenario) ?? []].flat())
+  if (scenario.needs.includes('upgrade')) return own.map(each => ({ ...each, limit: upgradingLimit }))
   return scenario.befalls === 'one fault after another' ? own.map(withoutSettling) : own
 }
 

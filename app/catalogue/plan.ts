@@ -23,7 +23,7 @@ export async function printPlan(
     if (scenario.destroys)
       say(
         scenario.destroys === 'for good'
-          ? 'It leaves no cluster, and nothing undoes that.'
+          ? `${scenario.needs.includes('upgrade') ? 'The nodes keep their new version' : 'It leaves no cluster'}, and nothing undoes that.`
           : 'It takes the cluster apart, and deploys it anew; one that fails in between leaves none.',
       )
     const refused = await refusedBy(target, scenario)

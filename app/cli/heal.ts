@@ -4,12 +4,12 @@ import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'
 import { removeAbandonedBrowserFolders } from '../../harness/access/browser-folder.ts'
-import { accessTo } from '../../harness/systems/index.ts'
+import { accessTo, faultKinds } from '../../harness/systems/index.ts'
 import { openOwnEngine } from '../../harness/engine/open.ts'
 import { wasKilled } from '../../harness/engine/private.ts'
 import { endOwners, endProcesses, healRun, type HealReport } from '../../harness/leases/heal.ts'
 import { Journal, openLeases } from '../../harness/leases/journal.ts'
-import { faultLimitMs } from '../../harness/leases/limits.ts'
+import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
 import type { Target } from '../../harness/target.ts'
 import { readRunContext } from '../../harness/run-context.ts'
@@ -94,7 +94,8 @@ export async function healRuns(target: string | undefined, say: (line: string) =
 export function healsWithinMs({ contextPath, journalPath }: RegisteredRun): number {
   if (!existsSync(contextPath)) return 0
   const { target } = readRunContext(contextPath)
-  return (openLeases(new Journal(journalPath).read()).length + 1) * faultLimitMs(target)
+  const kinds = openLeases(new Journal(journalPath).read()).map(({ fault }) => faultKinds[fault.kind])
+  return healingLimitMs(kinds, target)
 }
 
 /** What a run has left whose command is gone. */

@@ -11,7 +11,6 @@ import { messageOf } from '../../harness/error-text.ts'
 import { followFacts } from '../../harness/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
-import { faultLimitMs } from '../../harness/leases/limits.ts'
 import { limitFor, type Scenario } from '../../harness/scenario.ts'
 import { Story } from '../../harness/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
@@ -146,8 +145,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   // The body may have been cut off by its limit, by Ctrl-C, or because its verdict stands: healing has a limit of its
   // own.
   story.stage('heal')
-  // One after the other.
-  using healing = limited((leases.open + 1) * faultLimitMs(target))
+  using healing = limited(leases.healingLimitMs)
   leases.close()
   const { left: unhealed, lapsed } = await leases.healAll(healing.signal)
   troubles.push(...lapsed)

@@ -2,13 +2,13 @@
 import { endOfHistory, readHistory } from '../../harness/history.ts'
 import { messageOf } from '../../harness/error-text.ts'
 import { hostTooLate } from '../../harness/checks/reading/host.ts'
-import { upgradeKind } from '../../harness/faults/upgrade.ts'
 import { boundsFor, type Scenario } from '../../harness/scenario.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/reading.ts'
 import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
-import { lackingFor, upgradesForGood } from '../catalogue/capabilities.ts'
+import { lackingFor } from '../catalogue/capabilities.ts'
 import { refusedBy } from '../catalogue/rehearse.ts'
 import { readAll, unwatchedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
@@ -25,8 +25,11 @@ export async function whyNot(
   if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
   const { made: left, leases } = journal.read()
   if (
-    upgradesForGood(context.target, scenario) &&
-    leases.some(({ fault, phase }) => fault.kind === upgradeKind.name && phase !== 'cancelled')
+    scenario.needs.includes('upgrade') &&
+    !('back' in (context.target.upgrade ?? {})) &&
+    leases.some(
+      ({ fault, phase }) => faultKinds[fault.kind]?.effect(fault.parameters) === 'upgraded' && phase !== 'cancelled',
+    )
   )
     return notBegun(scenario, 'skipped', 'an earlier scenario has upgraded the nodes, and there is no way back')
   return scenario.destroys && left.length > 0

@@ -3,12 +3,12 @@
 import { textOf } from '../../harness/error-text.ts'
 import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser.ts'
-import { Cluster } from '../../harness/cluster.ts'
 import { versionOf } from '../../harness/faults/upgrade.ts'
-import { RehearsedStory } from '../../harness/rehearsal.ts'
+import { openHealth } from '../../harness/systems/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { limited } from '../../harness/time/limit.ts'
+import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, lookAsRoot } from './root-look.ts'
 
@@ -73,17 +73,13 @@ export async function lookAt(
     const { upgrade, nodes } = target
     const ofCommands = await Promise.all([
       ...(looks?.(target) ?? []).map(({ key, see }) => look({ what: key }, signal => see(access, signal))),
-      ...(upgrade && 'command' in upgrade
+      ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
         ? nodes.map(({ name: node }) =>
             look({ what: 'upgrade.version', node }, signal => versionOf(node, upgrade.version, { access, signal })),
           )
         : []),
     ])
-    return [
-      ...findings,
-      ...ofCommands,
-      await look({ what: 'health' }, signal => healthOf(target, access, browser, signal)),
-    ]
+    return [...findings, ...ofCommands, await look({ what: 'health' }, signal => healthOf(access, browser, signal))]
   } finally {
     await browser.close()
     await access.close()
@@ -142,27 +138,9 @@ async function lookAtClient(access: Access, signal: AbortSignal): Promise<string
   return found
 }
 
-/** As it is asked before the first fault of a run. */
-async function healthOf(target: Target, access: Access, browser: KeptBrowser, signal: AbortSignal): Promise<string> {
-  const never = (): Promise<never> => Promise.reject(new Error('nothing is done to a cluster that is looked at'))
-  const nothing = (): void => undefined
-  const opened = await systemOf(target).open({
-    cluster: new Cluster(target, access, { inject: never }),
-    story: new RehearsedStory('look', nothing),
-    browser,
-    workload: { acknowledgedOnce: never, unlisted: never },
-    alsoWrite: never,
-    unique: 'look',
-    activeAtFirst: nothing as () => undefined,
-    willMake: nothing,
-    willDestroy: nothing,
-    destroyed: nothing,
-  })
-  try {
-    const { satisfied, observed } = await opened.health(signal)
-    if (!satisfied) throw new Error(observed)
-    return observed
-  } finally {
-    await opened.close()
-  }
+async function healthOf(access: Access, browser: KeptBrowser, signal: AbortSignal): Promise<string> {
+  await using opened = await openHealth(systemOf(access.target), { access, browser })
+  const { satisfied, observed } = await opened.health(signal)
+  if (!satisfied) throw new Error(observed)
+  return observed
 }

@@ -1,5 +1,5 @@
 // How one node of the twin gets another release of the HA suite: by commands such as a user would write. The management VM
-// leaves the node first.
+// leaves the node first, if it can.
 import type { OwnUpgrade } from '../../harness/target.ts'
 import type { Lab } from '../twin.ts'
 import { nodesOf } from './nodes.ts'
@@ -12,7 +12,7 @@ export function upgradeOf(lab: Lab): OwnUpgrade {
   const another = `$(printf '%s\\n' ${nodesOf(lab).join(' ')} | grep -vxm1 $HAYWIRE_NODE)`
   const install = (suite: string): string =>
     [
-      `if pgrep -f '[m]nvm[.]img'; then zsha migrate ${another}; fi`,
+      `if pgrep -f '[m]nvm[.]img'; then zsha migrate ${another} || true; fi`,
       'systemctl stop z consul',
       `${suite} install-here /etc/zstack/config.json`,
       'systemctl start z',

@@ -1,9 +1,8 @@
 // Before a node gets another version its former one is noted, and whatever happens it is brought back in the end.
 import { nameOf, type NodeLike } from '../cluster.ts'
-import type { Fault, FaultKind } from '../fault.ts'
-import { runFor } from '../own-commands.ts'
+import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { OwnUpgrade } from '../target.ts'
-import { undoing, upgradeLimitMs, versionOf } from './upgrade.ts'
+import { install, undoing, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
 
 interface FormerVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
   /** what it runs, from `prepare` on */
@@ -19,7 +18,8 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
   }
 }
 
-export const formerVersionKind: FaultKind<FormerVersion> = {
+/** `untilWhole` comes before each node's turn: the node before it may still be on its way back into the cluster. */
+export const formerVersionKind = (untilWhole: (context: FaultContext) => Promise<void>): FaultKind<FormerVersion> => ({
   name: 'former-version',
   what: 'What a node runs is noted before it is upgraded, and brought back in the end.',
   details: 'Where the node has another version then, the command of the target file restores the former one.',
@@ -35,10 +35,13 @@ export const formerVersionKind: FaultKind<FormerVersion> = {
   prove: async ({ former }, node) => ({ proven: true, evidence: `${node} runs ${former}` }),
 
   async heal({ version, back, former }, node, context) {
+    await untilInstalled(node, back, context)
     // One that was broken off in the middle may say nothing.
     const is = await versionOf(node, version, context).catch(() => undefined)
     context.signal.throwIfAborted()
-    if (is !== former) await runFor(node, 'upgrade.back', back, { ...context, limitMs: upgradeLimitMs })
+    if (is === former) return
+    await untilWhole(context)
+    await install(node, { called: 'back', command: back, version }, context)
   },
 
   async proveHealed({ version, former }, node, context) {
@@ -49,4 +52,4 @@ export const formerVersionKind: FaultKind<FormerVersion> = {
   },
 
   undo: ({ back }, node) => undoing(back, node),
-}
+})

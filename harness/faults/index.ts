@@ -7,7 +7,6 @@ import { diskFullKind } from './disk-full.ts'
 import { diskReadOnlyKind } from './disk-read-only.ts'
 import { diskTrafficKind } from './disk-traffic.ts'
 import { engineDisconnectKind } from './engine-disconnect.ts'
-import { formerVersionKind } from './former-version.ts'
 import { freezeNodeKind } from './freeze-node.ts'
 import { impairLinksKind } from './impair-links.ts'
 import { isolateKind } from './isolate.ts'
@@ -41,7 +40,6 @@ export const generalFaults: FaultKind[] = [
   pauseProcessKind,
   stopServiceKind,
   upgradeKind,
-  formerVersionKind,
   diskFullKind,
   diskReadOnlyKind,
   secondFamilyKind,

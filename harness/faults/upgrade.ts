@@ -49,18 +49,7 @@ export const upgradeKind: FaultKind<Upgrade> = {
 
   async inject({ command, version, back, backwards }, node, context) {
     const [called, wanted] = backwards && back !== undefined ? ['back', back] : ['command', command]
-    try {
-      await runFor(node, `upgrade.${called}`, findable(wanted, context.lease), { ...context, limitMs: upgradeLimitMs })
-    } catch (error) {
-      if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
-      // It boots into its new version, and has taken the connection with it.
-      const answers = async (signal: AbortSignal): Promise<Look<string>> => {
-        const is = await versionOf(node, version, { ...context, signal })
-        return { value: is, satisfied: true, observed: is }
-      }
-      const within = `${bootLimitMs(context.access.target)}ms` as const
-      await eventually(`${node} answers again`, answers, { within, every: '1s', signal: context.signal })
-    }
+    await install(node, { called, command: wanted, version }, context)
   },
 
   prove: ({ version, former }, node, context) =>
@@ -76,11 +65,8 @@ export const upgradeKind: FaultKind<Upgrade> = {
       ),
     ),
 
-  // The command goes on where whoever waited for it is gone: nothing else may be installed meanwhile.
-  async heal({ command, back, backwards }, node, context) {
-    const wanted = backwards ? (back ?? command) : command
-    await runFor(node, 'upgrade', untilEnded(wanted, context.lease), { ...context, limitMs: upgradeLimitMs })
-  },
+  heal: ({ command, back, backwards }, node, context) =>
+    untilInstalled(node, backwards ? (back ?? command) : command, context),
 
   proveHealed: async ({ version }, node, context) => ({
     proven: true,
@@ -95,15 +81,34 @@ export const upgradeKind: FaultKind<Upgrade> = {
         : undoing(back, node),
 }
 
-/** By the lease's name among its arguments it is found in the list of processes. */
-function findable(command: OwnCommand, lease: string): OwnCommand {
-  return changed(command, text => `sh -c ${quote(`${text}\nexit $?`)} haywire-upgrade-${lease}`)
+/** Runs a command that installs a version; `called` is its key below `upgrade`. */
+export async function install(
+  node: string,
+  { called, command, version }: { called: string; command: OwnCommand; version: OwnCommand },
+  context: FaultContext,
+): Promise<void> {
+  // By the lease's name among its arguments it is found in the list of processes.
+  const findable = changed(command, text => `sh -c ${quote(`${text}\nexit $?`)} haywire-upgrade-${context.lease}`)
+  try {
+    await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs })
+  } catch (error) {
+    if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
+    // It boots into its new version, and has taken the connection with it.
+    const answers = async (signal: AbortSignal): Promise<Look<string>> => {
+      const is = await versionOf(node, version, { ...context, signal })
+      return { value: is, satisfied: true, observed: is }
+    }
+    const within = `${bootLimitMs(context.access.target)}ms` as const
+    await eventually(`${node} answers again`, answers, { within, every: '1s', signal: context.signal })
+  }
 }
 
-function untilEnded(command: OwnCommand, lease: string): OwnCommand {
+/** The command of that lease goes on where the process that waited for it is gone: nothing else may be installed meanwhile. */
+export async function untilInstalled(node: string, command: OwnCommand, context: FaultContext): Promise<void> {
   // Written so, the pattern does not find itself.
-  const pattern = `haywire-upgrade[-]${lease}`
-  return changed(command, () => `while grep -qsa ${quote(pattern)} /proc/[0-9]*/cmdline; do sleep 0.2; done`)
+  const pattern = `haywire-upgrade[-]${context.lease}`
+  const waits = changed(command, () => `while grep -qsa ${quote(pattern)} /proc/[0-9]*/cmdline; do sleep 0.2; done`)
+  await runFor(node, 'upgrade', waits, { ...context, limitMs: upgradeLimitMs })
 }
 
 function changed(command: OwnCommand, change: (text: string) => string): OwnCommand {

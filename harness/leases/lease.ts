@@ -9,7 +9,7 @@ import { healLease, noted, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history.ts'
 import type { Journal } from './journal.ts'
-import { faultLimitMs, lookLimitMs, usualLength } from './limits.ts'
+import { faultLimitMs, healingLimitMs, lookLimitMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { limited } from '../time/limit.ts'
 import { identityOf } from '../host/process-identity.ts'
@@ -86,6 +86,15 @@ export class Leases {
   /** How many faults there are, or may be. */
   get open(): number {
     return this.#open.size
+  }
+
+  /** Longest that healing all of them may take, in ms. */
+  get healingLimitMs(): number {
+    const { kinds, access } = this.#options
+    return healingLimitMs(
+      Array.from(this.#open, ({ fault }) => kinds[fault.kind]),
+      access.target,
+    )
   }
 
   /**

@@ -1,5 +1,6 @@
 // How long a node may take to come back, and with that, how long whoever heals it waits.
 import type { Duration } from '../duration.ts'
+import type { FaultKind } from '../fault.ts'
 import type { Effect } from '../history.ts'
 import type { Target } from '../target.ts'
 
@@ -14,6 +15,14 @@ export function bootLimitMs({ power }: Pick<Target, 'power'>): number {
 /** Longest that doing or undoing one fault and proving it may take, in ms: a boot, and what is done before and after it. */
 export function faultLimitMs(target: Pick<Target, 'power'>): number {
   return bootLimitMs(target) + 30_000
+}
+
+/** Longest that undoing faults of these kinds may take, one after the other, in ms. */
+export function healingLimitMs(
+  kinds: readonly (Pick<FaultKind, 'lastsMs'> | undefined)[],
+  target: Pick<Target, 'power'>,
+): number {
+  return kinds.reduce((sum, kind) => sum + faultLimitMs(target) + (kind?.lastsMs ?? 0), faultLimitMs(target))
 }
 
 /**

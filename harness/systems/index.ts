@@ -1,12 +1,17 @@
 // The products that scenarios can be run on, and every kind of fault that a journal may have to be healed with.
 import { openAccess } from '../access/index.ts'
 import type { Access } from '../access.ts'
-import type { FaultKind } from '../fault.ts'
+import { KeptBrowser } from '../access/browser.ts'
+import type { FaultContext, FaultKind } from '../fault.ts'
+import { formerVersionKind } from '../faults/former-version.ts'
 import { generalFaults } from '../faults/index.ts'
+import { patienceMs } from '../scenario.ts'
 import type { Target } from '../target.ts'
+import { eventually, NotObserved } from '../time/eventually.ts'
 import type { Writer } from '../workload.ts'
 import { described } from './described/system.ts'
 import { expressway } from './expressway/system.ts'
+import { openHealth } from './health.ts'
 import { machineReadings } from './machine.ts'
 import type { Reading } from './reading.ts'
 import { ssm } from './ssm/system.ts'
@@ -41,11 +46,29 @@ export function accessTo(target: Target): Access {
 }
 
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(
-  [...Object.values(systems).flatMap(({ faults }) => faults), ...generalFaults.map(unlessFatal)].map(kind => [
-    kind.name,
-    kind,
-  ]),
+  [
+    ...Object.values(systems).flatMap(({ faults }) => faults),
+    ...[...generalFaults, formerVersionKind(untilWhole)].map(unlessFatal),
+  ].map(kind => [kind.name, kind]),
 )
+
+/** A twin that is not whole after that long never will be, in ms. */
+const twinWholeMs = 60_000
+
+/** It does not reject where the cluster never is: what is undone next may be just what keeps it from that. */
+async function untilWhole({ access, signal }: FaultContext): Promise<void> {
+  const { twin, bounds } = access.target
+  const within = `${bounds.convergenceMs ?? (twin ? twinWholeMs : patienceMs)}ms` as const
+  const browser = new KeptBrowser()
+  try {
+    await using opened = await openHealth(systemOf(access.target), { access, browser })
+    await eventually('the cluster is whole', opened.health, { within, every: '1s', signal })
+  } catch (error) {
+    if (!(error instanceof NotObserved)) throw error
+  } finally {
+    await browser.close()
+  }
+}
 
 /** What any node can suffer, but for a product that would not come back from it. */
 function unlessFatal(kind: FaultKind): FaultKind {

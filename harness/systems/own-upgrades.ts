@@ -14,9 +14,6 @@ const oneNode: Duration = '90min'
 /** All of them, there and back. */
 const allNodes: Duration = '1440min'
 
-/** How long a scenario may take that upgrades all nodes. */
-export const upgradingLimit: Duration = '720min'
-
 export function withOwnUpgrades(any: AnyCluster): AnyUpgrades {
   return { ...any, upgrades: new OwnUpgrades(any) }
 }
@@ -82,7 +79,7 @@ function howOn({ name, upgrade }: Target): OwnUpgrade {
   throw new Error(`the target ${name} has no commands that upgrade a node`)
 }
 
-/** For a product that has no way of its own. `consoleIsShell`: whether commands can be run where its administrator logs in. */
+/** For a product that has no way of its own. `consoleIsShell`: its administrator's login takes commands. */
 export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}): Capability<T> {
   const canRun = ({ upgrade, nodes }: Target): boolean =>
     consoleIsShell ||

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from 'vitest'
 import { formerVersion, formerVersionKind } from '../../harness/faults/former-version.ts'
-import { downgrade, upgrade, upgradeKind } from '../../harness/faults/upgrade.ts'
+import { downgrade, upgrade, upgradeKind, upgradeLimitMs } from '../../harness/faults/upgrade.ts'
 import { healRun } from '../../harness/leases/heal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { localShell } from '../local-shell.ts'
@@ -15,7 +15,10 @@ import { limitThatPasses, until } from '../until-end.ts'
 import { faultContract } from './contract.ts'
 
 const node = 'primary-node'
-const kinds = { [upgradeKind.name]: upgradeKind, [formerVersionKind.name]: formerVersionKind }
+/** What the node ran each time that the cluster was waited for. */
+const waited: string[] = []
+const former = formerVersionKind(async () => void waited.push(runs()))
+const kinds = { [upgradeKind.name]: upgradeKind, [former.name]: former }
 const access = new MemoryCluster({ root: localShell })
 const folder = mkdtempSync(join(tmpdir(), 'haywire-upgrade-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -31,7 +34,7 @@ beforeEach(() => writeFileSync(installed, '1\n'))
 
 faultContract({
   title: 'on this host, in place of the node',
-  kind: formerVersionKind,
+  kind: former,
   open: async () => ({ access, fault: formerVersion(node, how) }),
 })
 for (const [title, command] of [
@@ -83,6 +86,18 @@ test('another process waits for an upgrade that is under way, and then brings th
   expect((await healing).left).toEqual([])
   await upgrading.catch(() => undefined)
   expect(runs()).toBe('1')
+})
+
+test('the cluster has time to become whole before a node gets its former version back, and healing has time for both', async () => {
+  waited.length = 0
+  const leases = new Leases({ access, ...runFiles(), kinds })
+  await (await leases.inject(formerVersion(node, how))).heal()
+  expect(waited).toEqual([])
+  await leases.inject(formerVersion(node, how))
+  await leases.inject(upgrade(node, how))
+  expect(leases.healingLimitMs).toBeGreaterThan(2 * upgradeLimitMs)
+  expect((await leases.healAll()).left).toEqual([])
+  expect([waited, runs()]).toEqual([[`2 on ${node}`], '1'])
 })
 
 test('a command that fails leaves nothing to conclude, and neither does one that installs nothing', async () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { tellConclusion } from '../../../reports/index.ts'
 import { labelled, openScreen, type Screen } from '../../../reports/screen.ts'
 import { endText, repeatSummary } from '../../../reports/summary.ts'
+import { upgradesForGood } from '../../catalogue/capabilities.ts'
 import { nameOf, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
@@ -122,7 +123,10 @@ export async function runRepeatedly(
     lanes: asked.lanes,
     retakes: options.retake,
     mayGoOn: ({ target, scenarios }, done) =>
-      handedBack(done, options) && !(target.real && scenarios.some(({ destroys }) => destroys === 'for good')),
+      handedBack(done, options) &&
+      !scenarios.some(
+        scenario => target.real && (scenario.destroys === 'for good' || upgradesForGood(target.real, scenario)),
+      ),
     take,
     clear: async () => void (await Promise.all(lanes.slice(1).map(({ cluster }) => cluster.remove()))),
     signal,

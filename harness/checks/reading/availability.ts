@@ -203,7 +203,7 @@ function placesOf(view: ScenarioView, probe: string, { node }: DoorFacts): strin
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
 }
 
-/** Whether no door of the fault's node can be open: it has no power, is frozen, stopped, upgraded, or out of the clients' reach. */
+/** Whether the doors of the fault's node may be closed: it is off, frozen, stopped, upgraded or out of reach. */
 export function takesDoorAway({ effect }: FaultStory): boolean {
   return ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(effect)
 }

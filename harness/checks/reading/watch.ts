@@ -81,15 +81,16 @@ export function notRunning(view: ScenarioView, node: string, readings: Reading<u
 }
 
 /**
- * While a node had no power, was frozen, cut off or upgraded, and until it is reached again, a probe from outside need not
+ * While a node had no power, was frozen or was cut off, and until it is reached again, a probe from outside need not
  * have looked.
  */
 export function outOfReach(view: ScenarioView, node: string, readings: Reading<unknown>[]): Watch[] {
-  return silenced(view, node, readings, fault => asleep(fault) || unheard(fault) || fault.effect === 'upgraded')
+  return silenced(view, node, readings, fault => asleep(fault) || unheard(fault))
 }
 
 function asleep({ effect }: FaultStory): boolean {
-  return effect === 'off' || effect === 'frozen' || effect === 'restarted'
+  // An upgrade may boot the node.
+  return ['off', 'frozen', 'restarted', 'upgraded'].includes(effect)
 }
 
 function silenced(

@@ -1,7 +1,6 @@
 // How any cluster is judged by scenarios for any cluster: by what its target file lets be seen.
 import type { Scenario } from '../../scenario.ts'
 import type { AnyScenario, Befalling } from '../any-cluster.ts'
-import { upgradingLimit } from '../own-upgrades.ts'
 import { bounds, readGap } from './bounds.ts'
 import type { Described } from './expectations.ts'
 
@@ -58,7 +57,7 @@ export function forAny({ id, title, needs, befalls, body }: AnyScenario): Descri
     covers: [],
     promises: [...always, ...(judged.promises ?? [])],
     bounds: { ...bounds, ...judged.bounds },
-    limit: needs.includes('upgrade') ? upgradingLimit : '30min',
+    limit: '30min',
     needs: [...needs, ...(befalls === 'all nodes are lost' ? [] : ['holder'])],
     uses: ['workload', 'recorder'],
     body,

@@ -116,18 +116,24 @@ export const setup: Setup<DescribedTarget> = {
   },
 }
 
+/** One that runs on some nodes only may be the holder's own. */
 async function servicesRun(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  const { nodes, onNodes } = access.target
-  const names = (onNodes.services ?? []).map(quote).join(' ')
+  const {
+    nodes,
+    onNodes: { services = [] },
+  } = access.target
+  const names = services.map(quote).join(' ')
   const look = `for name in ${names}; do systemctl is-active -q "$name" 2>/dev/null || pidof -x "$name" >/dev/null || echo "$name"; done`
-  const missing = await Promise.all(
+  const lacks = await Promise.all(
     nodes.map(async ({ name }) => {
       const { stdout } = await shellOn(access, name).run(look, { signal })
-      return stdout.trim() === '' ? [] : [`${name}: ${stdout.trim().split('\n').join(', ')}`]
+      return { name, missing: stdout.split('\n').filter(service => service !== '') }
     }),
   )
-  if (missing.flat().length > 0) throw new Error(`these do not run: ${missing.flat().join('; ')}`)
-  return 'they run on each node'
+  const nowhere = services.filter(service => lacks.every(({ missing }) => missing.includes(service)))
+  if (nowhere.length > 0) throw new Error(`these run on no node: ${nowhere.join(', ')}`)
+  const some = lacks.flatMap(({ name, missing }) => (missing.length > 0 ? [`${missing.join(', ')} on ${name}`] : []))
+  return some.length === 0 ? 'they run on each node' : `they run, but for ${some.join('; ')}`
 }
 
 /** Before the first run there may be nothing to list, and `once` has not made it. */

@@ -1,13 +1,12 @@
 // How Expressway is judged by scenarios for any cluster: every peer serves, and the primary holds the configuration.
 import type { AnyScenario, AnyUpgrades, Befalling } from '../any-cluster.ts'
-import { upgradingLimit } from '../own-upgrades.ts'
 import { endpointsAfterAll } from './bounds.ts'
 import { expectToServe } from './endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 import { PeerUpgrades } from './upgrades.ts'
 
-type Judged = Partial<Pick<ExpresswayScenario, 'promises' | 'waived' | 'bounds' | 'destroys' | 'limit'>>
+type Judged = Partial<Pick<ExpresswayScenario, 'promises' | 'waived' | 'bounds' | 'destroys'>>
 
 const ofTwoVersions =
   'peers of two versions copy no configuration, and have the alarm 20008; that this ends with the last upgrade is asserted'
@@ -15,7 +14,6 @@ const upgraded: Judged = {
   promises: ['console-as-documented'],
   waived: { 'joined-peers-keep-up': ofTwoVersions, 'cluster-converges': ofTwoVersions },
   destroys: 'for good',
-  limit: upgradingLimit,
 }
 
 /** Besides what always is. Peers know each other by names, so that a name server that fails parts them. */
@@ -38,9 +36,9 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): Expre
     id,
     {
       ...definition,
-      limit: '30min',
       ...judged,
       covers: [],
+      limit: '30min',
       needs: ['second-peer', ...definition.needs],
       uses: ['sip'],
     },

@@ -1,20 +1,42 @@
 // A peer gets new software by its page, and reboots into it.
 import type { ClusterNode } from '../../cluster.ts'
+import type { SoftwarePackage } from '../../target.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { haveOptionKey } from './factory-reset.ts'
-import { newSoftware } from './faults/new-software.ts'
+import { installByPage, newSoftware } from './faults/new-software.ts'
 import { systemUnit } from './system-unit.ts'
 
 /** With the package of the target; it may be there already. Its pages answer again in the end. */
-export async function upgrade(expressway: Expressway, node: ClusterNode, promised: Promised = {}): Promise<void> {
+export function upgrade(expressway: Expressway, node: ClusterNode, promised: Promised = {}): Promise<void> {
+  const { story } = expressway
+  return expectUpgraded(expressway, node, promised, async ({ file, version }) => {
+    await story.step(`upgrade ${node} to ${version}`, () => installByPage(expressway.pagesOf(node), file, story.signal))
+    await expressway.comesBack(node)
+  })
+}
+
+/** The same where clients are watched meanwhile: as a fault, by which checks know why the peer is away. */
+export function upgradeAsFault(expressway: Expressway, node: ClusterNode): Promise<void> {
+  return expectUpgraded(expressway, node, {}, async software => {
+    const rebooting = await expressway.cluster.inject(newSoftware(node, software), { for: '60min' })
+    await rebooting.heal()
+    await expressway.answers(node)
+  })
+}
+
+/** After `install` the peer has the new version, and all settings of its own. */
+async function expectUpgraded(
+  expressway: Expressway,
+  node: ClusterNode,
+  promised: Promised,
+  install: (software: SoftwarePackage) => Promise<void>,
+): Promise<void> {
   const { cluster, story, patience } = expressway
   const { file = '', version = '' } = cluster.target.upgrade ?? {}
   await haveOptionKey(expressway, node)
   const before = await ownSettings(expressway, node, story.signal)
-  await using rebooting = await cluster.inject(newSoftware(node, { file, version }))
-  await rebooting.heal()
-  await expressway.answers(node)
+  await install({ file, version })
   // What its page shows leads nowhere any more.
   await expressway.pagesOf(node).close()
   await story.expect(`the version of ${node}`, {

@@ -5,7 +5,8 @@ import type { Upgrades } from '../any-cluster.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { expectToServe } from './endpoints-expected.ts'
 import type { Expressway } from './expectations.ts'
-import { upgrade } from './upgrade.ts'
+import { systemUnit } from './system-unit.ts'
+import { upgradeAsFault } from './upgrade.ts'
 
 export class PeerUpgrades implements Upgrades {
   readonly #expressway: Expressway
@@ -28,12 +29,22 @@ export class PeerUpgrades implements Upgrades {
 
   async upgrade(node: ClusterNode): Promise<void> {
     const { cluster, story } = this.#expressway
+    if (this.#upgraded.size === 0) await this.#requireOlder()
     story.stage('fault')
-    await upgrade(this.#expressway, node)
+    await upgradeAsFault(this.#expressway, node)
     this.#upgraded.add(node)
     story.stage('observe')
     await this.expectInTouch()
     await expectToServe(this.#expressway, cluster.nodes)
+  }
+
+  /** Else no two versions would meet. Nothing has been done to the cluster by then. */
+  async #requireOlder(): Promise<void> {
+    const { cluster, story } = this.#expressway
+    const { version } = cluster.target.upgrade ?? {}
+    for (const node of cluster.nodes)
+      if ((await systemUnit(this.#expressway, node, 'Version', story.signal)) === version)
+        throw new Error(`${node} runs ${version} already: \`upgrade\` has to name a newer package`)
   }
 
   /** The product takes no older version. */

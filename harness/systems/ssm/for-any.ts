@@ -1,6 +1,6 @@
 // How SSM On-Prem is judged by scenarios for any cluster: one server serves, the other one stands by.
 import type { AnyScenario, Befalling } from '../any-cluster.ts'
-import { upgradingLimit, withOwnUpgrades } from '../own-upgrades.ts'
+import { withOwnUpgrades } from '../own-upgrades.ts'
 import {
   bothLost,
   convergenceOfTheFailed,
@@ -80,7 +80,7 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): SsmSc
     {
       ...definition,
       ...more,
-      limit: definition.needs.includes('upgrade') ? upgradingLimit : '10min',
+      limit: '10min',
       covers: [],
       promises: [
         ...underLoad.filter(check => !unsettled || !ofPairs.includes(check)),

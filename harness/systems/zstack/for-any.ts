@@ -1,6 +1,6 @@
 // How ZStack's management-node HA is judged by scenarios for any cluster: one node runs the management VM.
 import type { AnyScenario, Befalling } from '../any-cluster.ts'
-import { upgradingLimit, withOwnUpgrades } from '../own-upgrades.ts'
+import { withOwnUpgrades } from '../own-upgrades.ts'
 import { afterBlips, outageWithoutMajority, recoveryGap } from './bounds.ts'
 import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
 
@@ -22,8 +22,7 @@ const promised: Partial<Record<Befalling, Partial<Pick<ZstackScenario, 'promises
 export function forAny({ id, befalls, body, ...definition }: AnyScenario): ZstackScenario | undefined {
   const promises = promised[befalls]
   if (!promises) return undefined
-  const limit = definition.needs.includes('upgrade') ? upgradingLimit : '10min'
-  return zstackScenario(id, { ...definition, ...promises, limit }, zstack => {
+  return zstackScenario(id, { ...definition, ...promises, limit: '10min' }, zstack => {
     const { cluster, story, patience } = zstack
     return body(
       withOwnUpgrades({

@@ -31,7 +31,7 @@ test.each(scenarios.map(scenario => [scenario.id, scenario] as const))(
     const faults = lines.flatMap(line => /^ {2}fault {3}(on .*)$/.exec(line)?.[1] ?? [])
     expect(lines.filter(line => line.startsWith('skipped'))).toEqual([])
     if (scenario.promises.includes('every-fault-proven-and-healed')) expect(faults.length).toBeGreaterThan(0)
-    expect(lines.includes('It leaves no cluster, and nothing undoes that.')).toBe(scenario.destroys === 'for good')
+    expect(lines.some(line => line.endsWith(', and nothing undoes that.'))).toBe(scenario.destroys === 'for good')
     expect(lines.flatMap(line => /^ {2}heal {4}(on .*)$/.exec(line)?.[1] ?? []).toSorted()).toEqual(faults.toSorted())
     expect(lines.filter(line => /^ {10}undo: \S/.test(line))).toHaveLength(faults.length)
     expect(lines.at(-1)).toBe('\nNothing was touched.')

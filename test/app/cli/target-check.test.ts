@@ -173,6 +173,7 @@ test('a cluster that can do the most is told what it still lacks, by the keys of
       "an address called \`data\` on each node (\`addresses\`)",
       "an address called \`storage\` on each node (\`addresses\`)",
       "business VMs that may be stopped (\`businessVms\`)",
+      "commands that upgrade a node, and tell its version (\`upgrade\`)",
       "five nodes (\`nodes\`)",
       "root's login by a key to each node (\`privateKey\` or \`agent\`, in \`ssh\` and \`root\`)",
       "root's login by a key to the management VM (\`privateKey\` or \`agent\`, in \`managementVm.ssh\`)",

@@ -2,7 +2,9 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import type { SoftwarePackage } from '../../../target.ts'
-import { restartedKind } from './restarted.ts'
+import { patienceWith } from '../bounds.ts'
+import type { PeerPages } from '../pages.ts'
+import { proveAway, proveBack } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 
 /** Real machines unpack some gigabytes, in ms. */
@@ -17,27 +19,29 @@ export const newSoftwareKind: FaultKind<SoftwarePackage> = {
   name: 'new-software',
   what: 'A peer is upgraded by its page, with the software package of the target file.',
   details: 'It reboots, and the other peers lose it meanwhile. Nothing brings its former version back.',
-  effect: () => 'off',
+  effect: () => 'upgraded',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
 
-  inject: ({ file }, node, context) =>
-    withPages(node, context, async pages => {
-      await pages.administer(
-        ['Maintenance', 'Upgrade'],
-        [
-          { choose: 'Select the software image file', file },
-          { press: 'Upgrade' },
-          { press: 'Continue with upgrade' },
-          { press: 'Reboot system' },
-        ],
-        context.signal,
-        upgradeLimitMs,
-      )
-    }),
+  inject: ({ file }, node, context) => withPages(node, context, pages => installByPage(pages, file, context.signal)),
 
-  prove: (_parameters, node, context) => restartedKind.prove({}, node, context),
+  prove: (_parameters, node, context) => proveAway(node, patienceWith(context.access.target).whole, context),
   heal: () => Promise.resolve(),
-  proveHealed: (_parameters, node, context) => restartedKind.proveHealed({}, node, context),
+  proveHealed: (_parameters, node, context) => proveBack(node, patienceWith(context.access.target).whole, context),
   undo: ({ version }, node) => `nothing undoes it: ${node} keeps ${version}`,
+}
+
+/** Ends when the peer has been told to reboot. */
+export async function installByPage(pages: PeerPages, file: string, signal: AbortSignal): Promise<void> {
+  await pages.administer(
+    ['Maintenance', 'Upgrade'],
+    [
+      { choose: 'Select the software image file', file },
+      { press: 'Upgrade' },
+      { press: 'Continue with upgrade' },
+      { press: 'Reboot system' },
+    ],
+    signal,
+    upgradeLimitMs,
+  )
 }

@@ -3,7 +3,7 @@
 import { AccessError } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Duration } from '../../../duration.ts'
-import type { Fault, FaultKind } from '../../../fault.ts'
+import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { patienceWith } from '../bounds.ts'
@@ -35,29 +35,26 @@ export const restartedKind: FaultKind<Restarted> = {
     })
   },
 
-  prove: (_parameters, node, { access, signal }) =>
-    proofOf(
-      eventually(`${node} is away`, until => lookWhetherAway(new ExpresswayConsole(access), node, until), {
-        within: goneWithin,
-        signal,
-      }),
-    ),
-
+  prove: (_parameters, node, context) => proveAway(node, goneWithin, context),
   heal: () => Promise.resolve(),
-
-  proveHealed: (_parameters, node, { access, signal }) => {
-    const target = access.target as ExpresswayTarget
-    return proofOf(
-      eventually(
-        `${node} is back`,
-        async until => {
-          const isThere = await showsLogin(node, target, until)
-          return { value: isThere, satisfied: isThere, observed: isThere ? 'it shows its login page' : 'not yet' }
-        },
-        { within: patienceWith(target).outage, every: '100ms', signal },
-      ),
-    )
-  },
-
+  proveHealed: (_parameters, node, context) => proveBack(node, patienceWith(context.access.target).outage, context),
   undo: (_parameters, node) => `wait until ${node} shows its login page`,
+}
+
+export function proveAway(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {
+  const console = new ExpresswayConsole(access)
+  return proofOf(eventually(`${node} is away`, until => lookWhetherAway(console, node, until), { within, signal }))
+}
+
+export function proveBack(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {
+  return proofOf(
+    eventually(
+      `${node} is back`,
+      async until => {
+        const isThere = await showsLogin(node, access.target as ExpresswayTarget, until)
+        return { value: isThere, satisfied: isThere, observed: isThere ? 'it shows its login page' : 'not yet' }
+      },
+      { within, every: '100ms', signal },
+    ),
+  )
 }
