@@ -66,6 +66,8 @@ export interface FaultKind<P = unknown> {
    * where it always is.
    */
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
+  /** for a plan: with what of the target file it is done, where its title does not say that */
+  by?(parameters: P, node: string): string
   /** how a person undoes it by hand; with the target where it is only planned: how it is done may depend on that */
   undo(parameters: P, node: string, lease: string, target?: Target): string
 }

@@ -11,7 +11,7 @@ export type Rehearsed =
   | { does: 'step'; title: string }
   | { does: 'measure'; probe: string; node: string }
   | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'expected' | 'rows' | 'within' | 'for'>)
-  | { does: 'fault'; fault: Fault; undo: string }
+  | { does: 'fault'; fault: Fault; by: string | undefined; undo: string }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration }
 
@@ -64,7 +64,7 @@ export class RehearsedLeases {
     this.#inForce.add(fault)
     const broken = nodesBrokenBy([...this.#inForce], this.#kinds)
     if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken
-    tell({ does: 'fault', fault, undo })
+    tell({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo })
     let healed = false
     const heal = async (): Promise<void> => {
       if (!healed) tell({ does: 'heal', fault })

@@ -68,7 +68,11 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     case 'step':
       return takeStep(state, event, line, paint)
     case 'fault': {
-      const title = oneLine(takeFault(state.faults, event).title)
+      const fault = takeFault(state.faults, event)
+      const title = oneLine(fault.title)
+      // The node keeps its new version: nothing is undone.
+      if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
+        return line(`${paint('cyan', 'over:')} ${title} (${oneLine(event.detail ?? '')})`)
       if (event.phase === 'proven') return line(`${paint('cyan', 'in effect:')} ${title}`)
       return event.phase === 'proven-healed' ? line(`${paint('cyan', 'undone:')} ${title}`) : []
     }

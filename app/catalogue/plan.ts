@@ -26,6 +26,7 @@ export async function printPlan(
           ? `${scenario.needs.includes('upgrade') ? 'The nodes keep their new version' : 'It leaves no cluster'}, and nothing undoes that.`
           : 'It takes the cluster apart, and deploys it anew; one that fails in between leaves none.',
       )
+    for (const [check, why] of Object.entries(scenario.waived ?? {})) say(`${check} is not promised: ${why}`)
     const refused = await refusedBy(target, scenario)
     if (refused) say(`skipped: ${refused}`)
     else await rehearse(target, scenario, rehearsed => lineOf(rehearsed).forEach(say))
@@ -47,7 +48,11 @@ function lineOf(rehearsed: Rehearsed): string[] {
       return [`  expect  ${title}${limit}${rows.length > 0 ? ` [${rows.join(', ')}]` : ''}: ${expected}`]
     }
     case 'fault':
-      return [`  fault   on ${rehearsed.fault.node}: ${rehearsed.fault.title}`, `          undo: ${rehearsed.undo}`]
+      return [
+        `  fault   on ${rehearsed.fault.node}: ${rehearsed.fault.title}`,
+        ...(rehearsed.by === undefined ? [] : [`          by:   ${rehearsed.by}`]),
+        `          undo: ${rehearsed.undo}`,
+      ]
     case 'heal':
       return [`  heal    on ${rehearsed.fault.node}: ${rehearsed.fault.title}`]
     case 'hold':

@@ -108,9 +108,10 @@ async function shortenToScenario(
   { target, out, untilMs, interrupts, screen, record, all, player }: Exploring,
   { name, sequence, failure, played }: { name: string; sequence: Sequence; failure: Failed; played: Played },
 ): Promise<void> {
-  const { check, why, begun } = failure
+  const { check, begun } = failure
   const { mayLose } = target.described
   let last = played
+  screen.say(`${check} failed: it is tried with fewer faults`)
   const shortest = await shorten({
     sequence,
     begun,
@@ -119,10 +120,11 @@ async function shortenToScenario(
     untilMs,
     signal: interrupts.interrupted,
     fails: async (shorter, n) => {
-      screen.say(`${check} failed; shorter: ${say(shorter)}`)
+      screen.say(`shorter: ${say(shorter)}`)
       const again = await player.play(`${name}-${n}`, shorter)
       requireWhole(target, again)
       const isSame = checksOf(again.failures).includes(check)
+      screen.say(`${check} ${isSame ? 'failed' : 'did not fail'} by that`)
       if (isSame) last = again
       return isSame
     },
@@ -138,14 +140,15 @@ async function shortenToScenario(
         tries === 0
           ? `${isCut ? 'There was no time to leave anything out' : 'Nothing could be left out'}.`
           : `It was shortened from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', as many as there was time for' : ''}.`,
-        record.again(file),
+        record.again(relative('.', join(out, file))),
       ],
     }),
   )
   const also = last.failures.filter(other => other.check !== check).map(({ check, why }) => ({ check, why }))
   record.addFound({
     check,
-    why,
+    // With the times of the run that is kept.
+    why: (last.failures.find(same => same.check === check) ?? failure).why,
     ...(also.length > 0 ? { also } : {}),
     sequence: shortest.sequence,
     file,

@@ -2,7 +2,7 @@
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { OwnUpgrade } from '../target.ts'
-import { install, undoing, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
+import { install, sayCommand, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
 
 interface FormerVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
   /** what it runs, from `prepare` on */
@@ -14,7 +14,7 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
     kind: 'former-version',
     node: nameOf(node),
     parameters: { version, back },
-    title: `note what ${nameOf(node)} runs, to bring that back in the end`,
+    title: `let ${nameOf(node)} have another version for a while`,
   }
 }
 
@@ -51,5 +51,5 @@ export const formerVersionKind = (untilWhole: (context: FaultContext) => Promise
       : { proven: false, why: `${node} runs ${is}; before: ${former}` }
   },
 
-  undo: ({ back }, node) => undoing(back, node),
+  undo: ({ back }, node) => sayCommand(back, node),
 })

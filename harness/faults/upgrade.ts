@@ -70,15 +70,17 @@ export const upgradeKind: FaultKind<Upgrade> = {
 
   proveHealed: async ({ version }, node, context) => ({
     proven: true,
-    evidence: `it is done: ${node} runs ${await versionOf(node, version, context)}`,
+    evidence: `${node} runs ${await versionOf(node, version, context)}`,
   }),
+
+  by: ({ command, back = command, backwards }, node) => sayCommand(backwards ? back : command, node),
 
   undo: ({ back, backwards }, node) =>
     back === undefined
       ? `nothing undoes it: ${node} keeps its new version`
       : backwards
         ? `nothing is left to undo on ${node}`
-        : undoing(back, node),
+        : sayCommand(back, node),
 }
 
 /** Runs a command that installs a version; `called` is its key below `upgrade`. */
@@ -126,6 +128,6 @@ export async function versionOf(
   return said.replaceAll(/\s+/g, ' ')
 }
 
-export function undoing(back: OwnCommand, node: string): string {
-  return typeof back === 'string' ? `on ${node}: ${back}` : `here, with HAYWIRE_NODE=${node}: ${back.here}`
+export function sayCommand(command: OwnCommand, node: string): string {
+  return typeof command === 'string' ? `on ${node}: ${command}` : `here, with HAYWIRE_NODE=${node}: ${command.here}`
 }

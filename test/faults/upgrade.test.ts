@@ -63,9 +63,9 @@ test('both versions are told, and the former one comes back', async () => {
   expect(proofs).toEqual([
     `${node} runs 1`,
     `it runs 2 on ${node}; before: 1`,
-    `it is done: ${node} runs 2 on ${node}`,
+    `${node} runs 2 on ${node}`,
     `it runs 1; before: 2 on ${node}`,
-    `it is done: ${node} runs 1`,
+    `${node} runs 1`,
     `${node} runs 1 again`,
   ])
 })

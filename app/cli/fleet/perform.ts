@@ -63,12 +63,14 @@ export async function perform(
     ...(hasRun ? { run: job.words[0] === 'explore' ? own : run } : {}),
     ...(why === '' ? {} : { why }),
     keep() {
-      if (job.words[0] === 'explore' || !existsSync(own)) return
-      // Of a worker that died in the moment between this and the database's word.
-      if (existsSync(run)) renameSync(run, `${own}-before`)
-      renameSync(own, run)
+      if (!existsSync(own)) return
+      if (job.words[0] !== 'explore') {
+        // Of a worker that died in the moment between this and the database's word.
+        if (existsSync(run)) renameSync(run, `${own}-before`)
+        renameSync(own, run)
+      }
       // Others may lie there still.
-      if (readdirSync(hidden).length === 0) rmdirSync(hidden)
+      if (existsSync(hidden) && readdirSync(hidden).length === 0) rmdirSync(hidden)
     },
   }
 }

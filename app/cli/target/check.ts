@@ -139,11 +139,12 @@ function reachNow({ runs, skipped, promises }: Reach, broken: string[]): Reach {
 /** As a run could use it now. */
 function withoutBroken(target: Target, findings: Finding[]): Target {
   const broken = (what: Finding['what']): boolean => findings.some(finding => !finding.works && finding.what === what)
-  const { power, client, ...rest } = target
+  const { power, client, upgrade, ...rest } = target
   return withPrograms(
     {
       ...rest,
       ...(power === undefined || broken('power') ? {} : { power }),
+      ...(upgrade === undefined || broken('upgrade.version') ? {} : { upgrade }),
       ...(client === undefined || broken('client') ? {} : { client }),
     },
     programsOn(findings),

@@ -28,6 +28,7 @@ export const newSoftwareKind: FaultKind<SoftwarePackage> = {
   prove: (_parameters, node, context) => proveAway(node, patienceWith(context.access.target).whole, context),
   heal: () => Promise.resolve(),
   proveHealed: (_parameters, node, context) => proveBack(node, patienceWith(context.access.target).whole, context),
+  by: ({ file }) => `Maintenance > Upgrade, with ${file}`,
   undo: ({ version }, node) => `nothing undoes it: ${node} keeps ${version}`,
 }
 
