@@ -276,3 +276,42 @@ test('console and page may call the peers otherwise, and need not list the peer 
     'and by both': 'pass',
   })
 })
+
+test('what a peer lacks is lost, unless the scenario ended while it had another version than the primary', () => {
+  const check = 'no-acknowledged-setting-lost'
+  const op = (s: number, f: string, node: string, value: unknown): HistoryEvent[] =>
+    (['invoke', 'ok'] as const).map((phase, n) => ({
+      t: 1000 * s + n,
+      type: 'op',
+      id: s,
+      client: 'a',
+      f,
+      node,
+      phase,
+      value,
+    }))
+  const after = (upgraded: string[], onPrimary = ['one']): string => {
+    const faults = upgraded.map((node, n): Fault => ({
+      fault: `new-${node}`,
+      effect: 'upgraded',
+      node,
+      from: 20 + 10 * n,
+      to: 25 + 10 * n,
+    }))
+    const ops = [
+      ...op(5, 'set', 'expc01', 'one'),
+      ...op(70, 'get', 'expc01', onPrimary),
+      ...op(71, 'get', 'expc02', []),
+    ]
+    return verdicts(check, inOrder([...frame({ nodes, faults, until, promises: [check], bounds }), ...ops])).replace(
+      /:.*/s,
+      '',
+    )
+  }
+  expect([after([]), after(['expc01']), after(['expc01'], []), after(nodes)]).toEqual([
+    'fail',
+    'unknown',
+    'fail',
+    'fail',
+  ])
+})

@@ -27,6 +27,7 @@ import { alarmsComeOnce } from './alarms-come-once.ts'
 import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-served.ts'
 import { joinedPeersKeepUp } from './joined-peers-keep-up.ts'
 import { runningCallsGoOn } from './running-calls-go-on.ts'
+import { unlessOfTwoVersions } from './two-versions.ts'
 import { complaintOf, consolesOf, gapMs, lostBy, pagesAreRead, pagesOf, surfacesOf } from './readings.ts'
 
 const door = 'a peer'
@@ -50,13 +51,15 @@ export const expresswayChecks: Check[] = [
   endpointsAreServed,
   endpointsStayRegistered,
   runningCallsGoOn,
-  nothingAcknowledgedLost({
-    name: 'no-acknowledged-setting-lost',
-    statement:
-      'Every setting that the primary acknowledged is on every peer at the end, exactly once; no refused one is.',
-    writes: settings,
-    readers: nodesOf,
-  }),
+  unlessOfTwoVersions(
+    nothingAcknowledgedLost({
+      name: 'no-acknowledged-setting-lost',
+      statement:
+        'Every setting that the primary acknowledged is on every peer at the end, exactly once; no refused one is.',
+      writes: settings,
+      readers: nodesOf,
+    }),
+  ),
   noWriteFails(settings),
   outageShorterThanBound({
     statement: 'A peer that was away serves again within the bound, by TCP and HTTPS.',

@@ -1,0 +1,22 @@
+// A scenario that ends in the middle of an upgrade leaves peers of two versions, which copy nothing: what the others lack
+// then is not lost, and only the primary's word counts.
+import type { Check, ScenarioView } from '../../../check.ts'
+import { nodesOf } from '../../../checks/reading/evidence.ts'
+import { faultsOf } from '../../../checks/reading/faults.ts'
+import { settings } from '../writes.ts'
+
+export function unlessOfTwoVersions(check: Check): Check {
+  return {
+    ...check,
+    judge: view => check.judge(withoutCopies(view)),
+    measure: view => check.measure?.(withoutCopies(view)) ?? {},
+  }
+}
+
+function withoutCopies(view: ScenarioView): ScenarioView {
+  const upgraded = faultsOf(view).flatMap(({ effect, node }) => (effect === 'upgraded' ? [node] : []))
+  const [primary] = upgraded
+  if (primary === undefined || nodesOf(view).every(node => upgraded.includes(node))) return view
+  const events = view.events.filter(event => event.type !== 'op' || event.f !== settings.read || event.node === primary)
+  return { ...view, events }
+}
