@@ -45,13 +45,15 @@ export interface Look extends Sight {
 
 type Calm = { from: number; to: number }
 
+const name = 'cluster-converges'
+
 export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   const applies = (view: ScenarioView): boolean =>
     boundOf(view, 'convergenceMs') !== undefined &&
     evidenceOf(view).samples.has(facts.probe) &&
     evidenceOf(view).faults.length > 0
   return {
-    name: 'cluster-converges',
+    name,
     statement: facts.statement,
     bounds: ['convergenceMs'],
     timed: true,
@@ -61,15 +63,18 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
       const bound = boundOf(view, 'convergenceMs')
       if (!bound) return unknown(noBound('convergenceMs'))
       const { nodes, others, odd } = facts.looks(view)
-      const healed = healedIn(view, nodes)
       const judged = judgeCalms(view, facts, bound)
+      // Where it is asserted and not promised, the next fault may come before the cluster is whole.
+      const { promises } = view.begin ?? {}
+      const due = Array.isArray(promises) && !promises.includes(name) ? judged.slice(-1) : judged
+      const healed = due.map(({ calm }) => calm)
       const lookedAtTheEnd = (readings: Reading<unknown>[], limitMs: number): boolean =>
         healed.every(calm =>
           readings.some(
             ({ t, value }) => value !== undefined && t <= calm.to && t >= Math.max(calm.from, calm.to - limitMs),
           ),
         )
-      const slowest = judged.flatMap(({ tookMs }) => tookMs ?? []).sort((a, b) => b - a)[0] ?? 0
+      const slowest = due.flatMap(({ tookMs }) => tookMs ?? []).sort((a, b) => b - a)[0] ?? 0
       return conclude({
         broken: judged.flatMap(({ broken }) => broken),
         missing: [
@@ -81,7 +86,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
           ...others
             .filter(({ places, limitMs }) => !places.some(readings => lookedAtTheEnd(readings, limitMs)))
             .map(({ absent }) => finding(`${absent} at the end of each time without a fault`)),
-          ...judged.flatMap(({ missing }) => missing),
+          ...due.flatMap(({ missing }) => missing),
         ],
         seen: () =>
           finding(

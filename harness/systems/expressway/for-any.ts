@@ -8,8 +8,7 @@ import { PeerUpgrades } from './upgrades.ts'
 
 type Judged = Partial<Pick<ExpresswayScenario, 'promises' | 'waived' | 'bounds' | 'destroys'>>
 
-const ofTwoVersions =
-  'peers of two versions copy no configuration, and have the alarm 20008; that this ends with the last upgrade is asserted'
+const ofTwoVersions = 'peers of two versions copy no configuration, as their alarm 20008 says'
 const upgraded: Judged = {
   promises: ['console-as-documented'],
   waived: { 'joined-peers-keep-up': ofTwoVersions, 'cluster-converges': ofTwoVersions },

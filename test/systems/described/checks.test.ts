@@ -97,3 +97,14 @@ test('a service that moves between two questions is whole all the same', () => {
     verdict: 'pass',
   })
 })
+
+test('a fault may come before the cluster is whole again, unless that is promised', () => {
+  const again = [...fault(28, 'again', 'isolate', 'n1'), ...heal(32, 'again', 'isolate', 'n1')]
+  const words = ['n1', 'n2'].flatMap(node =>
+    looks(0, 50, 2000, s => look(s, 'word', { holds: node === 'n2', whole: s < 10 || s > 35 }, { node, tookMs: 50 })),
+  )
+  const view = viewOf(['majority'], cut, again, door(0, 50), words)
+  const check = describedChecks.find(({ name }) => name === 'cluster-converges')
+  const promising = (promises: string[]) => check?.judge({ ...view, begin: { t: 0, promises } as never }).verdict
+  expect([promising(['cluster-converges']), promising([])]).toEqual(['unknown', 'pass'])
+})
