@@ -1,4 +1,5 @@
-// What failed in a sequence, and when: that tells which check to begin with, and which faults came too late to be its cause.
+// What failed in a sequence, and when: that tells which check to begin with, and which faults came too late
+// to be its cause.
 import type { HistoryEvent } from '../../harness/history.ts'
 import type { Failure } from '../../reports/run-file.ts'
 

@@ -1,5 +1,5 @@
-// How one node of the twin gets another release of the HA suite: by commands such as a user would write. The management VM
-// leaves the node first, if it can.
+// How one node of the twin gets another release of the HA suite: by commands such as a user would write.
+// The management VM leaves the node first, if it can.
 import type { OwnUpgrade } from '../../harness/target.ts'
 import type { Lab } from '../twin.ts'
 import { nodesOf } from './nodes.ts'

@@ -105,7 +105,7 @@ export async function install(
   }
 }
 
-/** The command of that lease goes on where the process that waited for it is gone: nothing else may be installed meanwhile. */
+/** That lease's command outlives the process that waited for it: nothing else may be installed meanwhile. */
 export async function untilInstalled(node: string, command: OwnCommand, context: FaultContext): Promise<void> {
   // Written so, the pattern does not find itself.
   const pattern = `haywire-upgrade[-]${context.lease}`

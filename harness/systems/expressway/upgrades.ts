@@ -1,5 +1,5 @@
-// Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing, and say so
-// by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
+// Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing,
+// and say so by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
 import type { ClusterNode } from '../../cluster.ts'
 import type { Upgrades } from '../any-cluster.ts'
 import { expectGreen } from './clustering-shown.ts'

@@ -1,5 +1,5 @@
-// A scenario that ends in the middle of an upgrade leaves peers of two versions, which copy nothing: what the others lack
-// then is not lost, and only the primary's word counts.
+// A scenario that ends in the middle of an upgrade leaves peers of two versions, which copy nothing: what the others
+// lack then is not lost, and only the primary's word counts.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { nodesOf } from '../../../checks/reading/evidence.ts'
 import { faultsOf } from '../../../checks/reading/faults.ts'
