@@ -66,14 +66,11 @@ def piece(size):
     return taken
 
 
-def hold(percent):
-    # Should the memory run out all the same, the kernel ends this process, and nobody else's.
-    with open('/proc/self/oom_score_adj', 'w') as score:
-        score.write('1000')
+def hold(percent, keeper):
     # What is swapped out takes no memory from anybody. Not everybody may forbid that.
     ctypes.CDLL(None).mlockall(3)
     held = []
-    while True:
+    while os.getppid() == keeper:
         left, total, _ = memory()
         wanted = total * percent // 100
         size = LARGE if left > wanted + 2 * LARGE else SMALL
@@ -85,7 +82,19 @@ def hold(percent):
             time.sleep(0.05)
 
 
+def keep(percent):
+    """Others may need memory faster than it is given back. The kernel ends who holds it then, and another one follows."""
+    with open('/proc/self/oom_score_adj', 'w') as score:
+        score.write('1000')
+    keeper = os.getpid()
+    while os.fork():
+        os.wait()
+        time.sleep(0.5)
+    hold(percent, keeper)
+    sys.exit()
+
+
 if len(sys.argv) > 1:
-    hold(int(sys.argv[1]))
+    keep(int(sys.argv[1]))
 left, total, own = memory()
 print('%d %d %s' % (left // MIB, total // MIB, 'own' if own else 'shared'))

@@ -45,7 +45,7 @@ export const lessMemoryKind: FaultKind<LessMemory> = {
   name: 'less-memory',
   what: 'A neighbour on the node takes its memory, until little is left.',
   details:
-    'A process holds it and has written to all of it. It gives back what others need beyond half of what was left, and the kernel would end it first. A container without a limit has the memory of its host, which is never taken.',
+    'A process holds it and has written to all of it. It gives back what others need beyond half of what was left, and the kernel would end it first; another one then takes its place. A container without a limit has the memory of its host, which is never taken.',
   needs: ['root-shell', 'python', 'own-memory'],
 
   async prepare({ percent }, node, context) {

@@ -18,9 +18,9 @@ export function endProgram(lease: string): string {
   return `pkill -f ${called(lease)} || :`
 }
 
-/** Shell commands that print its process's number; nothing where it does not run. */
+/** Shell commands that print the number of its newest process; nothing where it does not run. */
 export function findProgram(lease: string): string {
-  return `pgrep -o -f ${called(lease)} || :`
+  return `pgrep -n -f ${called(lease)} || :`
 }
 
 /** For people. */

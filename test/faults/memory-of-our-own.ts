@@ -1,7 +1,8 @@
 // A control group with little memory, in which our own commands run: all of it can be taken, and the host does not notice.
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, rmdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { vi } from 'vitest'
 import type { Shell } from '../../harness/access.ts'
 
 const cgroups = '/sys/fs/cgroup'
@@ -18,12 +19,11 @@ export class MemoryOfOurOwn {
     const path = join(root, `haywire-test-${process.pid}`)
     try {
       mkdirSync(path)
-      const memory = new MemoryOfOurOwn(path)
       try {
         writeFileSync(join(path, limit), String(mib * 2 ** 20))
-        return memory
+        return new MemoryOfOurOwn(path)
       } catch (error) {
-        memory.end()
+        rmdirSync(path)
         throw error
       }
     } catch (error) {
@@ -47,7 +47,9 @@ export class MemoryOfOurOwn {
     stream: () => Promise.reject(new Error('no streams')),
   }
 
-  end(): void {
+  /** A process that has ended stays in the group until its memory is free. */
+  async end(): Promise<void> {
+    await vi.waitUntil(() => readFileSync(join(this.#path, 'cgroup.procs'), 'utf8') === '', { timeout: 10_000 })
     rmdirSync(this.#path)
   }
 }

@@ -1,5 +1,5 @@
 // Neighbours that take memory or the disk keep the contract of faults, and take nothing that a node cannot spare.
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
@@ -7,6 +7,7 @@ import type { Shell } from '../../harness/access.ts'
 import type { FaultContext } from '../../harness/fault.ts'
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk-traffic.ts'
 import { lessMemory, lessMemoryKind } from '../../harness/faults/less-memory.ts'
+import { findProgram } from '../../harness/faults/own-program.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { localShell } from '../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../memory-cluster.ts'
@@ -68,6 +69,23 @@ print(len(held))"`
     })
   },
 )
+
+test.skipIf(noMemory !== undefined)('a neighbour that the kernel has ended is followed by another one', async () => {
+  const access = inMemory()
+  const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': lessMemoryKind } })
+  await using taking = await leases.inject(lessMemory('primary-node', 20))
+  const holder = async () => Number((await access.root('primary-node').run(findProgram(taking.id))).stdout)
+  const first = await holder()
+  process.kill(first, 'SIGKILL')
+  await expect.poll(() => existsSync(`/proc/${first}`), { timeout: 10_000 }).toBe(false)
+  expect(
+    await lessMemoryKind.prove({ percent: 20, totalMiB: 384 }, 'primary-node', {
+      ...context(access),
+      lease: taking.id,
+    }),
+  ).toMatchObject({ proven: true })
+  expect(await holder()).not.toBe(first)
+})
 
 const [, old] = pythons
 test.skipIf(noMemory !== undefined || old?.program === undefined)(
