@@ -6,6 +6,7 @@ import { conclude, finding, type Finding } from './reading/findings.ts'
 import type { HeldBy } from './reading/holders.ts'
 import { spansOf, takeoversIn, type Span, type Takeover } from './reading/roles.ts'
 import { atTime, boundOf } from './reading/say.ts'
+import { thawsOf, type Thaw } from './reading/thaws.ts'
 import type { Watch } from './reading/watch.ts'
 
 /** A takeover that a fault set off may end after its heal, by as much as a cluster needs to settle, in ms. */
@@ -34,13 +35,13 @@ export function noAutomaticFailback(facts: FailbackFacts): Check {
   return {
     name: 'no-automatic-failback',
     statement,
-    bounds: ['convergenceMs'],
+    bounds: ['convergenceMs', 'letGoMs'],
     // A holder without processor time is lost to another, and rightly.
     timed: true,
     applies: view => evidenceOf(view).samples.has('flight') && evidenceOf(view).faults.length > 0,
     judge(view) {
       const { held, limitMs, missing } = facts.holders(view)
-      const spans = spansOf(held, limitMs)
+      const spans = withoutWaking(spansOf(held, limitMs), thawsOf(view))
       const faults = faultsOf(view)
       const takeovers = takeoversIn(spans)
       const graceMs = boundOf(view, 'convergenceMs')?.limit ?? settleMs
@@ -69,6 +70,15 @@ export function noAutomaticFailback(facts: FailbackFacts): Check {
       })
     },
   }
+}
+
+/** A node that is thawed, and lets go in time while another one holds on, has taken nothing back. */
+function withoutWaking(spans: Span[], thaws: Thaw[]): Span[] {
+  return spans.filter(
+    ({ node, first, last }) =>
+      !thaws.some(thaw => thaw.node === node && first.t >= thaw.from && last.end <= thaw.to) ||
+      !spans.some(other => other.first.t < first.t && other.last.end > last.end),
+  )
 }
 
 /**

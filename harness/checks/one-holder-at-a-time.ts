@@ -2,13 +2,14 @@
 // outside. One that was frozen needs a moment to know.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../duration.ts'
-import { evidenceOf, isRecord, readingsOf } from './reading/evidence.ts'
-import { faultsOf, sinceFault } from './reading/faults.ts'
+import { evidenceOf } from './reading/evidence.ts'
+import { sinceFault } from './reading/faults.ts'
 import { conclude, finding, type Finding } from './reading/findings.ts'
 import type { HeldBy } from './reading/holders.ts'
 import { overlapsOf, type Overlap } from './reading/roles.ts'
-import { boundOf, fromTo, listed } from './reading/say.ts'
+import { fromTo, listed } from './reading/say.ts'
 import { countBelow } from './reading/sorted.ts'
+import { thawsOf, type Thaw } from './reading/thaws.ts'
 
 export interface HolderFacts {
   name: string
@@ -111,32 +112,6 @@ export function oneHolderAtATime(facts: HolderFacts): Check {
       })
     },
   }
-}
-
-interface Thaw {
-  node: string
-  from: number
-  to: number
-}
-
-/**
- * Nothing fences a node that was frozen: for as long as its bound says, it may believe that no time has passed. It may
- * never acknowledge anything meanwhile.
- */
-function thawsOf(view: ScenarioView): Thaw[] {
-  const letGoMs = boundOf(view, 'letGoMs')?.limit ?? 0
-  return faultsOf(view)
-    .filter(({ effect }) => effect === 'frozen')
-    .map(({ node, began, phases }) => {
-      const from = phases.proven ?? began
-      // Its own first word after the freeze says when it woke, whoever woke it; nothing is excused of one that never
-      // spoke again. Its records are fetched in the end.
-      const awake =
-        readingsOf(view, { probe: 'flight', node }, value => (isRecord(value) ? value : undefined)).readings.find(
-          ({ t, value }) => value !== undefined && t > from,
-        )?.t ?? (view.end ? from : Infinity)
-      return { node, from, to: Math.min(phases.healed ?? Infinity, awake) + letGoMs }
-    })
 }
 
 function pairs(view: ScenarioView, overlaps: Overlap[], expected: string, what: string): Finding[] {

@@ -89,6 +89,19 @@ test('without a promise of its owner a service may go home', () => {
   expect(describedChecks.find(({ name }) => name === 'no-automatic-failback')?.needs).toContain('no-failback')
 })
 
+test('a thawed node has taken the service back only where the other one gives way', () => {
+  const freeze = [...fault(10, 'freeze', 'freeze-node', 'n1'), ...heal(30, 'freeze', 'freeze-node', 'n1')]
+  const verdict = (first: (seconds: number) => boolean, second: (seconds: number) => boolean) => {
+    const woken = [...record('n1', 0, 10, () => true), ...record('n1', 30, 60, first)]
+    const view = viewOf(['majority'], freeze, woken, record('n2', 0, 60, second))
+    const check = describedChecks.find(({ name }) => name === 'no-automatic-failback')
+    return check?.judge({ ...view, bounds: { ...view.bounds, letGoMs: 60_000 } }).verdict
+  }
+  const untilItKnows = (seconds: number) => seconds < 31
+  expect(verdict(untilItKnows, seconds => seconds > 14)).toBe('pass')
+  expect(verdict(Boolean, seconds => seconds > 14 && untilItKnows(seconds))).toBe('fail')
+})
+
 test('a service that moves between two questions is whole all the same', () => {
   const word = (node: string, holds: (seconds: number) => boolean) =>
     looks(0, 40, 2000, seconds => look(seconds, 'word', { holds: holds(seconds), whole: true }, { node, tookMs: 50 }))

@@ -38,8 +38,8 @@ export const describedChecks: Check[] = [
     oneHolderAtATime({
       name: 'one-holder-at-a-time',
       statement: 'At most one node holds the service at any moment, by the nodes and to clients.',
-      holder: 'holder of the service',
-      witnesses: view => doorsIn(view).map(({ name }) => `${name}-tcp`),
+      holder: 'holder',
+      witnesses: view => [...new Set(doorsIn(view).map(({ name }) => `${name}-tcp`))],
       door,
       applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
       claimed(view) {

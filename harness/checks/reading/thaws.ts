@@ -1,0 +1,31 @@
+// When a node that was frozen cannot know yet what has happened meanwhile.
+import type { ScenarioView } from '../../check.ts'
+import { isRecord, readingsOf } from './evidence.ts'
+import { faultsOf } from './faults.ts'
+import { boundOf } from './say.ts'
+
+export interface Thaw {
+  node: string
+  from: number
+  to: number
+}
+
+/**
+ * Nothing fences a node that was frozen: for as long as its bound says, it may believe that no time has passed. It may
+ * never acknowledge anything meanwhile.
+ */
+export function thawsOf(view: ScenarioView): Thaw[] {
+  const letGoMs = boundOf(view, 'letGoMs')?.limit ?? 0
+  return faultsOf(view)
+    .filter(({ effect }) => effect === 'frozen')
+    .map(({ node, began, phases }) => {
+      const from = phases.proven ?? began
+      // Its own first word after the freeze says when it woke, whoever woke it; nothing is excused of one that never
+      // spoke again. Its records are fetched in the end.
+      const awake =
+        readingsOf(view, { probe: 'flight', node }, value => (isRecord(value) ? value : undefined)).readings.find(
+          ({ t, value }) => value !== undefined && t > from,
+        )?.t ?? (view.end ? from : Infinity)
+      return { node, from, to: Math.min(phases.healed ?? Infinity, awake) + letGoMs }
+    })
+}
