@@ -7,7 +7,7 @@ import { decoded } from '../../harness/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { againCommand } from '../run/again.ts'
 import type { ScenarioVerdict } from '../scenario/result.ts'
-import { encounters, sequenceSchema, type Sequence } from './sequence.ts'
+import { contains, encounters, sequenceSchema, type Sequence } from './sequence.ts'
 
 const schema = z.object({
   seed: z.int(),
@@ -155,12 +155,8 @@ function read(path: string): Kept {
 
 /** All faults of one that was found are among its own, in that order, and the same check failed by them. */
 export function isKnown(sequence: Sequence, check: string, found: readonly Found[]): boolean {
-  return found.some(known => {
-    let next = 0
-    for (const { does, to } of sequence) {
-      const wanted = known.sequence[next]
-      if (wanted?.does === does && wanted.to === to) next += 1
-    }
-    return [known, ...(known.also ?? [])].some(failed => failed.check === check) && next === known.sequence.length
-  })
+  return found.some(
+    known =>
+      [known, ...(known.also ?? [])].some(failed => failed.check === check) && contains(sequence, known.sequence),
+  )
 }

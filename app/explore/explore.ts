@@ -1,8 +1,6 @@
-// Tries sequences of faults that nobody has written, each where most is new; what fails is shortened until nothing can be
-// left out.
+// Tries sequences of faults that nobody has written; what fails is shortened until nothing can be left out.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { sample } from 'fast-check'
 import { textOf } from '../../harness/error-text.ts'
 import { readHistory } from '../../harness/history.ts'
 import { plain } from '../../reports/redact.ts'
@@ -18,17 +16,13 @@ import type { Interrupts } from '../run/interrupts.ts'
 import { runOn } from '../run/run-on.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
-import { kindsFor } from './kinds.ts'
+import { choose } from './choose.ts'
+import { kindsFor, type KindName } from './kinds.ts'
 import { Exploration, isKnown } from './exploration.ts'
-import { earliestFirst, type Failed } from './failures.ts'
+import { earliestFirst, failuresOf, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
-import { encounters, fitted, say, scheduleOf, sequences, type Sequence } from './sequence.ts'
+import { say, sequences, type Sequence } from './sequence.ts'
 import { shorten } from './shorten.ts'
-
-/** Of so many sequences the one is taken that has most of what was not seen yet. */
-const candidates = 200
-/** Between the seeds of two turns, so that two explorations with seeds beside each other try other sequences. */
-const farApart = 7919
 
 interface ExploreOptions {
   target: OpenTarget
@@ -63,7 +57,7 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
   })
   try {
     const all = sequences(possible, described.nodes.length)
-    await tryAll({ ...options, record, all, player: new Player(options) })
+    await tryAll({ ...options, record, possible, all, player: new Player(options) })
     record.end(interrupts.interrupted.aborted ? 'interrupted' : undefined)
     return { record }
   } catch (stopped) {
@@ -74,22 +68,19 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
 
 interface Exploring extends ExploreOptions {
   record: Exploration
-  /** every sequence that can be done to the target */
+  /** the faults that can be done to the target, and every sequence of them */
+  possible: readonly KindName[]
   all: ReturnType<typeof sequences>
   player: Pick<Player, 'play'>
 }
 
 /** Until the time is over. */
 export async function tryAll(exploring: Exploring): Promise<void> {
-  const { target, untilMs, interrupts, screen, record, all, player } = exploring
+  const { target, untilMs, interrupts, screen, record, possible, all, player } = exploring
   const { mayLose } = target.described
   while (performance.now() < untilMs && !interrupts.interrupted.aborted) {
     const turn = record.kept.tried.length
-    const sampled = await sample(all, { seed: record.kept.seed + turn * farApart, numRuns: candidates })
-    const sequence = newest(
-      sampled.map(moves => fitted(moves, mayLose)),
-      record.seen,
-    )
+    const sequence = await choose({ record, possible, all, mayLose })
     if (!sequence) continue
     const name = `${record.kept.seed}-${turn + 1}`
     screen.say(`${turn + 1}: ${say(sequence)}`)
@@ -108,10 +99,16 @@ async function shortenToScenario(
   { target, out, untilMs, interrupts, screen, record, all, player }: Exploring,
   { name, sequence, failure, played }: { name: string; sequence: Sequence; failure: Failed; played: Played },
 ): Promise<void> {
-  const { check, begun } = failure
+  const { begun } = failure
+  // Of the promises that broke by the same faults, not each breaks every time.
+  const together = played.failures.filter(
+    other => other === failure || (other.begun === begun && !isKnown(sequence, other.check, record.kept.found)),
+  )
+  const brokeAgain = ({ failures }: Played): Failed | undefined =>
+    together.flatMap(({ check }) => failures.filter(same => same.check === check))[0]
   const { mayLose } = target.described
   let last = played
-  screen.say(`${check} failed: it is tried with fewer faults`)
+  screen.say(`${checksOf(together).join(' and ')} failed: it is tried with fewer faults`)
   const shortest = await shorten({
     sequence,
     begun,
@@ -123,12 +120,14 @@ async function shortenToScenario(
       screen.say(`shorter: ${say(shorter)}`)
       const again = await player.play(`${name}-${n}`, shorter)
       requireWhole(target, again)
-      const isSame = checksOf(again.failures).includes(check)
-      screen.say(`${check} ${isSame ? 'failed' : 'did not fail'} by that`)
-      if (isSame) last = again
-      return isSame
+      const same = brokeAgain(again)
+      screen.say(same ? `${same.check} failed by that` : 'that did not show it')
+      if (same) last = again
+      return same !== undefined
     },
   })
+  // With the times of the run that is kept.
+  const { check, why } = brokeAgain(last) ?? failure
   const file = `${check}-${name}.ts`
   const { tries, isCut } = shortest
   writeFileSync(
@@ -144,11 +143,12 @@ async function shortenToScenario(
       ],
     }),
   )
-  const also = last.failures.filter(other => other.check !== check).map(({ check, why }) => ({ check, why }))
+  const also = [...last.failures, ...together.filter(other => !checksOf(last.failures).includes(other.check))]
+    .filter(other => other.check !== check)
+    .map(({ check, why }) => ({ check, why }))
   record.addFound({
     check,
-    // With the times of the run that is kept.
-    why: (last.failures.find(same => same.check === check) ?? failure).why,
+    why,
     ...(also.length > 0 ? { also } : {}),
     sequence: shortest.sequence,
     file,
@@ -167,21 +167,6 @@ const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => c
 function requireWhole({ real }: OpenTarget, { verdict, why }: Pick<ScenarioResult, 'verdict' | 'why'>): void {
   if (real && (verdict === 'unhealed' || verdict === 'unfit'))
     throw new ExitError(exitCodes[verdict], `nothing more is done to ${real.name}: ${plain(why)}`)
-}
-
-/** That one with most encounters that were not seen yet, for the time that it takes. */
-function newest(sequences: Sequence[], seen: Map<string, number>): Sequence | undefined {
-  const novelty = (sequence: Sequence): number =>
-    encounters(sequence).reduce((sum, encounter) => sum + 1 / (1 + (seen.get(encounter) ?? 0)) ** 2, 0) /
-    secondsOf(sequence)
-  return sequences.filter(({ length }) => length > 0).toSorted((a, b) => novelty(b) - novelty(a))[0]
-}
-
-/** With a twin that starts, and a cluster that settles: so long it takes on a host of two processors. */
-function secondsOf(sequence: Sequence): number {
-  const eachS = 4
-  const aroundS = 50
-  return aroundS + eachS * sequence.length + Math.max(...scheduleOf(sequence).map(({ ends }) => ends))
 }
 
 /** Runs sequences, each as a scenario of its own; only what did not pass keeps its folder. */
@@ -218,7 +203,7 @@ class Player {
     await removed
     const [ended] = result.scenarios
     if (!ended) throw new ExitError(exitCodes.inconclusive, 'the run ended without a word about its scenario')
-    const failed = ended.failures.filter(({ verdict }) => verdict === 'fail')
+    const failed = failuresOf(ended)
     const failures = failed.length > 0 ? earliestFirst(failed, readHistory(join(runDir, 'history.jsonl'))) : failed
     if (ended.verdict === 'pass') for (const path of [runDir, file]) rmSync(path, { recursive: true, force: true })
     return {

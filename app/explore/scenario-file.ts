@@ -1,7 +1,7 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
 import type { Target } from '../../harness/target.ts'
 import { kindOf } from './kinds.ts'
-import { roles, say, scheduleOf, type Sequence } from './sequence.ts'
+import { nextHolder, roles, say, scheduleOf, type Sequence } from './sequence.ts'
 
 const leases = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth'] as const
 
@@ -14,7 +14,7 @@ export function scenarioFile(
   const used = sequence.map(({ does }) => kindOf(does))
   const imports = new Set(used.flatMap(kind => kind.imports ?? []))
   const needs = [...new Set(used.flatMap(kind => kind.needs))]
-  const last = Math.max(...sequence.map(({ to }) => to))
+  const last = Math.max(...sequence.map(({ to }) => (to === nextHolder ? 0 : to)))
   if (last > 0) imports.add("import { othersThan } from 'haywire/systems/any-cluster'")
   return `${[...why.map(line => `// ${line}`), ...[...imports].sort()].map(line => `${line}\n`).join('')}
 export default {
@@ -51,12 +51,16 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
   const schedule = scheduleOf(sequence)
   const begins = schedule.map(({ move, begins }, index) => {
     const before = leases[index - 1]
+    const waits =
+      move.to === nextHolder
+        ? [...(mayLose === 'one node' ? [] : ['await any.expectWhole()']), 'await any.expectServed(cluster.nodes)']
+        : [`await ${before}.hold('${move.afterS}s', story.signal)`]
     return {
       at: begins,
       order: 1,
       lines: [
-        ...(before ? [`await ${before}.hold('${move.afterS}s', story.signal)`] : []),
-        `await using ${leases[index]} = await ${kindOf(move.does).injects(roles[move.to] ?? '')}`,
+        ...(before ? waits : []),
+        `await using ${leases[index]} = await ${kindOf(move.does).injects(roles[move.to] ?? 'await any.holder()')}`,
       ],
     }
   })

@@ -4,11 +4,16 @@ import { z } from 'zod'
 import type { Target } from '../../harness/target.ts'
 import { isKindName, kindOf, type KindName } from './kinds.ts'
 
+/** As a scenario calls them: the node that held the service at first, and the others in their order. */
+export const roles = ['holder', 'another', 'yetAnother'] as const
+/** Whichever node holds the service when all faults before are over, and the cluster is whole again. */
+export const nextHolder = roles.length
+
 const move = z.object({
   does: z.custom<KindName>(isKindName, 'is no fault that exploring does'),
-  /** 0: the node that held the service at first; from 1 on, the others in their order */
-  to: z.int().min(0).max(2),
-  /** after the fault before it took effect, in s */
+  /** one of `roles`, or `nextHolder` */
+  to: z.int().min(0).max(nextHolder),
+  /** after the fault before it took effect, in s; the first fault and that of a next holder do not go by it */
   afterS: z.number(),
   forS: z.number(),
 })
@@ -18,7 +23,7 @@ export type Move = z.infer<typeof move>
 export type Sequence = readonly Move[]
 
 /** In s: over before the cluster has decided anything; noticed, and hardly answered; answered, and settled. */
-const lengths = [3, 12, 30]
+export const lengths = [3, 12, 30] as const
 /** Faults in one sequence. */
 export const most = 8
 /** What is undone needs a moment until the same node can be asked again, in s. */
@@ -27,23 +32,28 @@ const restS = 1
 /** When each fault begins and ends, in s after the first took effect, if all else took no time. */
 export function scheduleOf(sequence: Sequence): { move: Move; begins: number; ends: number }[] {
   let begins = 0
+  let allOver = 0
   return sequence.map((move, index) => {
-    begins += index === 0 ? 0 : move.afterS
+    if (index > 0) begins = move.to === nextHolder ? allOver + restS : begins + move.afterS
+    allOver = Math.max(allOver, begins + move.forS)
     return { move, begins, ends: begins + move.forS }
   })
 }
 
 /**
  * What can be done of it: a node has one fault at a time, as one that is off can neither be cut off nor be asked whether it
- * is. Of a cluster that may lose one node only, no two have a fault at once.
+ * is; and the next holder may be any of them. Of a cluster that may lose one node only, no two have a fault at once.
  */
 export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose']): Sequence {
   return moves.reduce<Sequence>((before, move) => {
     if (!move) return before
+    if (before.length === 0) return [move.to === nextHolder ? { ...move, to: 0 } : move]
     const schedule = scheduleOf([...before, move])
     const own = schedule.at(-1)
     const mayOverlap = (other: Move): boolean =>
-      other.to !== move.to && mayLose !== 'one node' && ![move, other].some(({ does }) => kindOf(does).takesAll)
+      other.to !== move.to &&
+      mayLose !== 'one node' &&
+      ![move, other].some(({ does, to }) => to === nextHolder || kindOf(does).takesAll)
     const isFree = schedule
       .slice(0, -1)
       .every(earlier => mayOverlap(earlier.move) || earlier.ends + restS <= (own?.begins ?? 0))
@@ -58,19 +68,27 @@ export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose
 export function sequences(possible: readonly KindName[], nodes: number): Arbitrary<(Move | null)[]> {
   const length = nat(lengths.length - 1).map(
     index => lengths[index] ?? 1,
-    value => lengths.indexOf(Number(value)),
+    value => lengths.findIndex(length => length === value),
   )
   const any = record<Move>({
     does: noShrink(constantFrom(...possible)),
-    to: noShrink(nat(Math.min(nodes, roles.length) - 1)),
+    to: noShrink(constantFrom(...roles.slice(0, nodes).keys(), nextHolder)),
     afterS: length,
     forS: length,
   })
   return tuple(...Array.from({ length: most }, () => option(any, { freq: most })))
 }
 
-/** As a scenario calls them. */
-export const roles = ['holder', 'another', 'yetAnother'] as const
+/** Whether all faults of the part are among those of the sequence, in that order. */
+export function contains(sequence: Sequence, part: Sequence): boolean {
+  let next = 0
+  for (const { does, to } of sequence) {
+    const wanted = part[next]
+    // What the first holder of a part suffers, a later one of the sequence may.
+    if (wanted?.does === does && wanted.to === (next === 0 && to === nextHolder ? 0 : to)) next += 1
+  }
+  return next === part.length
+}
 
 /** What ended longer ago than that has left no trace that a fault could meet, in s. */
 const forgottenAfterS = 60
@@ -92,7 +110,8 @@ export function encounters(sequence: Sequence): string[] {
   return [...new Set(met)]
 }
 
-const nameOf = ({ does, to, forS }: Move): string => `${forS > undecidedS ? 'long ' : ''}${does} of ${roles[to]}`
+const nameOf = ({ does, to, forS }: Move): string =>
+  `${forS > undecidedS ? 'long ' : ''}${does} of ${roles[to] ?? 'next holder'}`
 
 /** What a person reads: `The holder loses power for 20 s. 3 s later another node is cut off for 8 s.` */
 export function say(sequence: Sequence): string {
@@ -100,8 +119,9 @@ export function say(sequence: Sequence): string {
   return sequence
     .map(({ does, to, afterS, forS }, index) => {
       const { says, isOver } = kindOf(does)
-      const what = `${called[to]} ${says}${isOver ? '' : ` for ${forS} s`}`
-      return index === 0 ? what : `${afterS} s later ${what}`
+      const what = `${called[to] ?? called[0]} ${says}${isOver ? '' : ` for ${forS} s`}`
+      if (index === 0) return what
+      return to === nextHolder ? `when all is well again ${what}` : `${afterS} s later ${what}`
     })
     .join(', ')
 }

@@ -1,7 +1,7 @@
 // The fewest faults and the shortest waits with which a sequence still fails.
 import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
-import { fitted, most, type Move, type Sequence } from './sequence.ts'
+import { fitted, most, nextHolder, type Move, type Sequence } from './sequence.ts'
 
 interface ShortenOptions {
   sequence: Sequence
@@ -50,7 +50,10 @@ export async function shorten({
     return false
   }
   // A run takes minutes, and mostly the last fault before the failure is its cause, or the last two are.
-  for (const faults of [1, 2, begun]) if (!(await holds(sequence.slice(0, begun).slice(-faults)))) break
+  for (const faults of [1, 2, begun])
+    if (!(await holds(fitted(sequence.slice(0, begun).slice(-faults), mayLose)))) break
+  // Faults go before lengths do: each that goes makes all further runs shorter.
+  for (let kept = 0; kept < shortest.length;) if (await holds(fitted(shortest.toSpliced(kept, 1), mayLose))) kept += 1
 
   let last: Promise<boolean> | undefined
   const property = asyncProperty(all, moves => (last = holds(fitted(moves, mayLose))))
@@ -69,7 +72,14 @@ export async function shorten({
   return { sequence: shortest, tries, isCut, stopped }
 }
 
-/** The same for sequences that do the same: nothing is waited for before the first fault. */
+/** The same for sequences that do the same: not every fault goes by its wait. */
 function keyOf(sequence: Sequence): string {
-  return JSON.stringify(sequence.map(({ does, to, afterS, forS }, index) => [does, to, index === 0 ? 0 : afterS, forS]))
+  return JSON.stringify(
+    sequence.map(({ does, to, afterS, forS }, index) => [
+      does,
+      to,
+      index === 0 || to === nextHolder ? 0 : afterS,
+      forS,
+    ]),
+  )
 }

@@ -1,5 +1,5 @@
 // What exploring tries can be done, is kept as a scenario, and is shortened to what a failure needs.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sample } from 'fast-check'
@@ -7,12 +7,20 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
 import { rehearse } from '../../../app/catalogue/rehearse.ts'
-import { explore, tryAll } from '../../../app/explore/explore.ts'
-import { earliestFirst } from '../../../app/explore/failures.ts'
+import { explore } from '../../../app/explore/explore.ts'
+import { earliestFirst, failuresOf } from '../../../app/explore/failures.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
 import { Exploration, isKnown } from '../../../app/explore/exploration.ts'
 import { scenarioFile } from '../../../app/explore/scenario-file.ts'
-import { encounters, fitted, say, sequences, type Move, type Sequence } from '../../../app/explore/sequence.ts'
+import {
+  encounters,
+  fitted,
+  nextHolder,
+  say,
+  sequences,
+  type Move,
+  type Sequence,
+} from '../../../app/explore/sequence.ts'
 import { shorten } from '../../../app/explore/shorten.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/screen.ts'
@@ -36,6 +44,18 @@ test('a node has one fault at a time, and several nodes may have theirs at once'
     'long isolation of holder after long power-off of holder',
     'long isolation of holder after long isolation of another',
   ])
+})
+
+test('the next holder is asked for when all is over and the cluster serves, and has its fault alone', () => {
+  const moves = [off(0, 3, 30), cut(1, 3, 3), cut(nextHolder, 3, 12), off(1, 3, 3), off(1, 30, 3)]
+  expect(fitted(moves, undefined)).toEqual(moves.toSpliced(3, 1))
+  expect(fitted(moves.slice(2, 3), undefined)).toEqual([cut(0, 3, 12)])
+  for (const mayLose of [undefined, 'one node'])
+    expect(
+      scenarioFile('x', [moves[0], moves[2]], { why: [], mayLose }).match(/inject|heal|expect\w+|any\.holder/g),
+    ).toEqual(
+      'any.holder inject heal expectWhole expectServed inject any.holder heal expectWhole expectServed'.split(' '),
+    )
 })
 
 test('every sequence is a scenario that can be run on each system', async () => {
@@ -96,6 +116,27 @@ test('what broke first names a failure', () => {
     ['pages', 3],
     ['untimed', 3],
   ])
+})
+
+test('a node that does not come back is a failure, and what nobody could decide is none', () => {
+  const failures = [{ check: 'holders', verdict: 'unknown', why: 'ended early' }]
+  expect(failuresOf({ verdict: 'inconclusive', why: 'ended early', failures })).toEqual([])
+  expect(failuresOf({ verdict: 'unhealed', why: 'it stays down', failures })).toEqual([
+    { check: 'every-fault-proven-and-healed', why: 'it stays down' },
+  ])
+})
+
+test('faults are left out before any is made shorter', async () => {
+  const tried: Sequence[] = []
+  await shorten({
+    sequence: [cut(0, 30, 30), off(1, 30, 12), off(1, 30, 12)],
+    all: sequences(['power-off', 'isolation'], 2),
+    mayLose: undefined,
+    untilMs: performance.now() + 60_000,
+    signal: untilEnd(),
+    fails: async shorter => tried.push(shorter) > 0 && shorter.some(({ does }) => does === 'isolation'),
+  })
+  expect(tried.map(({ length }) => length)).toEqual([2, 2, 1, 1])
 })
 
 test('the last faults before a failure are tried first, and nothing twice', async () => {
@@ -212,41 +253,6 @@ test('a run that lasts longer than there is time for is waited for, and counts',
   expect([isOver, shortest]).toMatchObject([true, { sequence: [cut(1, 3, 3)], tries: 1, isCut: true }])
 })
 
-test('a check that is known to fail hides no other one beside it', async () => {
-  const { described } = twins['ssm-twin'] ?? {}
-  if (!described) throw new Error('there is no twin of SSM')
-  const out = join(folder, 'beside')
-  mkdirSync(out)
-  const record = new Exploration(out, 3)
-  for (const move of [off(0, 3, 3), off(1, 3, 3), cut(0, 3, 3), cut(1, 3, 3)])
-    record.addFound({ check: 'logs', why: '', sequence: [move], file: 'logs.ts', shortenedIn: 1 })
-  const interrupt = new AbortController()
-  // Whatever is done breaks one promise; a power-off breaks two others as well.
-  const play = async (_, tried) => {
-    if (record.kept.tried.length === 4) interrupt.abort()
-    const checks = ['logs', ...(tried.some(({ does }) => does === 'power-off') ? ['one', 'two'] : [])]
-    return { verdict: 'fail', why: '', failures: checks.map(check => ({ check, why: `${check} broke` })) }
-  }
-  await tryAll({
-    target: { name: 'ssm-twin', system: 'ssm', described: described(), up: () => Promise.reject(new Error('none')) },
-    defects: [],
-    seed: 3,
-    untilMs: performance.now() + 60_000,
-    out,
-    interrupts: { interrupted: interrupt.signal, abandoned: untilEnd(), stop: () => undefined },
-    screen: { say: () => undefined },
-    record,
-    all: sequences(['power-off', 'isolation'], 2),
-    player: { play },
-  })
-  const found = record.kept.found.slice(4)
-  expect(found.map(({ check, also, sequence }) => [check, also?.map(other => other.check), sequence.length])).toEqual(
-    found.map(() => ['one', ['logs', 'two'], 1]),
-  )
-  expect(found[0]).toMatchObject({ why: 'one broke', sequence: [{ does: 'power-off', forS: 3 }] })
-  expect(readFileSync(join(out, found[0]?.file ?? ''), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
-})
-
 test('a folder keeps to one cluster, and says which and by what build', () => {
   const kept = join(folder, 'one-cluster')
   mkdirSync(kept)
@@ -281,5 +287,6 @@ test('what was found before is known, also with more faults around it', () => {
   const found = [{ check: 'x', why: '', sequence: [off(0, 3, 3), cut(1, 3, 12)], file: '', shortenedIn: 1 }]
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30)], 'x', found)).toBe(false)
+  expect(isKnown([cut(1, 3, 3), off(nextHolder, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
   expect(isKnown([off(0, 3, 3), cut(1, 3, 12)], 'y', found)).toBe(false)
 })

@@ -1,0 +1,107 @@
+// What an exploration tries, and in which order; and what it makes of clusters whose failures a test decides.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { Exploration } from '../../../app/explore/exploration.ts'
+import { tryAll } from '../../../app/explore/explore.ts'
+import { kindsFor } from '../../../app/explore/kinds.ts'
+import { nextHolder, sequences } from '../../../app/explore/sequence.ts'
+import { pair } from '../../systems/described/pair.ts'
+import { untilEnd } from '../../until-end.ts'
+
+/** `breaks` says which checks fail by a sequence; without any, nobody could decide. */
+async function explored({ turns, breaks = () => [], possible = kindsFor(pair), known = [], seed = 3 }) {
+  const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
+  onTestFinished(() => rmSync(out, { recursive: true }))
+  const record = new Exploration(out, seed)
+  for (const found of known) record.addFound(found)
+  const interrupt = new AbortController()
+  const play = async (name, sequence) => {
+    if (name === `${seed}-${turns}`) interrupt.abort()
+    const checks = breaks(sequence)
+    const failures = (checks ?? []).map(check => ({ check, why: `${check} broke` }))
+    return { verdict: failures.length > 0 ? 'fail' : checks ? 'pass' : 'inconclusive', why: '', failures }
+  }
+  await tryAll({
+    target: { name: 'pair', system: pair.system, described: pair, up: () => Promise.reject(new Error('none')) },
+    defects: [],
+    seed,
+    untilMs: performance.now() + 60_000,
+    out,
+    interrupts: { interrupted: interrupt.signal, abandoned: untilEnd(), stop: () => undefined },
+    screen: { say: () => undefined },
+    record,
+    possible,
+    all: sequences(possible, 2),
+    player: { play },
+  })
+  return { ...record.kept, out }
+}
+
+const has = (sequence, ...kinds) => sequence.some(({ does }) => kinds.includes(does))
+const isOpening = ({ sequence }) =>
+  sequence.every(({ to, forS }, index) => forS === 30 && to === (index === 0 ? 0 : nextHolder))
+const faultsOf = tried => tried.flatMap(({ sequence }) => sequence.map(({ does }) => does))
+
+test('each fault befalls the holder by itself once, in the order of the seed, before faults meet', async () => {
+  const openings = Math.ceil(kindsFor(pair).length / 4)
+  const { tried } = await explored({ turns: openings + 1 })
+  expect(tried.map(isOpening)).toEqual([...Array(openings).fill(true), false])
+  expect(faultsOf(tried.slice(0, -1)).toSorted()).toEqual(kindsFor(pair).toSorted())
+  expect((await explored({ turns: 1 })).tried[0]).toEqual(tried[0])
+  expect((await explored({ turns: 1, seed: 4 })).tried[0]).not.toEqual(tried[0])
+})
+
+test('faults that nothing could be decided about have one more try', async () => {
+  const { tried } = await explored({ turns: 3, possible: ['power-off', 'isolation'], breaks: () => undefined })
+  expect(tried.map(isOpening)).toEqual([true, true, false])
+})
+
+test('a failure hides no other one of the same check, and later sequences go around both', async () => {
+  const { tried, found } = await explored({
+    turns: 6,
+    possible: ['power-off', 'isolation', 'freeze', 'stop'],
+    breaks: sequence => (sequence.some(move => has([move], 'freeze', 'stop') && move.to !== 1) ? ['holders'] : []),
+  })
+  expect(faultsOf(found).toSorted()).toEqual(['freeze', 'stop'])
+  expect(tried.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass', 'pass', 'pass', 'pass'])
+})
+
+test('a check that is known to fail hides no other one beside it', async () => {
+  const known = ['power-off', 'isolation'].flatMap(does =>
+    [0, 1].map(to => ({
+      check: 'logs',
+      why: '',
+      sequence: [{ does, to, afterS: 3, forS: 3 }],
+      file: 'logs.ts',
+      shortenedIn: 1,
+    })),
+  )
+  const { found, out } = await explored({
+    turns: 5,
+    possible: ['power-off', 'isolation'],
+    known,
+    breaks: sequence => ['logs', ...(has(sequence, 'power-off') ? ['one', 'two'] : [])],
+  })
+  const [first] = found.slice(known.length)
+  expect(first).toMatchObject({
+    check: 'one',
+    why: 'one broke',
+    also: [{ check: 'logs' }, { check: 'two' }],
+    sequence: [{ does: 'power-off', forS: 3 }],
+  })
+  expect(readFileSync(join(out, first.file), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
+})
+
+test('of two promises that broke together, one that breaks again is enough to shorten by', async () => {
+  let runs = 0
+  const { found } = await explored({
+    turns: 2,
+    possible: ['power-off', 'isolation'],
+    breaks: sequence => (has(sequence, 'isolation') ? [...(runs++ === 0 ? ['records'] : []), 'holders'] : []),
+  })
+  expect(found).toMatchObject([
+    { check: 'holders', also: [{ check: 'records' }], sequence: [{ does: 'isolation', forS: 3 }] },
+  ])
+})
