@@ -6,6 +6,7 @@
 import ctypes
 import mmap
 import os
+import signal
 import sys
 import time
 
@@ -88,7 +89,8 @@ def keep(percent):
         score.write('1000')
     keeper = os.getpid()
     while os.fork():
-        os.wait()
+        if os.wait()[1] != signal.SIGKILL:
+            sys.exit(1)
         time.sleep(0.5)
     hold(percent, keeper)
     sys.exit()
