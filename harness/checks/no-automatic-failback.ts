@@ -72,10 +72,11 @@ export function noAutomaticFailback(facts: FailbackFacts): Check {
   }
 }
 
-/** A node that is thawed, and lets go in time while another one holds on, has taken nothing back. */
+/** A holder that is thawed, and lets go in time while another one holds on, has taken nothing back. */
 function withoutWaking(spans: Span[], thaws: Thaw[]): Span[] {
   return spans.filter(
-    ({ node, first, last }) =>
+    ({ node, first, last, notYet }) =>
+      notYet?.value !== true ||
       !thaws.some(thaw => thaw.node === node && first.t >= thaw.from && last.end <= thaw.to) ||
       !spans.some(other => other.first.t < first.t && other.last.end > last.end),
   )

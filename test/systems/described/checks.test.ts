@@ -99,6 +99,12 @@ test('a thawed node has taken the service back only where the other one gives wa
   }
   const untilItKnows = (seconds: number) => seconds < 31
   expect(verdict(untilItKnows, seconds => seconds > 14)).toBe('pass')
+  expect(
+    verdict(
+      seconds => seconds > 35 && seconds < 45,
+      seconds => seconds > 14,
+    ),
+  ).toBe('fail')
   expect(verdict(Boolean, seconds => seconds > 14 && untilItKnows(seconds))).toBe('fail')
 })
 
