@@ -8,7 +8,7 @@ import { openScreen } from '../../reports/screen.ts'
 import { checkDefects, readDefect, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes, gravest, type ExitCode } from '../exit.ts'
 import { explore } from '../explore/explore.ts'
-import type { Exploration } from '../explore/exploration.ts'
+import { isDecided, type Exploration } from '../explore/exploration.ts'
 import { say } from '../explore/sequence.ts'
 import { runsDir } from '../project.ts'
 import { holdLab } from '../run/hold-lab.ts'
@@ -119,7 +119,7 @@ function exitCodeOf({ kept: { found, tried } }: Exploration): ExitCode {
 
 function describe(record: Exploration, out: string): string {
   const { found, tried, seed } = record.kept
-  const undecided = tried.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail').length
+  const undecided = tried.filter(one => !isDecided(one)).length
   return [
     ...found.flatMap(({ check, sequence, file, why }) => [
       `FOUND  ${check}: ${say(sequence)}`,

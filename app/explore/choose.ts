@@ -34,9 +34,9 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
   const sampled = (await sample(all, { seed: seed + tried.length * farApart, numRuns: candidates }))
     .map(moves => fitted(moves, mayLose))
     .filter(({ length }) => length > 0)
-  // A failure that is known would hide a new one of the same check.
+  // A failure that is known hides a new one of the same check, and its faults may break others: every other sequence is without.
   const unspoiled = sampled.filter(sequence => !found.some(known => contains(sequence, known.sequence)))
-  return newest(unspoiled.length > 0 ? unspoiled : sampled, record.seen)
+  return newest(tried.length % 2 === 0 && unspoiled.length > 0 ? unspoiled : sampled, record.seen)
 }
 
 /** A sequence that did not pass says nothing about its faults but those that were found: the others have one more try. */

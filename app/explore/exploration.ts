@@ -89,9 +89,8 @@ export class Exploration {
   /** How often each fault has met each state, by a run that decided something. */
   get seen(): Map<string, number> {
     const seen = new Map<string, number>()
-    for (const { sequence, verdict } of this.#kept.tried)
-      if (verdict === 'pass' || verdict === 'fail')
-        for (const encounter of encounters(sequence)) seen.set(encounter, (seen.get(encounter) ?? 0) + 1)
+    for (const { sequence } of this.#kept.tried.filter(isDecided))
+      for (const encounter of encounters(sequence)) seen.set(encounter, (seen.get(encounter) ?? 0) + 1)
     return seen
   }
 
@@ -137,6 +136,10 @@ export class Exploration {
     writeFileSync(temporary, `${JSON.stringify(this.#kept, null, 2)}\n`)
     renameSync(temporary, this.#path)
   }
+}
+
+export function isDecided({ verdict, failed }: Tried): boolean {
+  return verdict === 'pass' || verdict === 'fail' || failed.length > 0
 }
 
 /** A real cluster keeps its name, wherever its file is. */

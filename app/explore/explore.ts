@@ -90,7 +90,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     requireWhole(target, played)
     // One that is known does not hide another one beside it.
     for (const failure of failures)
-      if (!isKnown(sequence, failure.check, record.kept.found))
+      while (!isKnown(sequence, failure.check, record.kept.found))
         await shortenToScenario(exploring, { name, sequence, failure, played })
   }
 }
@@ -143,9 +143,7 @@ async function shortenToScenario(
       ],
     }),
   )
-  const also = [...last.failures, ...together.filter(other => !checksOf(last.failures).includes(other.check))]
-    .filter(other => other.check !== check)
-    .map(({ check, why }) => ({ check, why }))
+  const also = last.failures.filter(other => other.check !== check).map(({ check, why }) => ({ check, why }))
   record.addFound({
     check,
     why,

@@ -12,7 +12,7 @@ export interface Failed extends Pick<Failure, 'check' | 'why'> {
 /** A node that does not come back is a failure, too, though no promise could be judged after it. */
 export function failuresOf({ verdict, why, failures }: Pick<ScenarioResult, 'verdict' | 'why' | 'failures'>): Failed[] {
   const failed = failures.filter(failure => failure.verdict === 'fail')
-  return verdict === 'unhealed' && failed.length === 0 ? [{ check: 'every-fault-proven-and-healed', why }] : failed
+  return verdict === 'unhealed' ? [...failed, { check: 'every-fault-proven-and-healed', why }] : failed
 }
 
 /** The parts of one fault are asked for at once, and the faults of a sequence seconds apart. In ms. */

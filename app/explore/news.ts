@@ -5,7 +5,7 @@ import { sayLength } from '../../reports/html/words.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
 import { table } from '../../reports/summary.ts'
-import { isKnown, nameOf, type Exploration, type Found } from './exploration.ts'
+import { isDecided, isKnown, nameOf, type Exploration, type Found } from './exploration.ts'
 import { say } from './sequence.ts'
 
 export interface Explored {
@@ -89,7 +89,7 @@ function lookedAt({ folder, record }: Explored): Looked {
       0,
     ),
     sequences: tried.length,
-    undecided: tried.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail').length,
+    undecided: tried.filter(one => !isDecided(one)).length,
     ...(last?.stopped !== undefined && { stopped: last.stopped }),
     ...(last && last.endedAt === undefined && { stopped: 'its process died' }),
   }

@@ -6,8 +6,8 @@ import { isKindName, kindOf, type KindName } from './kinds.ts'
 
 /** As a scenario calls them: the node that held the service at first, and the others in their order. */
 export const roles = ['holder', 'another', 'yetAnother'] as const
-/** Whichever node holds the service when all faults before are over, and the cluster is whole again. */
-export const nextHolder = roles.length
+/** Whichever node holds the service when all faults before are over, and the cluster is whole again; as it is stored. */
+export const nextHolder = 3
 
 const move = z.object({
   does: z.custom<KindName>(isKindName, 'is no fault that exploring does'),
@@ -115,11 +115,12 @@ const nameOf = ({ does, to, forS }: Move): string =>
 
 /** What a person reads: `The holder loses power for 20 s. 3 s later another node is cut off for 8 s.` */
 export function say(sequence: Sequence): string {
-  const called = ['the node that holds the service', 'another node', 'a third node']
+  const called = ['the first holder', 'another node', 'a third node']
   return sequence
     .map(({ does, to, afterS, forS }, index) => {
       const { says, isOver } = kindOf(does)
-      const what = `${called[to] ?? called[0]} ${says}${isOver ? '' : ` for ${forS} s`}`
+      const who = (index > 0 || to > 0 ? called[to] : undefined) ?? 'the node that holds the service'
+      const what = `${who} ${says}${isOver ? '' : ` for ${forS} s`}`
       if (index === 0) return what
       return to === nextHolder ? `when all is well again ${what}` : `${afterS} s later ${what}`
     })

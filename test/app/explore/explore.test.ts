@@ -200,7 +200,7 @@ test('of a failure the fewest faults and the shortest waits are left', async () 
   })
   expect(shortest.sequence).toEqual([cut(1, 3, 12), off(0, 3, 3)])
   expect(say(shortest.sequence)).toBe(
-    'another node is cut off for 12 s, 3 s later the node that holds the service has no power for 3 s',
+    'another node is cut off for 12 s, 3 s later the first holder has no power for 3 s',
   )
 })
 

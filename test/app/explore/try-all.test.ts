@@ -58,14 +58,14 @@ test('faults that nothing could be decided about have one more try', async () =>
   expect(tried.map(isOpening)).toEqual([true, true, false])
 })
 
-test('a failure hides no other one of the same check, and later sequences go around both', async () => {
+test('a failure hides no other one of the same check, and every other sequence goes around both', async () => {
   const { tried, found } = await explored({
     turns: 6,
     possible: ['power-off', 'isolation', 'freeze', 'stop'],
     breaks: sequence => (sequence.some(move => has([move], 'freeze', 'stop') && move.to !== 1) ? ['holders'] : []),
   })
   expect(faultsOf(found).toSorted()).toEqual(['freeze', 'stop'])
-  expect(tried.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass', 'pass', 'pass', 'pass'])
+  expect(tried.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass', 'fail', 'pass', 'fail'])
 })
 
 test('a check that is known to fail hides no other one beside it', async () => {
@@ -94,14 +94,17 @@ test('a check that is known to fail hides no other one beside it', async () => {
   expect(readFileSync(join(out, first.file), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
 })
 
-test('of two promises that broke together, one that breaks again is enough to shorten by', async () => {
-  let runs = 0
+test('of two promises that broke together each ends with the faults that break it', async () => {
   const { found } = await explored({
     turns: 2,
     possible: ['power-off', 'isolation'],
-    breaks: sequence => (has(sequence, 'isolation') ? [...(runs++ === 0 ? ['records'] : []), 'holders'] : []),
+    breaks: sequence => {
+      if (!has(sequence, 'isolation')) return []
+      return has(sequence, 'power-off') ? ['records', 'holders'] : ['holders']
+    },
   })
-  expect(found).toMatchObject([
-    { check: 'holders', also: [{ check: 'records' }], sequence: [{ does: 'isolation', forS: 3 }] },
+  expect(found.slice(0, 2).map(({ check, sequence }) => [check, faultsOf([{ sequence }]).toSorted()])).toEqual([
+    ['holders', ['isolation']],
+    ['records', ['isolation', 'power-off']],
   ])
 })
