@@ -4,15 +4,25 @@ import { sample, shuffledSubarray, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
 import type { Exploration } from './exploration.ts'
 import type { KindName } from './kinds.ts'
-import { contains, encounters, fitted, lengths, nextHolder, scheduleOf, type Move, type Sequence } from './sequence.ts'
+import {
+  contains,
+  encounters,
+  fitted,
+  lengths,
+  most,
+  nextHolder,
+  scheduleOf,
+  type Move,
+  type Sequence,
+} from './sequence.ts'
 
-/** Faults by themselves in one sequence: more spare the start of a twin, fewer hide less behind a failure. */
-const singles = 4
 /** Of so many sequences the one is taken that has most of what was not seen yet. */
 const candidates = 200
 /** Between the seeds of two turns, so that two explorations with seeds beside each other try other sequences. */
 const farApart = 7919
 const [shortest, , longest] = lengths
+/** By itself a fault is over before the cluster has decided anything, and then lasts until it has settled. */
+const alone = [shortest, longest]
 
 interface Choice extends Pick<Target, 'mayLose'> {
   record: Exploration
@@ -24,10 +34,10 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
   const { seed, tried, found } = record.kept
   const inAnyOrder = shuffledSubarray([...possible], { minLength: possible.length })
   const [kinds = []] = await sample(inAnyOrder, { seed, numRuns: 1 })
-  const untried = kinds.filter(kind => !wasTriedAlone(kind, record)).slice(0, singles)
+  const untried = kinds.filter(kind => !wasTriedAlone(kind, record)).slice(0, most / alone.length)
   if (untried.length > 0)
     return fitted(
-      untried.map(does => ({ does, to: nextHolder, afterS: shortest, forS: longest })),
+      untried.flatMap(does => alone.map(forS => ({ does, to: nextHolder, afterS: shortest, forS }))),
       mayLose,
     )
 

@@ -41,14 +41,14 @@ async function explored({ turns, breaks = () => [], possible = kindsFor(pair), k
 
 const has = (sequence, ...kinds) => sequence.some(({ does }) => kinds.includes(does))
 const isOpening = ({ sequence }) =>
-  sequence.every(({ to, forS }, index) => forS === 30 && to === (index === 0 ? 0 : nextHolder))
+  sequence.every(({ to, forS }, index) => forS === (index % 2 === 0 ? 3 : 30) && to === (index === 0 ? 0 : nextHolder))
 const faultsOf = tried => tried.flatMap(({ sequence }) => sequence.map(({ does }) => does))
 
-test('each fault befalls the holder by itself once, in the order of the seed, before faults meet', async () => {
+test('each fault befalls the holder by itself, short and long, in the order of the seed, before faults meet', async () => {
   const openings = Math.ceil(kindsFor(pair).length / 4)
   const { tried } = await explored({ turns: openings + 1 })
   expect(tried.map(isOpening)).toEqual([...Array(openings).fill(true), false])
-  expect(faultsOf(tried.slice(0, -1)).toSorted()).toEqual(kindsFor(pair).toSorted())
+  expect(faultsOf(tried.slice(0, -1)).toSorted()).toEqual([...kindsFor(pair), ...kindsFor(pair)].toSorted())
   expect((await explored({ turns: 1 })).tried[0]).toEqual(tried[0])
   expect((await explored({ turns: 1, seed: 4 })).tried[0]).not.toEqual(tried[0])
 })
