@@ -98,14 +98,16 @@ function explain({
   graceMs: number
 }): { takeover: Takeover; fault: FaultStory | undefined }[] {
   const spent = new Set<FaultStory>()
-  return takeovers.map(takeover => {
+  return takeovers.map((takeover, index) => {
     const { from, to } = takeover
-    const fault = faults.find(
+    // A holder that was hit may lose the service and have it again for moments, until the others have decided.
+    const since = (takeovers[index - 1]?.to ?? spans.find(({ node }) => node === from.node) ?? from).first.t
+    const fault = faults.findLast(
       candidate =>
         !spent.has(candidate) &&
         candidate.node === from.node &&
         candidate.began <= to.first.end &&
-        ended(candidate) >= from.first.t &&
+        ended(candidate) >= since &&
         to.first.t <= ended(candidate) + graceMs &&
         !recovered(from, candidate, spans),
     )

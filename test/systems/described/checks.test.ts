@@ -89,6 +89,19 @@ test('without a promise of its owner a service may go home', () => {
   expect(describedChecks.find(({ name }) => name === 'no-automatic-failback')?.needs).toContain('no-failback')
 })
 
+test('a takeover may come late after a short fault, unless the holder had recovered', () => {
+  const short = [...fault(10, 'cut', 'isolate', 'n1'), ...heal(13, 'cut', 'isolate', 'n1')]
+  const heldAgainUntil = (until: number) =>
+    judge(
+      'no-automatic-failback',
+      ['majority'],
+      short,
+      record('n1', 0, 60, seconds => seconds < 12 || (seconds > 15 && seconds < until)),
+      record('n2', 0, 60, seconds => seconds > until + 2),
+    ).verdict
+  expect([heldAgainUntil(25), heldAgainUntil(45)]).toEqual(['pass', 'fail'])
+})
+
 test('a thawed node has taken the service back only where the other one gives way', () => {
   const freeze = [...fault(10, 'freeze', 'freeze-node', 'n1'), ...heal(30, 'freeze', 'freeze-node', 'n1')]
   const verdict = (first: (seconds: number) => boolean, second: (seconds: number) => boolean) => {
