@@ -8,6 +8,7 @@ import {
   contains,
   encounters,
   fitted,
+  hitsHolder,
   lengths,
   most,
   nextHolder,
@@ -51,15 +52,14 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
 
 /** A sequence that did not pass says nothing about its faults but those that were found: the others have one more try. */
 function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration): boolean {
-  const hitsHolder = ({ does, to }: Move, index: number): boolean =>
-    does === kind && to === (index === 0 ? 0 : nextHolder)
+  const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsHolder(move, index)
   const tries = tried.filter(({ sequence }) =>
-    sequence.some((move, index) => hitsHolder(move, index) && move.forS === longest),
+    sequence.some((move, index) => isAlone(move, index) && move.forS === longest),
   )
   return (
     tries.length > 1 ||
     tries.some(({ verdict }) => verdict === 'pass') ||
-    found.some(({ sequence }) => sequence.some(hitsHolder))
+    found.some(({ sequence }) => sequence.some(isAlone))
   )
 }
 

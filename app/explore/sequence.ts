@@ -79,6 +79,11 @@ export function sequences(possible: readonly KindName[], nodes: number): Arbitra
   return tuple(...Array.from({ length: most }, () => option(any, { freq: most })))
 }
 
+/** Whether it befalls the node that holds the service at that moment, for sure. */
+export function hitsHolder({ to }: Move, index: number): boolean {
+  return to === (index === 0 ? 0 : nextHolder)
+}
+
 /** Whether all faults of the part are among those of the sequence, in that order. */
 export function contains(sequence: Sequence, part: Sequence): boolean {
   let next = 0
@@ -120,8 +125,11 @@ export function say(sequence: Sequence): string {
     .map(({ does, to, afterS, forS }, index) => {
       const { says, isOver } = kindOf(does)
       const who = (index > 0 || to > 0 ? called[to] : undefined) ?? 'the node that holds the service'
-      const what = `${who} ${says}${isOver ? '' : ` for ${forS} s`}`
+      const length = isOver ? '' : ` for ${forS} s`
+      const what = `${who} ${says}${length}`
       if (index === 0) return what
+      const before = sequence[index - 1]
+      if (to === nextHolder && before?.does === does && hitsHolder(before, index - 1)) return `then again${length}`
       return to === nextHolder ? `when all is well again ${what}` : `${afterS} s later ${what}`
     })
     .join(', ')

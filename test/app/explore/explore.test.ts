@@ -50,6 +50,9 @@ test('the next holder is asked for when all is over and the cluster serves, and 
   const moves = [off(0, 3, 30), cut(1, 3, 3), cut(nextHolder, 3, 12), off(1, 3, 3), off(1, 30, 3)]
   expect(fitted(moves, undefined)).toEqual(moves.toSpliced(3, 1))
   expect(fitted(moves.slice(2, 3), undefined)).toEqual([cut(0, 3, 12)])
+  expect(say([off(0, 3, 3), off(nextHolder, 3, 30), cut(nextHolder, 3, 3)])).toBe(
+    'the node that holds the service has no power for 3 s, then again for 30 s, when all is well again the node that holds the service is cut off for 3 s',
+  )
   for (const mayLose of [undefined, 'one node'])
     expect(
       scenarioFile('x', [moves[0], moves[2]], { why: [], mayLose }).match(/inject|heal|expect\w+|any\.holder/g),
