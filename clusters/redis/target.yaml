@@ -14,7 +14,7 @@ onNodes:
   services: [redis-server, redis-sentinel]
 onThisHost:
   write: redis-write "$HAYWIRE_NAME"
-  refused: READONLY|NOREPLICAS|Could not connect
+  refused: READONLY|NOREPLICAS|No Sentinel
   read: redis-master --scan --pattern "$HAYWIRE_PREFIX*"
   remove: redis-master --scan --pattern "$HAYWIRE_PREFIX*" | xargs -r redis-master del
 promises: [minority-holds-nothing, no-automatic-failback]
