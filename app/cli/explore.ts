@@ -8,8 +8,7 @@ import { openScreen } from '../../reports/screen.ts'
 import { checkDefects, readDefect, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes, gravest, type ExitCode } from '../exit.ts'
 import { explore } from '../explore/explore.ts'
-import { isDecided, type Exploration } from '../explore/exploration.ts'
-import { say } from '../explore/sequence.ts'
+import { isDecided, sayFaults, type Exploration } from '../explore/exploration.ts'
 import { runsDir } from '../project.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
@@ -38,7 +37,11 @@ export function exploreCommand(): Command {
         .map(({ system }) => system)
         .join(', ')}: a twin of it; or what \`haywire run --target\` takes`,
     )
-    .addOption(new Option('--for <time>', 'how long: 30min, 8h').argParser(minutes).default(60, '1h'))
+    .addOption(
+      new Option('--for <time>', 'how long: 30min, 8h; a sequence that has begun is finished')
+        .argParser(minutes)
+        .default(60, '1h'),
+    )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--seed <n>', 'the same seed tries the same sequences (default: random)', wholeNumber)
     .option(
@@ -121,10 +124,11 @@ function describe(record: Exploration, out: string): string {
   const { found, tried, seed } = record.kept
   const undecided = tried.filter(one => !isDecided(one)).length
   return [
-    ...found.flatMap(({ check, sequence, file, why }) => [
-      `FOUND  ${check}: ${say(sequence)}`,
-      `       ${oneLine(why.split('\n')[0] ?? '')}`,
-      `       again: ${record.again(join(out, file))}`,
+    ...found.flatMap(found => [
+      `FOUND  ${found.check}: ${sayFaults(found)}`,
+      `       ${oneLine(found.why.split('\n')[0] ?? '')}`,
+      `       again: ${record.again(join(out, found.file))}`,
+      ...(found.run === undefined ? [] : [`       report: ${join(out, found.run, 'report.html')}`]),
     ]),
     `${count(tried.length, 'sequence')}, ${undecided} undecided; ${count(found.length, 'failure')} found. ${count(record.seen.size, 'pair')} of faults met. Seed ${seed}`,
     '',

@@ -7,7 +7,7 @@ import { decoded } from '../../harness/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { againCommand } from '../run/again.ts'
 import type { ScenarioVerdict } from '../scenario/result.ts'
-import { contains, encounters, sequenceSchema, type Sequence } from './sequence.ts'
+import { contains, encounters, say, sequenceSchema, type Sequence } from './sequence.ts'
 
 const schema = z.object({
   seed: z.int(),
@@ -136,6 +136,10 @@ export class Exploration {
     writeFileSync(temporary, `${JSON.stringify(this.#kept, null, 2)}\n`)
     renameSync(temporary, this.#path)
   }
+}
+
+export function sayFaults({ sequence, isCut }: Pick<Found, 'sequence' | 'isCut'>): string {
+  return `${say(sequence)}${isCut ? ' (perhaps fewer faults do: the time was over)' : ''}`
 }
 
 export function isDecided({ verdict, failed }: Tried): boolean {

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { textOf } from '../../harness/error-text.ts'
 import { readHistory } from '../../harness/history.ts'
-import { plain } from '../../reports/redact.ts'
+import { oneLine, plain } from '../../reports/redact.ts'
 import { buildOf } from '../../reports/run-file.ts'
 import { count } from '../../reports/say.ts'
 import type { Screen } from '../../reports/screen.ts'
@@ -87,6 +87,10 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     const played = await player.play(name, sequence)
     const { failures, ...tried } = played
     record.add({ sequence, ...tried, failed: checksOf(failures) })
+    if (failures.length === 0)
+      screen.say(
+        played.verdict === 'pass' ? 'that broke nothing' : `undecided: ${oneLine(played.why.split('\n')[0] ?? '')}`,
+      )
     requireWhole(target, played)
     // One that is known does not hide another one beside it.
     for (const failure of failures)

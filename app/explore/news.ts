@@ -5,8 +5,7 @@ import { sayLength } from '../../reports/html/words.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
 import { table } from '../../reports/summary.ts'
-import { isDecided, isKnown, nameOf, type Exploration, type Found } from './exploration.ts'
-import { say } from './sequence.ts'
+import { isDecided, isKnown, nameOf, sayFaults, type Exploration, type Found } from './exploration.ts'
 
 export interface Explored {
   folder: string
@@ -156,7 +155,7 @@ export function pageOf({ explorations, sequences, undecided, met, found, looked,
     ...found.flatMap(({ isNew, target, check, also = [], sequence, isCut, why, times, again, report }) => [
       '',
       `${isNew ? 'NEW  ' : 'known'}  ${target === undefined ? '' : `${target}: `}${check}${times > 1 ? `   (found ${times} times)` : ''}`,
-      ...wrapped(`${say(sequence)}${isCut ? ' (perhaps fewer faults do: the time was over)' : ''}`),
+      ...wrapped(sayFaults({ sequence, isCut })),
       ...wrapped(oneLine(why.split('\n')[0] ?? '')),
       ...(also.length > 0 ? [`       failed by it, too: ${also.map(other => other.check).join(', ')}`] : []),
       `       ${again}`,
