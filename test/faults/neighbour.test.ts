@@ -76,6 +76,7 @@ test.skipIf(noMemory !== undefined)('a neighbour that the kernel has ended is fo
   await using taking = await leases.inject(lessMemory('primary-node', 20))
   const holder = async () => Number((await access.root('primary-node').run(findProgram(taking.id))).stdout)
   const first = await holder()
+  expect(first).toBeGreaterThan(1)
   process.kill(first, 'SIGKILL')
   await expect.poll(() => existsSync(`/proc/${first}`), { timeout: 10_000 }).toBe(false)
   expect(
