@@ -45,7 +45,8 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
   const sampled = (await sample(all, { seed: seed + tried.length * farApart, numRuns: candidates }))
     .map(moves => fitted(moves, mayLose))
     .filter(({ length }) => length > 0)
-  // A failure that is known hides a new one of the same check, and its faults may break others: every other sequence is without.
+  // A failure that is known hides a new one of the same check, and its faults may break others: every other
+  // sequence is without.
   const unspoiled = sampled.filter(sequence => !found.some(known => contains(sequence, known.sequence)))
   return newest(tried.length % 2 === 0 && unspoiled.length > 0 ? unspoiled : sampled, record.seen)
 }

@@ -91,11 +91,13 @@ export async function tryAll(exploring: Exploring): Promise<void> {
       screen.say(
         played.verdict === 'pass' ? 'that broke nothing' : `undecided: ${oneLine(played.why.split('\n')[0] ?? '')}`,
       )
-    requireWhole(target, played)
+    // What has left a real cluster broken is kept as it is: nothing shorter may be tried.
+    const shortening = isOffLimits(target, played) ? { ...exploring, untilMs: 0 } : exploring
     // One that is known does not hide another one beside it.
     for (const failure of failures)
       while (!isKnown(sequence, failure.check, record.kept.found))
-        await shortenToScenario(exploring, { name, sequence, failure, played })
+        await shortenToScenario(shortening, { name, sequence, failure, played })
+    requireWhole(target, played)
   }
 }
 
@@ -166,9 +168,16 @@ type Played = Pick<ScenarioResult, 'verdict' | 'why'> & { failures: Failed[]; ru
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
 
 /** A real cluster that was not whole, or is not healed, suffers nothing more; a twin is a new one each time. */
-function requireWhole({ real }: OpenTarget, { verdict, why }: Pick<ScenarioResult, 'verdict' | 'why'>): void {
-  if (real && (verdict === 'unhealed' || verdict === 'unfit'))
-    throw new ExitError(exitCodes[verdict], `nothing more is done to ${real.name}: ${plain(why)}`)
+function isOffLimits({ real }: OpenTarget, { verdict }: Played): boolean {
+  return real !== undefined && (verdict === 'unhealed' || verdict === 'unfit')
+}
+
+function requireWhole(target: OpenTarget, played: Played): void {
+  if (isOffLimits(target, played))
+    throw new ExitError(
+      played.verdict === 'unfit' ? exitCodes.unfit : exitCodes.unhealed,
+      `nothing more is done to ${target.described.name}: ${plain(played.why)}`,
+    )
 }
 
 /** Runs sequences, each as a scenario of its own; only what did not pass keeps its folder. */

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { Exploration } from '../../../app/explore/exploration.ts'
 import { tryAll } from '../../../app/explore/explore.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
@@ -92,6 +92,32 @@ test('a check that is known to fail hides no other one beside it', async () => {
     sequence: [{ does: 'power-off', forS: 3 }],
   })
   expect(readFileSync(join(out, first.file), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
+})
+
+test('what leaves a real cluster broken is a finding, and nothing more is done to it', async () => {
+  const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
+  onTestFinished(() => rmSync(out, { recursive: true }))
+  const record = new Exploration(out, 3)
+  const play = vi.fn(async () => ({
+    verdict: 'unhealed',
+    why: 'n1 stays down',
+    failures: [{ check: 'healed', why: '' }],
+  }))
+  const exploring = tryAll({
+    target: { name: 'pair', system: pair.system, described: pair, real: pair },
+    seed: 3,
+    untilMs: performance.now() + 60_000,
+    out,
+    interrupts: { interrupted: untilEnd() },
+    screen: { say: () => undefined },
+    record,
+    possible: ['power-off'],
+    all: sequences(['power-off'], 2),
+    player: { play },
+  })
+  await expect(exploring).rejects.toThrow(`nothing more is done to ${pair.name}: n1 stays down`)
+  expect(play).toHaveBeenCalledOnce()
+  expect(record.kept.found).toMatchObject([{ check: 'healed', shortenedIn: 0 }])
 })
 
 test('of two promises that broke together each ends with the faults that break it', async () => {
