@@ -2,7 +2,7 @@
 import { unknown, type Check, type Convergence, type ScenarioView } from '../check.ts'
 import { sayMs } from '../duration.ts'
 import { evidenceOf, targetNodes, type Reading } from './reading/evidence.ts'
-import { calms, ended, faultsOf, sinceFault } from './reading/faults.ts'
+import { calms, ended, faultsOf, isUnsettled, sinceFault } from './reading/faults.ts'
 import { conclude, finding, type Finding } from './reading/findings.ts'
 import { atTime, boundOf, fromTo, listed, margin, noBound, type Bound } from './reading/say.ts'
 import { watchOf } from './reading/watch.ts'
@@ -45,15 +45,13 @@ export interface Look extends Sight {
 
 type Calm = { from: number; to: number }
 
-const name = 'cluster-converges'
-
 export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   const applies = (view: ScenarioView): boolean =>
     boundOf(view, 'convergenceMs') !== undefined &&
     evidenceOf(view).samples.has(facts.probe) &&
     evidenceOf(view).faults.length > 0
   return {
-    name,
+    name: 'cluster-converges',
     statement: facts.statement,
     bounds: ['convergenceMs'],
     timed: true,
@@ -64,9 +62,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
       if (!bound) return unknown(noBound('convergenceMs'))
       const { nodes, others, odd } = facts.looks(view)
       const judged = judgeCalms(view, facts, bound)
-      // Where it is asserted and not promised, the next fault may come before the cluster is whole.
-      const { promises } = view.begin ?? {}
-      const due = Array.isArray(promises) && !promises.includes(name) ? judged.slice(-1) : judged
+      const due = isUnsettled(view) ? judged.slice(-1) : judged
       const healed = due.map(({ calm }) => calm)
       const lookedAtTheEnd = (readings: Reading<unknown>[], limitMs: number): boolean =>
         healed.every(calm =>

@@ -3,7 +3,7 @@
 import { unknown, type Check } from '../check.ts'
 import { sayMs } from '../duration.ts'
 import type { Doors } from './reading/availability.ts'
-import { ended, faultsOf, named } from './reading/faults.ts'
+import { ended, faultsOf, isUnsettled, named } from './reading/faults.ts'
 import { conclude, finding, type Finding } from './reading/findings.ts'
 import { hostUnseen, lateHost } from './reading/host.ts'
 import { attemptsOf } from './reading/ledger.ts'
@@ -62,13 +62,17 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
           ),
         )
       for (const fault of faults) {
-        const calm = !faults.some(
-          other =>
-            other !== fault &&
-            other.began < fault.began &&
-            (other.phases['proven-healed'] ?? ended(other)) > fault.began - steadyMs,
-        )
-        if (attempts.length > 0 && calm && !acknowledged.some(t => t <= fault.began && t > fault.began - steadyMs)) {
+        const justBefore = fault.began - steadyMs
+        const wasAcknowledged = (since: number): boolean => acknowledged.some(t => t > since && t <= fault.began)
+        const over = faults
+          .filter(other => other.began < fault.began)
+          .map(other => other.phases['proven-healed'] ?? ended(other))
+        // Clients ask, and the cluster has not got over an earlier fault: that is what this one is meant to hit.
+        const isRecovering =
+          isUnsettled(view) &&
+          over.some(t => !wasAcknowledged(t)) &&
+          attempts.some(({ invoked, completed }) => invoked <= fault.began && completed > justBefore)
+        if (attempts.length > 0 && over.every(t => t <= justBefore) && !isRecovering && !wasAcknowledged(justBefore)) {
           missing.push(
             finding(
               `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${named(fault)}, so it did not hit a cluster under load`,

@@ -423,6 +423,20 @@ test('load-high-enough never fails', () => {
   `)
 })
 
+test('a fault that comes while writes still stall hits a cluster under load, where it need not have settled', () => {
+  const verdict = (promises, ...between) => {
+    const faults = [fault(5, 'cut'), heal(8, 'cut'), fault(15, 'again'), heal(18, 'again')]
+    const view = viewOf({ loadPerSecond: 2 }, acks(0, 5), ...faults, ...between, acks(19, 25))
+    return judge('load-high-enough', { ...view, begin: { t: 0, promises } }).verdict
+  }
+  const asked = refuse(14, 'stalled')
+  expect(verdict([], asked)).toBe('pass')
+  expect(verdict(['cluster-converges'], asked)).toBe('unknown')
+  // Nobody asked; and writes had come back, and stall for another reason.
+  expect(verdict([])).toBe('unknown')
+  expect(verdict([], acks(9, 11), asked)).toBe('unknown')
+})
+
 test('promises that only the scenario can see', () => {
   const page = step(3, 'the page of a healthy cluster', 'gui-as-documented', 'pass', 'the document')
   const verdicts = (...events: HistoryEvent[][]) => judgeScenario(viewOf({}, ...events), ['gui-as-documented'])

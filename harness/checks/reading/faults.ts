@@ -62,6 +62,11 @@ export function sinceFault(view: ScenarioView, t: number): string {
   return `${sayMs(t - last.t)} after ${last.fault} on ${last.node} was ${last.phase.replace('-', ' ')} (${sayMs(last.t)})`
 }
 
+/** Whether the next fault may come before the cluster is whole again: the scenario does not promise otherwise. */
+export function isUnsettled({ begin }: ScenarioView): boolean {
+  return Array.isArray(begin?.promises) && !begin.promises.includes('cluster-converges')
+}
+
 /** The stretches in which no fault is in force, each with the heal that began it (none for the first). */
 export function calms(view: ScenarioView, until: number): { from: number | undefined; to: number }[] {
   const faults = faultsOf(view)
