@@ -54,8 +54,9 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
 /** A sequence that did not pass says nothing about its faults but those that were found: the others have one more try. */
 function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration): boolean {
   const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsHolder(move, index)
-  const tries = tried.filter(({ sequence }) =>
-    sequence.some((move, index) => isAlone(move, index) && move.forS === longest),
+  const tries = tried.filter(
+    ({ sequence, verdict }) =>
+      verdict !== 'interrupted' && sequence.some((move, index) => isAlone(move, index) && move.forS === longest),
   )
   return (
     tries.length > 1 ||

@@ -11,11 +11,12 @@ import { pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 /** `breaks` says which checks fail by a sequence; without any, nobody could decide. */
-async function explored({ turns, breaks = () => [], possible = kindsFor(pair), known = [], seed = 3 }) {
+async function explored({ turns, breaks = () => [], possible = kindsFor(pair), known = [], before = [], seed = 3 }) {
   const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const record = new Exploration(out, seed)
   for (const found of known) record.addFound(found)
+  for (const tried of before) record.add(tried)
   const interrupt = new AbortController()
   const play = async (name, sequence) => {
     if (name === `${seed}-${turns}`) interrupt.abort()
@@ -56,6 +57,14 @@ test('each fault befalls the holder by itself, short and long, in the order of t
 test('faults that nothing could be decided about have one more try', async () => {
   const { tried } = await explored({ turns: 3, possible: ['power-off', 'isolation'], breaks: () => undefined })
   expect(tried.map(isOpening)).toEqual([true, true, false])
+})
+
+test('a sequence that was interrupted is no try', async () => {
+  const possible = ['power-off', 'isolation']
+  const [opening] = (await explored({ turns: 1, possible })).tried
+  const interrupted = { ...opening, verdict: 'interrupted' }
+  const { tried } = await explored({ turns: 4, possible, before: [interrupted, interrupted] })
+  expect(tried.slice(2).map(isOpening)).toEqual([true, false])
 })
 
 test('a failure hides no other one of the same check, and every other sequence goes around both', async () => {
