@@ -6,6 +6,7 @@ import {
   convergenceOfTheFailed,
   diskRefuses,
   giveUp,
+  letGo,
   outageAfterGivingUp,
   plannedOutage,
   readGap,
@@ -65,7 +66,7 @@ const promised: Partial<Record<Befalling, Judged>> = {
   },
   'one fault after another': {
     promises: ['outage-shorter-than-bound'],
-    bounds: { outageMs: bothLost, writeStallMs: bothLost, convergenceMs: convergenceOfTheFailed },
+    bounds: { outageMs: bothLost, writeStallMs: bothLost, convergenceMs: convergenceOfTheFailed, letGoMs: letGo },
     expectedLines: [...cardTaken, ...guardGivesUp],
     unsettled: true,
   },

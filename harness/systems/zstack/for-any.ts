@@ -1,7 +1,7 @@
 // How ZStack's management-node HA is judged by scenarios for any cluster: one node runs the management VM.
 import type { AnyScenario, Befalling } from '../any-cluster.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
-import { afterBlips, outageWithoutMajority, recoveryGap } from './bounds.ts'
+import { afterBlips, letGo, outageWithoutMajority, recoveryGap } from './bounds.ts'
 import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
 
 /** A full disk is missing: what clients make is kept by the management VM, on the shared volume. */
@@ -16,7 +16,7 @@ const promised: Partial<Record<Befalling, Partial<Pick<ZstackScenario, 'promises
   'the holder is cut off for moments': { bounds: { outageMs: afterBlips } },
   'its nodes are upgraded': { promises: servedOtherwise },
   'a node is lost during an upgrade': { promises: [...servedOtherwise, 'lost-nodes-are-told'] },
-  'one fault after another': { bounds: { outageMs: outageWithoutMajority } },
+  'one fault after another': { bounds: { outageMs: outageWithoutMajority, letGoMs: letGo } },
 }
 
 export function forAny({ id, befalls, body, ...definition }: AnyScenario): ZstackScenario | undefined {

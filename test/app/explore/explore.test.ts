@@ -85,6 +85,17 @@ test('every sequence is a scenario that can be run on each system', async () => 
   }
 })
 
+test('a node that is thawed has time to let go, wherever one alone may hold the service', async () => {
+  const file = join(folder, 'frozen.ts')
+  writeFileSync(file, scenarioFile('frozen', [{ does: 'freeze', to: 0, afterS: 3, forS: 30 }], { why: [] }))
+  const exclusive = (await ownScenario(file)).filter(({ promises }) =>
+    promises.some(name => name.endsWith('at-a-time')),
+  )
+  expect(exclusive.map(({ system, bounds }) => [system, bounds.letGoMs?.limit > 0])).toEqual(
+    expect.arrayContaining(['ssm', 'zstack', 'described'].map(system => [system, true])),
+  )
+})
+
 test('services, splits and neighbours are tried where the system says what it promises then', () => {
   const ssm = twins['ssm-twin']?.described()
   if (!ssm) throw new Error('there is no twin of SSM')
