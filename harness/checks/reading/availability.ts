@@ -93,6 +93,7 @@ export function doorsOf(facts: (view: ScenarioView) => DoorFacts[], mayBeClosed?
     const closed = mayBeClosed?.when(view) ?? []
     return surfacesOf(view)
       .flatMap(surface => silencesBy(view, surface, [...closed, ...withItsNode(view, surface)]))
+      .filter(silence => !isSlowedByAudits(view, silence))
       .map(silence => withoutPauses(view, silence))
       .map(silence => {
         const until =
@@ -218,6 +219,14 @@ function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface):
       const answered = readings.findLast(({ end, value }) => end <= to && value?.ok)?.end ?? -Infinity
       return { from: Math.max(answered, to - powerCycleMs), to }
     })
+}
+
+/**
+ * After the watch the harness reads back, fetches records and logs, and searches all nodes at once for what is left: that
+ * makes answers late. Those that do not come at all still count.
+ */
+function isSlowedByAudits(view: ScenarioView, { answered, failed }: Silence): boolean {
+  return answered === true && failed !== undefined && failed.first > watchOf(view).to
 }
 
 function withoutPauses(view: ScenarioView, silence: Silence): Silence {
