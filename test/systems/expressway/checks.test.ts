@@ -79,6 +79,10 @@ test('a joined peer has what was set a copy cycle before', () => {
       inTouch: s => !apart(s),
       has: s => (s > 20 && s < 52 ? 20 : copied(s)),
     }),
+    'its gatekeeper alone is in touch for a while': keepUp({
+      faults: [{ ...lost, to: 55 }],
+      has: s => (s > 20 && s < 60 ? 20 : copied(s)),
+    }),
     'it is apart for good, and says that it is not': keepUp({ faults: [lost], has: s => Math.min(copied(s), 20) }),
     'it never says that it is in touch': keepUp({ inTouch: () => false, has: copied }),
   }).toMatchInlineSnapshot(`
@@ -87,6 +91,7 @@ test('a joined peer has what was set a copy cycle before', () => {
       "it is apart for a while, and says so": "pass: in 10 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (copyMs)",
       "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s before, for the console of expc02 called the two in touch all that time; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); allowed are 15 s (copyMs)",
       "it never says that it is in touch": "unknown: expc02 was never seen in touch with the primary for 15 s",
+      "its gatekeeper alone is in touch for a while": "pass: in 5 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (copyMs)",
     }
   `)
 })
@@ -274,6 +279,38 @@ test('console and page may call the peers otherwise, and need not list the peer 
     'addresses that nobody knows': 'pass',
     'one of them is lost by the console alone': 'fail',
     'and by both': 'pass',
+  })
+})
+
+test('gatekeepers may hear each other across a cut that parts the databases, and only then', () => {
+  /** From 20 s to that second one surface of expc01 has lost expc02, and the other has not. */
+  const agree = (fault: Partial<Fault>, loses: string, toS = 40): string => {
+    const looks = ['console', 'page'].flatMap(probe =>
+      nodes.flatMap(node =>
+        every(3000, until, (t): HistoryEvent => {
+          const isLost = probe === loses && node === 'expc01' && t > 20_000 && t < toS * 1000
+          const peers = { expc01: true, expc02: !isLost }
+          return { t, type: 'sample', probe, node, tookMs: 100, value: { alarms: [], peers } }
+        }),
+      ),
+    )
+    const faults = [{ ...lost, ...fault }]
+    const framed = frame({ nodes, faults, until, promises: ['views-agree'], bounds: { viewsAgreeMs: 10_000 } })
+    return verdicts('views-agree', inOrder([...framed, ...looks])).split(':')[0] ?? ''
+  }
+  const cut = { fault: 'isolate', effect: 'cut-off' } as const
+  expect({
+    'a closed port': agree({}, 'page'),
+    'half a link': agree(cut, 'page'),
+    'and long after it': agree(cut, 'page', 60),
+    'the page has it in touch': agree(cut, 'console'),
+    'a peer without power': agree({ fault: 'power-off', effect: 'off' }, 'page'),
+  }).toEqual({
+    'a closed port': 'pass',
+    'half a link': 'pass',
+    'and long after it': 'fail',
+    'the page has it in touch': 'fail',
+    'a peer without power': 'fail',
   })
 })
 

@@ -9,7 +9,7 @@ import { atTime, boundOf, noBound } from '../../../checks/reading/say.ts'
 import { sayMs } from '../../../duration.ts'
 import { highestOf, type ConsoleLook, type WatchedLook } from '../probes/console.ts'
 import { settings } from '../writes.ts'
-import { consolesOf, gapMs, nodeCalled, pagesOf } from './readings.ts'
+import { consolesOf, gapMs, hearsAcrossACut, nodeCalled, pagesOf } from './readings.ts'
 
 export const joinedPeersKeepUp: Check = {
   name: 'joined-peers-keep-up',
@@ -34,8 +34,13 @@ export const joinedPeersKeepUp: Check = {
     // After the last one all of them are removed, and that is copied, too.
     const to = Math.max(...attemptsOf(view, settings).map(({ completed }) => completed))
     const judged = others.map(({ node, readings }) => {
+      const telling = readings.map(reading =>
+        reading.value && hearsAcrossACut(view, node, reading.value, { from: reading.t, to: reading.end })
+          ? { ...reading, value: undefined }
+          : reading,
+      )
       const surfaces = [
-        { name: `the console of ${node}`, readings },
+        { name: `the console of ${node}`, readings: telling },
         ...pagesOf(view).filter(page => page.node === node),
       ]
       const looks = readings.flatMap(({ t, value }) => {

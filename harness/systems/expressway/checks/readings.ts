@@ -9,6 +9,8 @@ import {
   targetNodes,
   type Readings,
 } from '../../../checks/reading/evidence.ts'
+import { ended, faultsOf, unheard } from '../../../checks/reading/faults.ts'
+import type { Watch } from '../../../checks/reading/watch.ts'
 import { troubleIn } from '../peers.ts'
 import type { ConsoleLook, WatchedLook } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'
@@ -59,6 +61,20 @@ export function lostBy(view: ScenarioView, own: string, surfaces: Surface[]): (l
     if (names.length === 0) return 'nobody'
     return isNamed ? names.join(' and ') : `${names.length} of the others`
   }
+}
+
+/**
+ * Whether a console has a peer in touch across a cut. It goes by the gatekeepers, which may still hear each other over half
+ * a link or beside a closed port; a page goes by the databases, which do not.
+ */
+export function hearsAcrossACut(view: ScenarioView, own: string, { peers }: ConsoleLook, asked: Watch): boolean {
+  const heard = Object.keys(peers)
+    .flatMap(address => (peers[address] ? [nodeCalled(view, address)] : []))
+    .filter(node => node !== own)
+  return faultsOf(view)
+    .filter(fault => unheard(fault) || fault.fault === 'close-ports')
+    .filter(fault => fault.began <= asked.to && asked.from <= ended(fault))
+    .some(({ node }) => heard.some(peer => node === own || node === (peer ?? node)))
 }
 
 /** By its name, its name with a domain, or one of its addresses. */
