@@ -87,16 +87,12 @@ export function viewOf<T>(
   surface: string,
   readings: Reading<T>[],
   limitMs: number,
-  says: (value: T, asked: Watch) => string | null,
+  says: (value: T) => string | null,
 ): View {
   return {
     surface,
     limitMs,
-    looks: readings.map(({ t, end, value }) => ({
-      t,
-      end,
-      says: value === undefined ? undefined : says(value, { from: t, to: end }),
-    })),
+    looks: readings.map(({ t, end, value }) => ({ t, end, says: value === undefined ? undefined : says(value) })),
   }
 }
 

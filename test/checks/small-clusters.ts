@@ -6,6 +6,7 @@ export interface Fault {
   fault: string
   effect: Effect
   node: string
+  title?: string
   /** from the request to the heal, in seconds; both are proven 0.1 s later */
   from: number
   to: number
@@ -49,10 +50,10 @@ export function frame({
       },
     },
     { t: 100, type: 'scenario', phase: 'begin', scenario, promises, bounds, logs: { badNews: [], expected: [] } },
-    ...faults.flatMap(({ fault, effect, node, from, to }, index): HistoryEvent[] => {
+    ...faults.flatMap(({ fault, effect, node, title, from, to }, index): HistoryEvent[] => {
       const head = { type: 'fault' as const, id: `fault-${index}`, fault, node }
       return [
-        { ...head, t: from * 1000, phase: 'requested', effect },
+        { ...head, t: from * 1000, phase: 'requested', effect, ...(title && { detail: title }) },
         { ...head, t: from * 1000 + 100, phase: 'proven' },
         { ...head, t: to * 1000, phase: 'healed' },
         { ...head, t: to * 1000 + 100, phase: 'proven-healed' },

@@ -11,6 +11,8 @@ export interface FaultStory {
   node: string
   /** what it does to the node */
   effect: Effect
+  /** as it was requested: `isolate n1 from every network, incoming only` */
+  title?: string
   /** its first event */
   began: number
   /** the first event of each phase */
@@ -30,9 +32,10 @@ export const effectByName = new Map<string, Effect>([
 
 export const faultsOf = once((view): FaultStory[] => {
   const faults = new Map<string, FaultStory>()
-  for (const { id, fault, node, phase, t, effect } of evidenceOf(view).faults) {
+  for (const { id, fault, node, phase, t, effect, detail } of evidenceOf(view).faults) {
     const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
     if (effect !== undefined && effects.includes(effect)) story.effect = effect
+    if (phase === 'requested' && detail !== undefined) story.title = detail
     story.phases[phase] ??= t
     faults.set(id, story)
   }

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
+import { closePorts } from '../../../harness/faults/close-ports.ts'
+import { isolate } from '../../../harness/faults/isolate.ts'
 import type { HistoryEvent } from '../../../harness/history.ts'
 import { expresswayChecks } from '../../../harness/systems/expressway/checks/index.ts'
 import { highestOf } from '../../../harness/systems/expressway/probes/console.ts'
@@ -11,6 +13,7 @@ const nodes = ['expc01', 'expc02']
 const until = 80
 const bounds = { copyMs: 15_000, alarmsMs: 10_000 }
 const lost: Fault = { fault: 'close-ports', effect: 'hurt', node: 'expc02', from: 20, to: 40 }
+const closed = (...ports) => ({ title: closePorts('expc02', ports).title })
 
 function verdicts(check: string, history: HistoryEvent[]): string {
   const checks = expresswayChecks.filter(({ name }) => name === check)
@@ -80,7 +83,7 @@ test('a joined peer has what was set a copy cycle before', () => {
       has: s => (s > 20 && s < 52 ? 20 : copied(s)),
     }),
     'its gatekeeper alone is in touch for a while': keepUp({
-      faults: [{ ...lost, to: 55 }],
+      faults: [{ ...lost, ...closed('tcp 4372'), to: 55 }],
       has: s => (s > 20 && s < 60 ? 20 : copied(s)),
     }),
     'it is apart for good, and says that it is not': keepUp({ faults: [lost], has: s => Math.min(copied(s), 20) }),
@@ -283,12 +286,12 @@ test('console and page may call the peers otherwise, and need not list the peer 
 })
 
 test('gatekeepers may hear each other across a cut that parts the databases, and only then', () => {
-  /** From 20 s to that second one surface of expc01 has lost expc02, and the other has not. */
-  const agree = (fault: Partial<Fault>, loses: string, toS = 40): string => {
+  /** From 20 s to that second the page of expc01 has lost expc02, and its console has not. */
+  const agree = (fault: Partial<Fault>, toS = 40): string => {
     const looks = ['console', 'page'].flatMap(probe =>
       nodes.flatMap(node =>
         every(3000, until, (t): HistoryEvent => {
-          const isLost = probe === loses && node === 'expc01' && t > 20_000 && t < toS * 1000
+          const isLost = probe === 'page' && node === 'expc01' && t > 20_000 && t < toS * 1000
           const peers = { expc01: true, expc02: !isLost }
           return { t, type: 'sample', probe, node, tookMs: 100, value: { alarms: [], peers } }
         }),
@@ -298,19 +301,21 @@ test('gatekeepers may hear each other across a cut that parts the databases, and
     const framed = frame({ nodes, faults, until, promises: ['views-agree'], bounds: { viewsAgreeMs: 10_000 } })
     return verdicts('views-agree', inOrder([...framed, ...looks])).split(':')[0] ?? ''
   }
-  const cut = { fault: 'isolate', effect: 'cut-off' } as const
+  const cut = direction => ({ fault: 'isolate', effect: 'cut-off', title: isolate('expc02', { direction }).title })
   expect({
-    'a closed port': agree({}, 'page'),
-    'half a link': agree(cut, 'page'),
-    'and long after it': agree(cut, 'page', 60),
-    'the page has it in touch': agree(cut, 'console'),
-    'a peer without power': agree({ fault: 'power-off', effect: 'off' }, 'page'),
+    "the databases' port": agree(closed('tcp 4372')),
+    'it hears nobody': agree(cut('in')),
+    'it is not heard': agree(cut('out')),
+    'long after that': agree(cut('in'), 60),
+    'all ports': agree(closed('tcp 4372', 'udp 1719')),
+    'a whole cut': agree(cut('both')),
   }).toEqual({
-    'a closed port': 'pass',
-    'half a link': 'pass',
-    'and long after it': 'fail',
-    'the page has it in touch': 'fail',
-    'a peer without power': 'fail',
+    "the databases' port": 'pass',
+    'it hears nobody': 'pass',
+    'it is not heard': 'pass',
+    'long after that': 'fail',
+    'all ports': 'fail',
+    'a whole cut': 'fail',
   })
 })
 

@@ -28,16 +28,7 @@ import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-ser
 import { joinedPeersKeepUp } from './joined-peers-keep-up.ts'
 import { runningCallsGoOn } from './running-calls-go-on.ts'
 import { unlessOfTwoVersions } from './two-versions.ts'
-import {
-  complaintOf,
-  consolesOf,
-  gapMs,
-  hearsAcrossACut,
-  lostBy,
-  pagesAreRead,
-  pagesOf,
-  surfacesOf,
-} from './readings.ts'
+import { complaintOf, consolesOf, gapMs, lossesShownBy, lostBy, pagesAreRead, pagesOf, surfacesOf } from './readings.ts'
 
 const door = 'a peer'
 const doors = doorsOf(view =>
@@ -90,11 +81,7 @@ export const expresswayChecks: Check[] = [
           const says = lostBy(view, node, surfaces)
           return {
             what: `whom ${node} is out of touch with`,
-            views: surfaces.map(surface =>
-              viewOf(surface.name, surface.readings, gapMs, (look, asked) =>
-                consolesOf(view).includes(surface) && hearsAcrossACut(view, node, look, asked) ? null : says(look),
-              ),
-            ),
+            views: surfaces.map(surface => lossesShownBy(view, surface, says)),
           }
         }),
       missing: view =>

@@ -9,7 +9,7 @@ import { atTime, boundOf, noBound } from '../../../checks/reading/say.ts'
 import { sayMs } from '../../../duration.ts'
 import { highestOf, type ConsoleLook, type WatchedLook } from '../probes/console.ts'
 import { settings } from '../writes.ts'
-import { consolesOf, gapMs, hearsAcrossACut, nodeCalled, pagesOf } from './readings.ts'
+import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.ts'
 
 export const joinedPeersKeepUp: Check = {
   name: 'joined-peers-keep-up',
@@ -35,9 +35,7 @@ export const joinedPeersKeepUp: Check = {
     const to = Math.max(...attemptsOf(view, settings).map(({ completed }) => completed))
     const judged = others.map(({ node, readings }) => {
       const telling = readings.map(reading =>
-        reading.value && hearsAcrossACut(view, node, reading.value, { from: reading.t, to: reading.end })
-          ? { ...reading, value: undefined }
-          : reading,
+        isHalfApart(view, [node, primary ?? node], reading) ? { ...reading, value: undefined } : reading,
       )
       const surfaces = [
         { name: `the console of ${node}`, readings: telling },

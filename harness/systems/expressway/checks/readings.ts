@@ -7,10 +7,11 @@ import {
   once,
   readingsOf,
   targetNodes,
+  type Reading,
   type Readings,
 } from '../../../checks/reading/evidence.ts'
-import { ended, faultsOf, unheard } from '../../../checks/reading/faults.ts'
-import type { Watch } from '../../../checks/reading/watch.ts'
+import { ended, faultsOf, type FaultStory } from '../../../checks/reading/faults.ts'
+import { viewOf, type View } from '../../../checks/views-agree.ts'
 import { troubleIn } from '../peers.ts'
 import type { ConsoleLook, WatchedLook } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'
@@ -64,17 +65,31 @@ export function lostBy(view: ScenarioView, own: string, surfaces: Surface[]): (l
 }
 
 /**
- * Whether a console has a peer in touch across a cut. It goes by the gatekeepers, which may still hear each other over half
- * a link or beside a closed port; a page goes by the databases, which do not.
+ * Whether the databases of two peers are parted during that look, while their gatekeepers may still hear each other. A
+ * console goes by the gatekeepers, a page by the databases.
  */
-export function hearsAcrossACut(view: ScenarioView, own: string, { peers }: ConsoleLook, asked: Watch): boolean {
-  const heard = Object.keys(peers)
-    .flatMap(address => (peers[address] ? [nodeCalled(view, address)] : []))
-    .filter(node => node !== own)
-  return faultsOf(view)
-    .filter(fault => unheard(fault) || fault.fault === 'close-ports')
-    .filter(fault => fault.began <= asked.to && asked.from <= ended(fault))
-    .some(({ node }) => heard.some(peer => node === own || node === (peer ?? node)))
+export function isHalfApart(
+  view: ScenarioView,
+  pair: string[],
+  { t, end }: Pick<Reading<unknown>, 't' | 'end'>,
+): boolean {
+  return faultsOf(view).some(
+    fault => pair.includes(fault.node) && fault.began <= end && t <= ended(fault) && sparesGatekeepers(fault),
+  )
+}
+
+/** Half a link; or the databases' port is closed, and the gatekeepers' is not. */
+function sparesGatekeepers({ fault, title = '' }: FaultStory): boolean {
+  if (fault === 'isolate') return /, (?:incoming|outgoing) only/.test(title)
+  return fault === 'close-ports' && title.includes('tcp 4372') && !title.includes('udp 1719')
+}
+
+/** What a surface says of the peers that its own has lost; a console says nothing while one is half apart. */
+export function lossesShownBy(view: ScenarioView, surface: Surface, says: (look: ConsoleLook) => string): View {
+  const shown = viewOf(surface.name, surface.readings, gapMs, says)
+  if (!consolesOf(view).includes(surface)) return shown
+  const looks = shown.looks.map(look => (isHalfApart(view, nodesOf(view), look) ? { ...look, says: null } : look))
+  return { ...shown, looks }
 }
 
 /** By its name, its name with a domain, or one of its addresses. */
