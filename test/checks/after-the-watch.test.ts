@@ -1,9 +1,9 @@
 // The harness's own audits keep nodes busy when the watch is over: an answer that is late then is nobody's outage.
 import { expect, test } from 'vitest'
-import { checks, fault, heal, look, looks, viewOf } from './literal.ts'
+import { ack, checks, fault, heal, look, looks, viewOf } from './literal.ts'
 
 /** Pages that are asked for from 10 s to 13 s, long after the heal, fare so. */
-function verdict(fare, watchedUntilS) {
+function verdict(fare, watchedUntilS, ...more) {
   const page = (seconds, tookMs) => look(seconds, 'vip-https', { status: 200 }, { from: 'harness', tookMs })
   const view = viewOf(
     { recoveryGapMs: 1500 },
@@ -16,12 +16,17 @@ function verdict(fare, watchedUntilS) {
     ),
     looks(13, 16, 200, seconds => page(seconds, 10)),
     { t: watchedUntilS * 1000, type: 'step', step: 'settled', title: 'steady', phase: 'end', stage: 'settle' },
+    ...more,
   )
   return checks['recovery-interrupts-nobody'].judge(view).verdict
 }
 
 test('answers that are late only after the watch are no interruption', () => {
   expect(verdict('late', 9.9)).toBe('pass')
+})
+
+test('clients that still write are watched', () => {
+  expect(verdict('late', 9.9, ack(14, 'at last'))).toBe('fail')
 })
 
 test('those that were late before are one, and so are those that never come', () => {

@@ -221,12 +221,20 @@ function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface):
     })
 }
 
+/** When the watch is over, and clients have asked for the last time. */
+const auditsBegin = once((view): number =>
+  evidenceOf(view).ops.reduce(
+    (last, { t, phase }) => (phase === 'invoke' ? Math.max(last, t) : last),
+    watchOf(view).to,
+  ),
+)
+
 /**
- * After the watch the harness reads back, fetches records and logs, and searches all nodes at once for what is left: that
- * makes answers late. Those that do not come at all still count.
+ * In the end the harness fetches records and logs, and searches all nodes at once for what is left: that makes answers
+ * late. Those that do not come at all still count.
  */
 function isSlowedByAudits(view: ScenarioView, { answered, failed }: Silence): boolean {
-  return answered === true && failed !== undefined && failed.first > watchOf(view).to
+  return answered === true && failed !== undefined && failed.first > auditsBegin(view)
 }
 
 function withoutPauses(view: ScenarioView, silence: Silence): Silence {
