@@ -64,15 +64,18 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
       for (const fault of faults) {
         const justBefore = fault.began - steadyMs
         const wasAcknowledged = (since: number): boolean => acknowledged.some(t => t > since && t <= fault.began)
-        const over = faults
-          .filter(other => other.began < fault.began)
-          .map(other => other.phases['proven-healed'] ?? ended(other))
+        const lastOver = Math.max(
+          ...faults.flatMap(other =>
+            other.began < fault.began ? (other.phases['proven-healed'] ?? ended(other)) : [],
+          ),
+        )
         // Clients ask, and the cluster has not got over an earlier fault: that is what this one is meant to hit.
         const isRecovering =
           isUnsettled(view) &&
-          over.some(t => !wasAcknowledged(t)) &&
+          lastOver > -Infinity &&
+          !wasAcknowledged(lastOver) &&
           attempts.some(({ invoked, completed }) => invoked <= fault.began && completed > justBefore)
-        if (attempts.length > 0 && over.every(t => t <= justBefore) && !isRecovering && !wasAcknowledged(justBefore)) {
+        if (attempts.length > 0 && lastOver <= justBefore && !isRecovering && !wasAcknowledged(justBefore)) {
           missing.push(
             finding(
               `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${named(fault)}, so it did not hit a cluster under load`,
