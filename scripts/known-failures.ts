@@ -6,6 +6,9 @@ import { script, shown } from './stages.ts'
 import { haywire, setUp } from './steps.ts'
 import { checksFailedIn, countScenarios, sum, type Counts } from './summary.ts'
 
+/** Many rows share one command without a defect, which has to run only once. */
+const ranHealthy = new Set<string>()
+
 async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promise<Counts> {
   const run = (how: string[]) =>
     shown([scenario, 'on', cluster, ...how].join(' '), {
@@ -15,9 +18,10 @@ async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promi
   const shows = checksFailedIn(stdout).includes(check)
   if (!shows) process.stderr.write(`expected ${check} to fail\n`)
   const counts = { passed: shows ? 1 : 0, failed: shows ? 0 : 1, skipped: 0 }
-  if (defect === undefined) return counts
-  const mended = await run([])
-  return sum(counts, countScenarios(mended.stdout, mended.exitCode))
+  if (defect === undefined || ranHealthy.has(`${scenario} ${cluster}`)) return counts
+  ranHealthy.add(`${scenario} ${cluster}`)
+  const healthy = await run([])
+  return sum(counts, countScenarios(healthy.stdout, healthy.exitCode))
 }
 
 await script(async () => {
