@@ -21,7 +21,7 @@ export default plainScenario(
   {
     title: 'An address mapping set on the primary overrides DNS on every peer, also where certificates are verified',
     covers: ['EXP-14', 'EXP-43', 'EXP-44', 'EXP-45'],
-    promises: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
+    checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
     limit: '120min',
     needs: ['second-peer', 'second-network-card', 'peers-by-name'],
   },

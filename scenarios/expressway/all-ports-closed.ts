@@ -8,6 +8,6 @@ export default lostPeers('expressway/all-ports-closed', {
   fault: node => closePorts(node, ['tcp 4371', 'tcp 4372', 'udp 1719']),
   runOn: true,
   cutsCalls: true,
-  promises: ['no-write-fails', 'reads-see-no-gap'],
+  checks: ['no-write-fails', 'reads-see-no-gap'],
   needs: ['root-shell', 'nft'],
 })

@@ -18,7 +18,7 @@ export default plainScenario(
     title: 'A peer that was reset gets its own settings back from its backup, and all shared ones from the primary',
     destroys: 'for a while',
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63', 'EXP-68'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',

@@ -25,14 +25,14 @@ export default plainScenario(
   {
     title: 'Malformed addresses, broken certificates, and garbage on each port between peers change nothing',
     covers: ['EXP-18'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'endpoints-are-served',
       'gui-as-documented',
       'console-as-documented',
     ],
-    bounds: { endpointsMs: endpoints },
+    limits: { endpointsMs: endpoints },
     limit: '10min',
     needs: ['second-peer', 'root-shell'],
   },

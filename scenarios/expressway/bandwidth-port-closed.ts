@@ -11,13 +11,13 @@ export default plainScenario(
   {
     title: 'With port 1719 between them closed, gatekeepers time out, and changes still reach every peer',
     covers: ['EXP-20', 'EXP-32', 'EXP-57', 'EXP-58'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',
       'every-fault-proven-and-healed',
     ],
-    bounds: { silenceMs: silence },
+    limits: { silenceMs: silence },
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'nft'],
   },

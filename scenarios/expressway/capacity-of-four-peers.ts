@@ -7,7 +7,7 @@ export default plainScenario(
   {
     title: 'A cluster of four carries what the table of capacities says for its platform',
     covers: ['EXP-05'],
-    promises: ['console-as-documented'],
+    checks: ['console-as-documented'],
     limit: '15min',
     needs: ['fourth-peer', 'capacity'],
     uses: ['sip'],

@@ -7,7 +7,7 @@ export default plainScenario(
   {
     title: 'Small virtual machines carry no more together than one of them',
     covers: ['EXP-04'],
-    promises: ['console-as-documented'],
+    checks: ['console-as-documented'],
     limit: '5min',
     needs: ['second-peer', 'small-machines'],
     uses: ['sip'],

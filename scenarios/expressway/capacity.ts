@@ -8,7 +8,7 @@ export default plainScenario(
   {
     title: 'A cluster carries up to four times what one peer does, and its fifth and sixth peer add nothing to that',
     covers: ['EXP-03'],
-    promises: ['console-as-documented'],
+    checks: ['console-as-documented'],
     limit: '10min',
     needs: ['sixth-peer', 'capacity'],
     uses: ['sip'],

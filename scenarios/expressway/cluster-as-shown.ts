@@ -12,7 +12,7 @@ export default plainScenario(
   {
     title: 'Every peer shows the cluster: six peers at most, each with its certificate and its state',
     covers: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-26', 'EXP-29', 'EXP-70', 'EXP-75'],
-    promises: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
+    checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     limit: '10min',
     needs: ['second-peer'],
   },

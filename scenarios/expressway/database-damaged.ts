@@ -21,7 +21,7 @@ export default plainScenario(
     title: 'A peer whose database is damaged raises an alarm, and its backup brings it back into the cluster',
     destroys: 'for a while',
     covers: ['EXP-62', 'EXP-72'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',

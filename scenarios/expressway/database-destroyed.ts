@@ -11,7 +11,7 @@ export default expresswayScenario(
       'A peer whose database was destroyed gets the primary’s configuration again, and no other peer loses any of it',
     destroys: 'for a while',
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63'],
-    promises: ['no-write-fails'],
+    checks: ['no-write-fails'],
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'slow-copies'],
   },

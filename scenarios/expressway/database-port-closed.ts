@@ -8,6 +8,6 @@ export default lostPeers('expressway/database-port-closed', {
   rows: ['EXP-19'],
   fault: node => closePorts(node, ['tcp 4372']),
   runOn: true,
-  promises: ['no-write-fails', 'reads-see-no-gap'],
+  checks: ['no-write-fails', 'reads-see-no-gap'],
   needs: ['root-shell', 'nft'],
 })

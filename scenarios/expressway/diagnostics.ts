@@ -9,7 +9,7 @@ export default plainScenario(
   {
     title: 'Diagnostic logs, with network dumps, are switched on for all peers, and each has its own',
     covers: ['EXP-71', 'EXP-72'],
-    promises: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
+    checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
     limit: '15min',
     needs: ['second-peer', 'spare-logs'],
   },

@@ -13,7 +13,7 @@ export default administeredScenario(
     title:
       'A peer whose disk is full serves on, and has an alarm that it cannot copy until there is room and it is told to',
     covers: ['EXP-59'],
-    promises: ['reads-see-no-gap'],
+    checks: ['reads-see-no-gap'],
     limit: '30min',
     needs: ['second-peer', 'slow-copies', 'root-shell', 'database-disk'],
   },

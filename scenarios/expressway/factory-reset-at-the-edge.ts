@@ -9,7 +9,7 @@ const scenario = plainScenario(
     title: 'A factory reset keeps the address of LAN 1 and removes LAN 2',
     destroys: 'for good',
     covers: ['EXP-50', 'EXP-51'],
-    promises: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
+    checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     limit: '30min',
     needs: ['second-peer', 'second-network-card'],
     expectedLines: resetTold,

@@ -13,7 +13,7 @@ export default administeredScenario(
     title:
       'A peer whose addresses are cleared announces a factory reset; the same addresses in the same order cancel it',
     covers: ['EXP-32', 'EXP-48', 'EXP-49', 'EXP-58'],
-    promises: ['gui-as-documented'],
+    checks: ['gui-as-documented'],
     limit: '30min',
     needs: ['second-peer'],
   },

@@ -20,12 +20,7 @@ export default plainScenario(
     title: 'A factory reset deletes a peer’s configuration, but for its address, accounts, SSH keys and option keys',
     destroys: 'for good',
     covers: ['EXP-48', 'EXP-50', 'EXP-51'],
-    promises: [
-      'gui-as-documented',
-      'console-as-documented',
-      'alarms-as-documented',
-      'configuration-follows-the-primary',
-    ],
+    checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '30min',
     needs: ['second-peer'],
     expectedLines: resetTold,

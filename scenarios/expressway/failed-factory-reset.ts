@@ -15,12 +15,7 @@ export default plainScenario(
       'A factory reset of a machine that was never upgraded fails with an alarm and deletes nothing, and works after an upgrade or with the software in its folder',
     destroys: 'for good',
     covers: ['EXP-52', 'EXP-73', 'EXP-74'],
-    promises: [
-      'gui-as-documented',
-      'console-as-documented',
-      'alarms-as-documented',
-      'configuration-follows-the-primary',
-    ],
+    checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '90min',
     needs: ['second-peer', 'never-upgraded', 'upgrade'],
     expectedLines: resetTold,

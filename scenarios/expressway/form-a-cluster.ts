@@ -34,12 +34,7 @@ export default plainScenario(
       'EXP-29',
       'EXP-30',
     ],
-    promises: [
-      'gui-as-documented',
-      'console-as-documented',
-      'alarms-as-documented',
-      'configuration-follows-the-primary',
-    ],
+    checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '180min',
     needs: ['alone', 'second-peer', 'peers-by-name'],
   },

@@ -8,6 +8,6 @@ export default lostPeers('expressway/half-a-link', {
   fault: (node, others) => isolate(node, { peers: others, direction: 'in' }),
   runOn: true,
   cutsCalls: true,
-  promises: ['no-write-fails', 'reads-see-no-gap'],
+  checks: ['no-write-fails', 'reads-see-no-gap'],
   needs: ['packet-filter'],
 })

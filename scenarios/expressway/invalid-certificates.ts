@@ -15,7 +15,7 @@ export default plainScenario(
   {
     title: 'A wrong certificate is noted while permitted, prevents enforcing verification, and then keeps its peer out',
     covers: ['EXP-34', 'EXP-36', 'EXP-38'],
-    promises: [
+    checks: [
       'gui-as-documented',
       'alarms-as-documented',
       'configuration-follows-the-primary',

@@ -15,7 +15,7 @@ export default administeredScenario(
   {
     title: 'A peer in maintenance mode says so and takes no endpoints, which are served by the others',
     covers: ['EXP-32', 'EXP-58', 'EXP-66'],
-    promises: ['console-as-documented'],
+    checks: ['console-as-documented'],
     limit: '20min',
     needs: ['second-peer', 'sip', 'registration'],
   },

@@ -18,8 +18,8 @@ export default administeredScenario(
   {
     title: 'Peers known by address become known by name with one restart of each, and no setting is lost',
     covers: ['EXP-32', 'EXP-33', 'EXP-42', 'EXP-58', 'EXP-79'],
-    promises: ['gui-as-documented'],
-    bounds: {
+    checks: ['gui-as-documented'],
+    limits: {
       viewsAgreeMs: {
         limit: 60_000,
         source:

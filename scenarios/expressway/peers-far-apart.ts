@@ -11,7 +11,7 @@ export default expresswayScenario(
   {
     title: 'A peer that is 80 ms away from the others follows the primary, and nobody misses anybody',
     covers: ['EXP-09', 'EXP-32', 'EXP-33', 'EXP-58'],
-    promises: ['no-write-fails', 'reads-see-no-gap'],
+    checks: ['no-write-fails', 'reads-see-no-gap'],
     limit: '30min',
     needs: ['second-peer', 'impaired-links'],
   },

@@ -11,6 +11,6 @@ export default lostPeers('expressway/power-loss-of-a-peer', {
   fault: powerOff,
   // Longer than consoles and pages may differ on whom they are in touch with.
   away: '25s',
-  promises: ['no-write-fails', 'reads-see-no-gap', ...whileLost],
+  checks: ['no-write-fails', 'reads-see-no-gap', ...whileLost],
   needs: ['power'],
 })

@@ -16,14 +16,14 @@ export default plainScenario(
   {
     title: 'After all peers lost power at once they are one cluster again, with all that the primary had acknowledged',
     covers: ['EXP-33', 'EXP-58'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',
       'endpoints-are-served',
       'every-fault-proven-and-healed',
     ],
-    bounds: { endpointsMs: endpointsAfterAll },
+    limits: { endpointsMs: endpointsAfterAll },
     limit: '40min',
     needs: ['second-peer', 'power'],
     uses: ['sip'],

@@ -10,6 +10,6 @@ export default lostPeers('expressway/power-loss-of-the-primary', {
   rows: ['EXP-56'],
   lost: primary => [primary],
   fault: powerOff,
-  promises: ['reads-see-no-gap', ...whileLost],
+  checks: ['reads-see-no-gap', ...whileLost],
   needs: ['power'],
 })

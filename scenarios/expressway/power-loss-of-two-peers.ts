@@ -7,6 +7,6 @@ export default lostPeers('expressway/power-loss-of-two-peers', {
   rows: ['EXP-56'],
   lost: (primary, others) => [primary, ...others.slice(0, 1)],
   fault: powerOff,
-  promises: ['reads-see-no-gap'],
+  checks: ['reads-see-no-gap'],
   needs: ['power', 'fourth-peer'],
 })

@@ -13,7 +13,7 @@ export default expresswayScenario(
     title:
       'After ten losses of power in a row the cluster is whole again as soon as after the first, and needs no more',
     covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
-    promises: ['last-failover-is-like-the-first', 'reads-see-no-gap'],
+    checks: ['last-failover-is-like-the-first', 'reads-see-no-gap'],
     limit: '120min',
     needs: ['second-peer', 'power'],
   },

@@ -8,7 +8,7 @@ export default expresswayScenario(
   {
     title: 'With port 4371 between them closed, both peers have one alarm, and changes still reach every peer',
     covers: ['EXP-18', 'EXP-32', 'EXP-58'],
-    promises: ['no-write-fails', 'reads-see-no-gap'],
+    checks: ['no-write-fails', 'reads-see-no-gap'],
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'nft'],
   },

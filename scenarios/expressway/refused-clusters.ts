@@ -8,7 +8,7 @@ export default plainScenario(
   {
     title: 'A cluster has its peers without gaps, and by name where certificates are verified: no other one is saved',
     covers: ['EXP-02', 'EXP-24'],
-    promises: ['gui-as-documented'],
+    checks: ['gui-as-documented'],
     limit: '10min',
     needs: ['second-peer', 'peers-by-name', 'refusing-pages'],
   },

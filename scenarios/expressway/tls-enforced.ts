@@ -12,7 +12,7 @@ export default plainScenario(
   {
     title: 'TLS verification set on the primary is on every peer at once, with an alarm until each has been restarted',
     covers: ['EXP-32', 'EXP-33', 'EXP-35', 'EXP-37', 'EXP-58', 'EXP-67'],
-    promises: [
+    checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',

@@ -20,7 +20,7 @@ export default plainScenario(
     long: true,
     destroys: 'for good',
     covers: ['EXP-06', 'EXP-07', 'EXP-08', 'EXP-15'],
-    promises: ['gui-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
+    checks: ['gui-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '120min',
     needs: ['alone', 'unfit', 'peers-by-name'],
   },

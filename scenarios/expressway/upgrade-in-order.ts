@@ -10,7 +10,7 @@ export default plainScenario(
     title: 'Upgraded with the primary first, peers copy from it again as soon as they run its version',
     destroys: 'for good',
     covers: ['EXP-69'],
-    promises: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
+    checks: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '180min',
     needs: ['second-peer', 'upgrade'],
   },

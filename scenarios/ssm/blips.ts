@@ -12,7 +12,7 @@ export default standbyScenario(
   {
     title: 'Cuts of all links at once for up to half a second, ten in a row, move nothing and lose nothing',
     long: true,
-    promises: ['views-agree', 'no-write-refused-in-service'],
+    checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '5min',
     needs: ['workload', 'recorder', 'root-shell', 'nft'],
   },

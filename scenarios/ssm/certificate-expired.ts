@@ -14,8 +14,8 @@ export default ssmScenario(
     title:
       'A product certificate that has expired lets no product in, and a synchronization mends it without a new registration',
     covers: [],
-    promises: ['accounts-as-documented', 'licensing-as-documented', 'licences-add-up', 'every-fault-proven-and-healed'],
-    bounds: { hostLateMs: hostLate },
+    checks: ['accounts-as-documented', 'licensing-as-documented', 'licences-add-up', 'every-fault-proven-and-healed'],
+    limits: { hostLateMs: hostLate },
     limit: '6min',
     long: true,
     needs: ['accounts', 'surroundings'],

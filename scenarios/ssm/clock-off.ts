@@ -13,7 +13,7 @@ export default standbyScenario(
     title:
       'Clocks that jump by 10 minutes, ahead and back, on the active server and on the standby, move nothing and fail nothing',
     long: true,
-    promises: ['no-write-fails', 'views-agree'],
+    checks: ['no-write-fails', 'views-agree'],
     limit: '6min',
     needs: ['workload', 'recorder', 'root-shell', 'clocks'],
   },

@@ -13,7 +13,7 @@ export default standbyScenario(
     title:
       'Servers that are cut off from each other alone do not both become active: the active one goes on, and clients notice nothing but a pause in writing',
     long: true,
-    promises: ['views-agree', 'no-write-refused-in-service'],
+    checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '5min',
     needs: ['packet-filter'],
     uses: ['workload', 'recorder'],

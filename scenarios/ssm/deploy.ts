@@ -32,14 +32,14 @@ export default ssmScenario(
       'A cluster is deployed from a stand-alone server and a newly installed one, in the documented order only, and has the accounts of the first',
     destroys: 'for a while',
     covers: ['SSM-01', 'SSM-52'],
-    promises: [
+    checks: [
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',
       'every-fault-proven-and-healed',
       'nothing-left-behind',
     ],
-    bounds: { hostLateMs: hostLate },
+    limits: { hostLateMs: hostLate },
     limit: '13min',
     needs: ['accounts', 'reinstall'],
     expectedLines: cardTaken,

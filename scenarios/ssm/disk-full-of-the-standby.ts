@@ -12,8 +12,8 @@ export default standbyScenario(
   {
     title: "When the disk under the standby's database is full reads see no gap, writes pause and none fails",
     long: true,
-    promises: ['no-write-fails', 'views-agree'],
-    bounds: { convergenceMs: convergenceOfTheFailed },
+    checks: ['no-write-fails', 'views-agree'],
+    limits: { convergenceMs: convergenceOfTheFailed },
     limit: '5min',
     needs: ['workload', 'recorder', 'root-shell', 'database-disk'],
     expectedLines: diskIsFull,

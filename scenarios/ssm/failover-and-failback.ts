@@ -67,7 +67,7 @@ export default ssmScenario(
       'SSM-30',
       'SSM-31',
     ],
-    promises: [
+    checks: [
       ...underLoad,
       'accounts-as-documented',
       'outage-shorter-than-bound',
@@ -78,7 +78,7 @@ export default ssmScenario(
       'commands-return-when-done',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: plannedOutage, writeStallMs: writeStall },
+    limits: { outageMs: plannedOutage, writeStallMs: writeStall },
     limit: '8min',
     needs: [],
     uses: ['workload', 'recorder'],

@@ -19,7 +19,7 @@ export default ssmScenario(
     title:
       'A failover during a synchronization leaves the account as it was, and the other server synchronizes it when asked, and others on schedule',
     covers: ['SSM-18'],
-    promises: [
+    checks: [
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',
@@ -27,7 +27,7 @@ export default ssmScenario(
       'outage-shorter-than-bound',
       'every-fault-proven-and-healed',
     ],
-    bounds: { outageMs: plannedOutage, hostLateMs: hostLate },
+    limits: { outageMs: plannedOutage, hostLateMs: hostLate },
     limit: '6min',
     long: true,
     needs: ['accounts', 'surroundings'],

@@ -13,7 +13,7 @@ export default ssmScenario(
       'When the active server loses power under full load the standby serves within the same bound, and has every acknowledged account',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
@@ -22,7 +22,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage, loadPerSecond: fullLoad },
+    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage, loadPerSecond: fullLoad },
     limit: '6min',
     needs: ['workload', 'full-load', 'recorder', 'power'],
     expectedLines: cardTaken,

@@ -17,7 +17,7 @@ export default ssmScenario(
       'Two failovers within a minute, one planned and one by loss of power, while products report in and register: every licence is counted once',
     smoke: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'accounts-as-documented',
       'licensing-as-documented',
@@ -31,7 +31,7 @@ export default ssmScenario(
       'no-write-refused-in-service',
     ],
     // One bound for both failovers: the planned one is judged as strictly elsewhere.
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
+    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
     limit: '8min',
     long: true,
     needs: ['workload', 'recorder', 'surroundings', 'power'],

@@ -17,14 +17,14 @@ export default ssmScenario(
       'When the active server is frozen the standby serves, and the frozen one lets go as soon as it is thawed, and can take over again',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: unplannedOutage, letGoMs: letGo, writeStallMs: writeOutage },
+    limits: { outageMs: unplannedOutage, letGoMs: letGo, writeStallMs: writeOutage },
     limit: '8min',
     needs: ['workload', 'recorder', 'root-shell', 'freezer'],
     expectedLines: guardGivesUp,

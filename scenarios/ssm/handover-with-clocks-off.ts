@@ -16,7 +16,7 @@ export default ssmScenario(
       'HA stop hands the service over in its usual time while the clocks of the two servers disagree by 20 minutes',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
@@ -25,7 +25,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: plannedOutage, writeStallMs: writeStall },
+    limits: { outageMs: plannedOutage, writeStallMs: writeStall },
     limit: '5min',
     needs: ['workload', 'recorder', 'root-shell', 'clocks'],
   },

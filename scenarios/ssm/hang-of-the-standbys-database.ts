@@ -12,7 +12,7 @@ export default standbyScenario(
     title:
       'When PostgreSQL hangs on the standby reads see no gap, writes pause, and the cluster makes it run again by itself',
     long: true,
-    promises: ['no-write-fails', 'views-agree'],
+    checks: ['no-write-fails', 'views-agree'],
     limit: '6min',
     needs: ['workload', 'recorder', 'root-shell'],
     // A stop that hangs is followed by a kill.

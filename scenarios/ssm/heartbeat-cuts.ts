@@ -13,7 +13,7 @@ export default standbyScenario(
     title:
       'However the heartbeat network is lost, the active server goes on serving, and the standby catches up when it is back',
     long: true,
-    promises: ['views-agree', 'no-write-refused-in-service'],
+    checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '10min',
     needs: ['firewall'],
     uses: ['workload', 'recorder', 'network-cards'],

@@ -13,7 +13,7 @@ export default ssmScenario(
       'An active server cut off from every network gives up before the other takes over, and follows it afterwards',
     smoke: true,
     covers: ['SSM-55'],
-    promises: [
+    checks: [
       ...underLoad,
       'gives-up-before-takeover',
       'outage-shorter-than-bound',
@@ -22,7 +22,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: outageAfterGivingUp, writeStallMs: writeOutage, giveUpMs: giveUp, takeOverMs: takeOver },
+    limits: { outageMs: outageAfterGivingUp, writeStallMs: writeOutage, giveUpMs: giveUp, takeOverMs: takeOver },
     limit: '8min',
     needs: ['firewall'],
     uses: ['workload', 'recorder'],

@@ -13,14 +13,14 @@ export default ssmScenario(
       'A failover whose new database is killed in the middle ends all the same, with one server that serves and nothing lost',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: failoverInterrupted, writeStallMs: writeOutage },
+    limits: { outageMs: failoverInterrupted, writeStallMs: writeOutage },
     limit: '6min',
     needs: ['workload', 'recorder', 'root-shell'],
     expectedLines: databaseKilled,

@@ -15,7 +15,7 @@ export default standbyScenario(
     title:
       'When corosync, pacemaker or the guard dies on the standby reads see no gap, and it is a standby again by itself',
     long: true,
-    promises: ['no-write-fails'],
+    checks: ['no-write-fails'],
     limit: '8min',
     needs: ['workload', 'recorder', 'root-shell'],
     expectedLines: guardGivesUp,

@@ -15,14 +15,14 @@ export default ssmScenario(
     title: 'When web application or database die on a server that is alone, it serves again within the bound',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'no-automatic-failback',
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: databaseLoss, writeStallMs: writeOutage },
+    limits: { outageMs: databaseLoss, writeStallMs: writeOutage },
     limit: '6min',
     needs: ['workload', 'recorder', 'root-shell'],
     expectedLines: databaseKilled,

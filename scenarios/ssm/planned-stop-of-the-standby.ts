@@ -8,7 +8,7 @@ export default standbyScenario(
   {
     title: 'When HA is stopped on the standby, and started again, reads see no gap, writes pause and none fails',
     long: true,
-    promises: ['no-write-fails', 'views-agree', 'commands-return-when-done'],
+    checks: ['no-write-fails', 'views-agree', 'commands-return-when-done'],
     limit: '5min',
     needs: [],
     uses: ['workload', 'recorder'],

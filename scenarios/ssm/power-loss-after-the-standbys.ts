@@ -17,7 +17,7 @@ export default ssmScenario(
     title: 'A standby that had lost power takes over, with all accounts, when the active server loses power later',
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
@@ -25,7 +25,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
+    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
     limit: '8min',
     needs: ['power'],
     uses: ['workload', 'recorder'],

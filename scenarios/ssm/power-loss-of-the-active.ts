@@ -15,7 +15,7 @@ export default ssmScenario(
     title:
       'When the active server loses power the standby serves, and the lost server returns as a standby that can take over',
     covers: ['SSM-55'],
-    promises: [
+    checks: [
       ...underLoad,
       ...whileLost,
       'outage-shorter-than-bound',
@@ -26,7 +26,7 @@ export default ssmScenario(
       'no-write-refused-in-service',
       'accounts-as-documented',
     ],
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
+    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
     limit: '8min',
     needs: ['power'],
     uses: ['workload', 'recorder'],

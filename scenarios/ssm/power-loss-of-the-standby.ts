@@ -9,7 +9,7 @@ export default standbyScenario(
   'ssm/power-loss-of-the-standby',
   {
     title: 'When the standby loses power, and loses it again, reads see no gap, writes pause and none fails',
-    promises: ['no-write-fails', 'views-agree', ...whileLost],
+    checks: ['no-write-fails', 'views-agree', ...whileLost],
     limit: '10min',
     needs: ['power'],
     uses: ['workload', 'recorder'],

@@ -57,7 +57,7 @@ export default ssmScenario(
       'SSM-45',
       'SSM-46',
     ],
-    promises: [
+    checks: [
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',
@@ -68,7 +68,7 @@ export default ssmScenario(
       'outage-shorter-than-bound',
       'every-fault-proven-and-healed',
     ],
-    bounds: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
+    limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '10min',
     needs: ['accounts', 'surroundings', 'root-shell'],
   },

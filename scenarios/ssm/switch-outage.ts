@@ -19,7 +19,7 @@ export default ssmScenario(
       "When both servers lose the clients' network, or every network, for a while, one serves as soon as it is back",
     long: true,
     covers: [],
-    promises: [
+    checks: [
       ...underLoad,
       'outage-shorter-than-bound',
       'views-agree',
@@ -27,7 +27,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    bounds: { outageMs: switchAway, writeStallMs: switchAway },
+    limits: { outageMs: switchAway, writeStallMs: switchAway },
     limit: '6min',
     needs: ['firewall'],
     uses: ['workload', 'recorder', 'sql'],

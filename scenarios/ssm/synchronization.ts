@@ -15,7 +15,7 @@ export default ssmScenario(
     title:
       'Accounts synchronize with Cisco Software Central before and after a failover, and only then say that they did',
     covers: ['SSM-07', 'SSM-18', 'SSM-32'],
-    promises: [
+    checks: [
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',
@@ -24,7 +24,7 @@ export default ssmScenario(
       'outage-shorter-than-bound',
       'every-fault-proven-and-healed',
     ],
-    bounds: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
+    limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '8min',
     long: true,
     needs: ['accounts', 'surroundings'],

@@ -7,7 +7,7 @@ export default zstackScenario(
   'zstack/blips',
   {
     title: 'Short cuts of every network of the node that runs the management VM move nothing',
-    bounds: { outageMs: afterBlips },
+    limits: { outageMs: afterBlips },
     limit: '6min',
     needs: ['root-shell', 'nft'],
   },

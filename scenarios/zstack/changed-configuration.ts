@@ -19,7 +19,7 @@ export default zstackScenario(
     title:
       'An imported configuration is on all nodes, and takes effect when the management VM is switched off from inside',
     covers: ['ZST-41', 'ZST-45'],
-    promises: ['one-configuration'],
+    checks: ['one-configuration'],
     limit: '8min',
     needs: ['root-shell', 'vm-login'],
   },

@@ -44,7 +44,7 @@ export default plainScenario(
       'ZST-48',
       'ZST-82',
     ],
-    promises: [
+    checks: [
       'one-management-vm-at-a-time',
       'planned-work-interrupts-nobody',
       'no-acknowledged-zone-lost',
@@ -55,7 +55,7 @@ export default plainScenario(
       'console-as-documented',
       'gui-as-documented',
     ],
-    bounds: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
+    limits: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
     limit: '8min',
     needs: ['workload'],
     uses: ['recorder'],

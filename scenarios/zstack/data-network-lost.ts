@@ -9,8 +9,8 @@ export default zstackScenario(
   {
     title: 'When the node that runs the management VM loses the network for data nothing moves, and nobody is missed',
     covers: ['ZST-70'],
-    promises: ['one-start-for-each-fault', 'what-runs-answers'],
-    bounds: { outageMs: recoveryGap },
+    checks: ['one-start-for-each-fault', 'what-runs-answers'],
+    limits: { outageMs: recoveryGap },
     limit: '6min',
     needs: ['firewall', 'data-network'],
   },

@@ -12,7 +12,7 @@ export default zstackScenario(
   'zstack/failures-of-a-hosts-agent',
   {
     title: 'Business VMs go on when the agent of their host is killed, and are started nowhere else while it hangs',
-    promises: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['root-shell', 'business-vms', agentRead],
   },

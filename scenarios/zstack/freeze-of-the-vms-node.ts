@@ -10,6 +10,6 @@ export default componentFailure('zstack/freeze-of-the-vms-node', {
   hits: 'the node of the VM',
   vm: 'moves',
   leavesConsul: true,
-  promises: ['lost-nodes-are-told'],
+  checks: ['lost-nodes-are-told'],
   needs: ['root-shell', 'freezer'],
 })

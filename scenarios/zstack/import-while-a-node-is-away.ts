@@ -17,7 +17,7 @@ export default zstackScenario(
     title:
       'A node that was away has the configuration that was imported meanwhile, and the VM is started with it anywhere',
     covers: ['ZST-41'],
-    promises: ['one-configuration'],
+    checks: ['one-configuration'],
     limit: '10min',
     needs: ['power', 'vm-login'],
   },

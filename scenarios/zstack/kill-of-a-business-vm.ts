@@ -15,7 +15,7 @@ export default zstackScenario(
   'zstack/kill-of-a-business-vm',
   {
     title: 'A business VM that is killed runs again if it is NeverStop, and stays stopped if its level is None',
-    promises: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['root-shell', 'business-vms'],
   },

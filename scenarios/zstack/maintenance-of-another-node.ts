@@ -9,7 +9,7 @@ export default zstackScenario(
     title:
       'A node that does not run the management VM is switched off for maintenance and returns, and no client sees it',
     covers: ['ZST-51', 'ZST-53'],
-    promises: ['planned-work-interrupts-nobody'],
+    checks: ['planned-work-interrupts-nobody'],
     limit: '8min',
     needs: ['power', 'root-shell'],
   },

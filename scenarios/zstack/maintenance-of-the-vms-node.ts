@@ -11,7 +11,7 @@ export default zstackScenario(
     title:
       'The management VM leaves its node while it runs, the node is switched off for maintenance, and clients are served throughout',
     covers: ['ZST-36', 'ZST-37', 'ZST-52', 'ZST-53'],
-    promises: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
+    checks: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
     limit: '8min',
     needs: ['power', 'root-shell'],
   },

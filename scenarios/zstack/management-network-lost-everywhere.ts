@@ -10,7 +10,7 @@ export default zstackScenario(
   {
     title:
       'When all nodes lose the management network the management VM goes on where it is, and answers when it is back',
-    promises: ['one-start-for-each-fault'],
+    checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['firewall', 'storage-network'],
   },

@@ -8,7 +8,7 @@ export default zstackScenario(
   {
     title:
       'When clients cannot reach the node that runs the management VM another one runs it, though the cluster has lost nobody',
-    promises: ['one-start-for-each-fault'],
+    checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['firewall', 'storage-network'],
   },

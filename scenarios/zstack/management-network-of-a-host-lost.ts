@@ -9,7 +9,7 @@ export default zstackScenario(
   'zstack/management-network-of-a-host-lost',
   {
     title: 'A host that loses only the management network keeps its business VMs, and no other host starts them',
-    promises: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['firewall', 'storage-network', 'business-vms'],
   },

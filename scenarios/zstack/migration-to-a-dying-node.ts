@@ -9,7 +9,7 @@ export default zstackScenario(
     title:
       'When the node that the management VM is moving to loses power, the VM goes on where it is, and serves its clients',
     covers: ['ZST-40'],
-    promises: ['planned-work-interrupts-nobody'],
+    checks: ['planned-work-interrupts-nobody'],
     limit: '6min',
     needs: ['power'],
   },

@@ -10,7 +10,7 @@ export default zstackScenario(
     title: 'The management VM moves from node to node, again and again, and serves its clients throughout',
     long: true,
     covers: ['ZST-36', 'ZST-83'],
-    promises: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
+    checks: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
     limit: '10min',
   },
   async zstack => {

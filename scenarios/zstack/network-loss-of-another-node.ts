@@ -9,8 +9,8 @@ export default zstackScenario(
   {
     title: 'When a node without the management VM loses its networks the VM stays and serves, and the node comes back',
     covers: ['ZST-68'],
-    promises: ['one-start-for-each-fault', 'what-runs-answers'],
-    bounds: { outageMs: recoveryGap },
+    checks: ['one-start-for-each-fault', 'what-runs-answers'],
+    limits: { outageMs: recoveryGap },
     limit: '8min',
     needs: ['firewall'],
   },

@@ -9,7 +9,7 @@ export default zstackScenario(
     title:
       'When the node that runs the management VM loses its networks another one runs it, never both, and nothing moves back',
     covers: ['ZST-69', 'ZST-81'],
-    promises: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
+    checks: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
     limit: '8min',
     needs: ['firewall'],
   },

@@ -13,7 +13,7 @@ export default zstackScenario(
     title: 'Whichever node runs the management VM and loses its networks, another one runs it, again and again',
     long: true,
     covers: ['ZST-69', 'ZST-81'],
-    promises: ['gives-up-before-takeover', 'last-failover-is-like-the-first'],
+    checks: ['gives-up-before-takeover', 'last-failover-is-like-the-first'],
     limit: '30min',
     needs: ['firewall'],
   },

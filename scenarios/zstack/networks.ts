@@ -7,8 +7,8 @@ export default plainScenario(
   {
     title: 'On each network every node reaches every other one, with frames as large as its cards say',
     covers: ['ZST-02', 'ZST-05', 'ZST-07'],
-    promises: ['console-as-documented'],
-    bounds: {},
+    checks: ['console-as-documented'],
+    limits: {},
     limit: '5min',
     needs: ['root-shell'],
   },

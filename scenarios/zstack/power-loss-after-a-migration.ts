@@ -13,7 +13,7 @@ export default zstackScenario(
     title:
       'When the node to which the management VM has moved loses power, all that was changed since is kept, and its business VMs go on by their level',
     covers: ['ZST-36', 'ZST-66', 'ZST-76'],
-    promises: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level'],
     limit: '10min',
     needs: ['power', 'business-vms'],
   },

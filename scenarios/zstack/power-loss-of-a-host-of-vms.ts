@@ -19,7 +19,7 @@ export default zstackScenario(
     title:
       'When a node without the management VM loses power, its NeverStop VM runs again on another host, once; its None VM stays stopped until somebody starts it',
     covers: ['ZST-33', 'ZST-64', 'ZST-65', 'ZST-76', 'ZST-86'],
-    promises: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['power', 'business-vms'],
   },

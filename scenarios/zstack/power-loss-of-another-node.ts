@@ -10,6 +10,6 @@ export default componentFailure('zstack/power-loss-of-another-node', {
   hits: 'another node',
   vm: 'stays',
   leavesConsul: true,
-  promises: whileLost,
+  checks: whileLost,
   needs: ['power'],
 })

@@ -9,7 +9,7 @@ export default zstackScenario(
     title:
       'When the node that runs the management VM loses power another one runs it, and nothing moves back when the node returns',
     covers: ['ZST-28', 'ZST-29', 'ZST-66', 'ZST-67'],
-    promises: [...servedOtherwise, ...whileLost],
+    checks: [...servedOtherwise, ...whileLost],
     limit: '8min',
     needs: ['power'],
   },

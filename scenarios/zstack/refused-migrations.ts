@@ -13,7 +13,7 @@ export default zstackScenario(
   {
     title: 'The management VM cannot be moved to a stranger, to a node that is off, or to where it runs already',
     covers: ['ZST-38', 'ZST-39', 'ZST-40'],
-    promises: ['planned-work-interrupts-nobody'],
+    checks: ['planned-work-interrupts-nobody'],
     limit: '6min',
     needs: ['power'],
   },

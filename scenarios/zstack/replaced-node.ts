@@ -13,7 +13,7 @@ export default plainScenario(
       'A node that lost its disk is replaced by a newly installed machine, which can run the management VM in its turn',
     destroys: 'for a while',
     covers: ['ZST-73'],
-    promises: [
+    checks: [
       'no-acknowledged-zone-lost',
       'writes-stall-shorter-than-bound',
       'cluster-converges',
@@ -22,7 +22,7 @@ export default plainScenario(
       'gui-as-documented',
       'every-fault-proven-and-healed',
     ],
-    bounds: {
+    limits: {
       outageMs: outage,
       writeStallMs: installationStall,
       convergenceMs: convergence,

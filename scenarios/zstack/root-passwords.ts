@@ -12,7 +12,7 @@ export default plainScenario(
       'The HA suite is installed only where root has one password on all nodes; later each may have its own, and the cluster goes on',
     destroys: 'for a while',
     covers: ['ZST-26', 'ZST-84'],
-    promises: [
+    checks: [
       'one-management-vm-at-a-time',
       'planned-work-interrupts-nobody',
       'no-acknowledged-zone-lost',
@@ -21,7 +21,7 @@ export default plainScenario(
       'nothing-left-behind',
       'console-as-documented',
     ],
-    bounds: {
+    limits: {
       plannedGapMs: plannedGap,
       convergenceMs: convergence,
       viewsAgreeMs: viewsAgree,

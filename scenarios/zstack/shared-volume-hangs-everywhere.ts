@@ -7,7 +7,7 @@ export default zstackScenario(
   'zstack/shared-volume-hangs-everywhere',
   {
     title: 'When the shared volume has hung on all nodes, the management VM keeps zones again as soon as it is back',
-    promises: ['one-start-for-each-fault'],
+    checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['root-shell', 'nft'],
   },

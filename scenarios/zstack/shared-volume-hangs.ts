@@ -7,7 +7,7 @@ export default zstackScenario(
   {
     title:
       'When the shared volume hangs on the node that runs the management VM, zsha says so and another node runs it',
-    promises: ['one-start-for-each-fault'],
+    checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['root-shell', 'nft'],
   },

@@ -23,8 +23,8 @@ export default zstackScenario(
     title:
       'The whole cluster is shut down and started in the documented order: the management VM comes back, then each business VM by its level',
     covers: ['ZST-54', 'ZST-55', 'ZST-56', 'ZST-57', 'ZST-58', 'ZST-59', 'ZST-60', 'ZST-61', 'ZST-62', 'ZST-63'],
-    promises: ['minority-holds-nothing', 'business-vms-by-their-level'],
-    bounds: { outageMs: outageWithoutMajority },
+    checks: ['minority-holds-nothing', 'business-vms-by-their-level'],
+    limits: { outageMs: outageWithoutMajority },
     limit: '15min',
     needs: ['power', 'root-shell', 'business-vms'],
   },

@@ -10,7 +10,7 @@ export default zstackScenario(
     title:
       'When the node that runs the management VM hears no other node it ends a copy that clients still reach, before another one starts',
     covers: ['ZST-81'],
-    promises: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
+    checks: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
     limit: '8min',
     needs: ['firewall', 'storage-network'],
   },

@@ -11,8 +11,8 @@ export default zstackScenario(
     title:
       'With two of three nodes cut off the management VM runs nowhere; when one of them is back it runs again, once',
     covers: ['ZST-72', 'ZST-81'],
-    promises: ['minority-holds-nothing'],
-    bounds: { outageMs: outageWithoutMajority },
+    checks: ['minority-holds-nothing'],
+    limits: { outageMs: outageWithoutMajority },
     limit: '10min',
     needs: ['firewall', 'three-nodes'],
   },

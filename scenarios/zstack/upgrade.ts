@@ -29,7 +29,7 @@ export default plainScenario(
       'Installing the HA suite anew keeps the configuration and all that the platform knows, and the management VM runs again',
     destroys: 'for a while',
     covers: ['ZST-09', 'ZST-15', 'ZST-25', 'ZST-27', 'ZST-35'],
-    promises: [
+    checks: [
       'one-management-vm-at-a-time',
       kept,
       'one-configuration',
@@ -38,7 +38,7 @@ export default plainScenario(
       'every-fault-proven-and-healed',
       'nothing-left-behind',
     ],
-    bounds: {
+    limits: {
       convergenceMs: convergence,
       viewsAgreeMs: viewsAgree,
       diskGrowthMb: diskGrowth,

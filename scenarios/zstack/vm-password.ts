@@ -16,7 +16,7 @@ export default plainScenario(
   {
     title: "Root's password in the management VM is reset from a node only where the configuration allows it",
     covers: ['ZST-45', 'ZST-46', 'ZST-47'],
-    promises: [
+    checks: [
       'one-management-vm-at-a-time',
       'planned-work-interrupts-nobody',
       'no-acknowledged-zone-lost',
@@ -25,7 +25,7 @@ export default plainScenario(
       'nothing-left-behind',
       'console-as-documented',
     ],
-    bounds: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
+    limits: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
     limit: '6min',
     needs: ['workload', 'root-shell', 'vm-login', 'vm-key-login'],
     uses: ['recorder'],

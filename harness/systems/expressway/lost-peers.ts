@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
+import type { ChecksAndLimits } from '../released-names.ts'
 import { expectOutOfTouch } from './clustering-shown.ts'
 import { expectEndpointsElsewhere, expectToServe } from './endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
@@ -26,7 +27,7 @@ const lostDatabaseLines = [
   /Detail="Failed connecting to node"/,
 ]
 
-interface LostPeers {
+interface LostPeers extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   title: string
   /** what the alarms prove, besides the rows that each of these scenarios does */
   rows: string[]
@@ -39,8 +40,6 @@ interface LostPeers {
   /** how long they stay away, at least */
   away?: Duration
   smoke?: true
-  /** what it promises besides */
-  promises: string[]
   needs: string[]
 }
 
@@ -52,7 +51,7 @@ export function lostPeers(
     fault,
     runOn,
     away,
-    promises,
+    checks = [],
     needs,
     ...definition
   }: LostPeers,
@@ -71,7 +70,7 @@ export function lostPeers(
           ...(runOn ? [] : ['EXP-66']),
         ]),
       ],
-      promises: [...promises, ...(runOn ? [] : ['console-as-documented'])],
+      checks: [...checks, ...(runOn ? [] : ['console-as-documented'])],
       // Where endpoints may be registered it is seen where they go.
       ...(runOn ? {} : { uses: ['sip'] }),
       limit: '30min',

@@ -19,7 +19,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
     {
       title,
       covers: ['EXP-32', 'EXP-33', ...rows, 'EXP-54', 'EXP-55', 'EXP-58'],
-      promises: ['console-as-documented'],
+      checks: ['console-as-documented'],
       limit: '60min',
       needs: ['second-peer', 'root-shell'],
     },

@@ -1,19 +1,21 @@
 // A scenario for Cisco Expressway: its body gets the cluster and what its peers show of it.
 import type { Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import { alarms, convergence, copy, endpoints, hostLate, outage, readGap, recoveryGap, viewsAgree } from './bounds.ts'
 import type { Expressway } from './expectations.ts'
 
 export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<void>>
 
-type Definition = Omit<ExpresswayScenario, 'id' | 'system' | 'body' | 'bounds'> & Partial<Pick<Scenario, 'bounds'>>
+type Definition = OptionsFor<Omit<ExpresswayScenario, 'id' | 'system' | 'body'>>
 
 /** One in which nothing is broken: the product is set up, and shows what it documents. */
 export function plainScenario(
   id: `expressway/${string}` | `any/${string}`,
-  definition: Definition,
+  options: Definition,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
+  const definition = fieldsOf(options)
   return {
     id,
     system: 'expressway',
@@ -29,9 +31,7 @@ export function plainScenario(
   }
 }
 
-interface Administered extends Omit<Definition, 'promises'> {
-  /** besides those of all */
-  promises?: string[]
+interface Administered extends Definition {
   /** Gatekeepers cannot ask each other who is registered where: endpoints of different peers do not find each other. */
   cutsCalls?: true
 }
@@ -39,14 +39,15 @@ interface Administered extends Omit<Definition, 'promises'> {
 /** What is promised whatever is done to a cluster, and the limits that go with it. */
 export function administeredScenario(
   id: `expressway/${string}` | `any/${string}`,
-  { cutsCalls, promises = [], ...definition }: Administered,
+  options: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
+  const { cutsCalls, promises, bounds, ...definition } = fieldsOf(options)
   return plainScenario(
     id,
     {
       ...definition,
-      promises: [
+      checks: [
         'alarms-as-documented',
         'configuration-follows-the-primary',
         'outage-shorter-than-bound',
@@ -60,7 +61,7 @@ export function administeredScenario(
         'every-fault-proven-and-healed',
         ...promises,
       ],
-      bounds: {
+      limits: {
         alarmsMs: alarms,
         copyMs: copy,
         endpointsMs: endpoints,
@@ -69,7 +70,7 @@ export function administeredScenario(
         readGapMs: readGap,
         viewsAgreeMs: viewsAgree,
         convergenceMs: convergence,
-        ...definition.bounds,
+        ...bounds,
       },
     },
     body,
@@ -79,14 +80,15 @@ export function administeredScenario(
 /** The same while clients change the primary's configuration all the time. */
 export function expresswayScenario(
   id: `expressway/${string}` | `any/${string}`,
-  { promises = [], ...definition }: Administered,
+  options: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
+  const { promises, ...definition } = fieldsOf(options)
   return administeredScenario(
     id,
     {
       ...definition,
-      promises: [
+      checks: [
         'alarms-come-once',
         'joined-peers-keep-up',
         'no-acknowledged-setting-lost',

@@ -68,7 +68,7 @@ export function componentFailure(
       title,
       long: true,
       covers: [],
-      promises: [
+      checks: [
         ...underLoad,
         'outage-shorter-than-bound',
         ...(viewsMayDiffer ? [] : ['views-agree']),
@@ -76,7 +76,7 @@ export function componentFailure(
         'cluster-converges',
         ...(refuses ? [] : ['no-write-refused-in-service']),
       ],
-      bounds: { outageMs: outage, convergenceMs: converges, writeStallMs: stall },
+      limits: { outageMs: outage, convergenceMs: converges, writeStallMs: stall },
       limit: twiceBy || forgets ? '8min' : '5min',
       needs: ['workload', 'recorder', 'root-shell', ...needs],
       ...(expectedLines ? { expectedLines } : {}),

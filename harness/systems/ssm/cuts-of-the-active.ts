@@ -34,7 +34,7 @@ export function cutsOfTheActive(
       title,
       long: true,
       covers: [],
-      promises: [
+      checks: [
         ...underLoad,
         'gives-up-before-takeover',
         'outage-shorter-than-bound',
@@ -44,7 +44,7 @@ export function cutsOfTheActive(
         'cluster-converges',
         'no-write-refused-in-service',
       ],
-      bounds: { outageMs: outage, ...(giveUp ? { giveUpMs: giveUp } : {}), writeStallMs: writeOutage },
+      limits: { outageMs: outage, ...(giveUp ? { giveUpMs: giveUp } : {}), writeStallMs: writeOutage },
       limit: '8min',
       needs: ['firewall'],
       uses: ['workload', 'recorder', 'network-cards'],

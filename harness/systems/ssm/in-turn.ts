@@ -23,7 +23,7 @@ export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expe
       title,
       long: true,
       covers: [],
-      promises: [
+      checks: [
         ...underLoad,
         'outage-shorter-than-bound',
         'views-agree',
@@ -31,7 +31,7 @@ export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expe
         'cluster-converges',
         'no-write-refused-in-service',
       ],
-      bounds: { outageMs: outage, writeStallMs: writeOutage },
+      limits: { outageMs: outage, writeStallMs: writeOutage },
       limit: '10min',
       needs,
       uses: ['workload', 'recorder'],

@@ -1,5 +1,6 @@
 // A scenario for SSM On-Prem: its body gets the cluster and what the product shows of it.
 import { checksOnRecords } from '../record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import type { Bound, Scenario } from '../../scenario.ts'
 import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './bounds.ts'
 import type { Ssm } from './expectations.ts'
@@ -31,9 +32,10 @@ const usual: Record<string, Record<string, Bound>> = {
 /** Adds the promises that every SSM scenario makes, and the limits that go with them. */
 export function ssmScenario(
   id: `ssm/${string}` | `any/${string}`,
-  definition: Omit<SsmScenario, 'id' | 'system' | 'body'>,
+  options: OptionsFor<Omit<SsmScenario, 'id' | 'system' | 'body'>>,
   body: SsmScenario['body'],
 ): SsmScenario {
+  const definition = fieldsOf(options)
   const { promises, bounds, onlyWith } = definition
   // Where there may be no fault at all, nothing of that could be judged.
   const interrupts = bounds.outageMs !== undefined && onlyWith === undefined

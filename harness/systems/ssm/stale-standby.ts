@@ -26,7 +26,7 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
       title,
       ...(long ? { long } : {}),
       covers: [],
-      promises: [
+      checks: [
         ...underLoad,
         'nothing-stale-promoted',
         'views-agree',
@@ -34,7 +34,7 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
         'cluster-converges',
         'no-write-refused-in-service',
       ],
-      bounds: { writeStallMs: writeStall },
+      limits: { writeStallMs: writeStall },
       limit: '8min',
       needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
       expectedLines: cardTaken,

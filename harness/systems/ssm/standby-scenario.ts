@@ -1,6 +1,7 @@
 // A scenario that does something to the standby, or between the servers: clients may notice no more than a pause in
 // writing.
 import type { ClusterNode } from '../../cluster.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import { readGap, writeStall } from './bounds.ts'
 import type { Ssm } from './expectations.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
@@ -11,16 +12,17 @@ type Definition = Pick<SsmScenario, 'title' | 'limit' | 'needs'> &
 /** Its body begins with both servers known. */
 export function standbyScenario(
   id: `ssm/${string}`,
-  { promises = [], bounds, ...definition }: Definition,
+  options: OptionsFor<Definition>,
   body: (ssm: Ssm, servers: { active: ClusterNode; standby: ClusterNode }) => Promise<void>,
 ): SsmScenario {
+  const { promises, bounds, ...definition } = fieldsOf(options)
   return ssmScenario(
     id,
     {
       covers: [],
       ...definition,
-      promises: [...underLoad, 'reads-see-no-gap', 'no-automatic-failback', 'cluster-converges', ...promises],
-      bounds: { readGapMs: readGap, writeStallMs: writeStall, ...bounds },
+      checks: [...underLoad, 'reads-see-no-gap', 'no-automatic-failback', 'cluster-converges', ...promises],
+      limits: { readGapMs: readGap, writeStallMs: writeStall, ...bounds },
     },
     async ssm => {
       const active = await ssm.active()

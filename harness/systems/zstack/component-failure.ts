@@ -2,11 +2,12 @@
 // that the management VM goes on or moves as the part's task has it, once, and that the node is whole again afterwards.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
+import type { ChecksAndLimits } from '../released-names.ts'
 import { recoveryGap } from './bounds.ts'
 import { moveVm } from './migration.ts'
 import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
 
-export interface ComponentFailure {
+export interface ComponentFailure extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   title: string
   /** what it proves */
   rows?: string[]
@@ -19,8 +20,6 @@ export interface ComponentFailure {
   afterAMove?: true
   /** the others' consul misses it */
   leavesConsul?: true
-  /** what it promises besides */
-  promises?: string[]
   /** what the fault takes, where that is not a root shell */
   needs?: string[]
 }
@@ -35,7 +34,8 @@ export function componentFailure(
     vm,
     afterAMove,
     leavesConsul,
-    promises = [],
+    checks = [],
+    promises,
     needs = ['root-shell'],
   }: ComponentFailure,
 ): ZstackScenario {
@@ -45,8 +45,9 @@ export function componentFailure(
       title,
       long: true,
       covers: rows,
-      promises: [...servedOtherwise, ...(vm === 'moves' ? ['gives-up-before-takeover'] : []), ...promises],
-      ...(vm === 'stays' ? { bounds: { outageMs: recoveryGap } } : {}),
+      promises,
+      checks: [...servedOtherwise, ...(vm === 'moves' ? ['gives-up-before-takeover'] : []), ...checks],
+      ...(vm === 'stays' ? { limits: { outageMs: recoveryGap } } : {}),
       limit: '6min',
       needs,
     },

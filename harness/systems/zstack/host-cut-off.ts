@@ -21,7 +21,7 @@ export function hostCutOff(
     {
       title,
       covers: rows,
-      promises: ['business-vms-by-their-level'],
+      checks: ['business-vms-by-their-level'],
       limit: '8min',
       needs: ['firewall', 'business-vms', ...needs],
     },

@@ -1,6 +1,7 @@
 // A scenario for ZStack's management-node HA: its body gets the cluster and what the product shows of it.
 import type { Bound, Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import {
   consoleAnswer,
   convergence,
@@ -38,10 +39,10 @@ type Definition = Omit<ZstackScenario, 'id' | 'system' | 'body'>
 /** One that promises only what it says itself: nothing is broken, or the VM rightly stops. */
 export function plainScenario(
   id: `zstack/${string}` | `any/${string}`,
-  definition: Definition,
+  options: OptionsFor<Definition>,
   body: ZstackScenario['body'],
 ): ZstackScenario {
-  return { id, system: 'zstack', ...definition, body }
+  return { id, system: 'zstack', ...fieldsOf(options), body }
 }
 
 /** The limits that go with a promise that not every scenario makes. */
@@ -55,22 +56,16 @@ const limitsOf: Record<string, Record<string, Bound>> = {
 /** Something is done to a cluster under load: what is promised then, whatever it is. The definition has the rest. */
 export function zstackScenario(
   id: `zstack/${string}` | `any/${string}`,
-  {
-    covers = [],
-    promises = [],
-    bounds,
-    needs = [],
-    uses = [],
-    ...definition
-  }: Pick<Definition, 'title' | 'limit'> & Partial<Definition>,
+  options: OptionsFor<Pick<Definition, 'title' | 'limit'> & Partial<Definition>>,
   body: ZstackScenario['body'],
 ): ZstackScenario {
+  const { covers = [], promises, bounds, needs = [], uses = [], ...definition } = fieldsOf(options)
   return plainScenario(
     id,
     {
       ...definition,
       covers,
-      promises: [
+      checks: [
         'one-management-vm-at-a-time',
         'no-acknowledged-zone-lost',
         'outage-shorter-than-bound',
@@ -91,10 +86,10 @@ export function zstackScenario(
         ...checksOnRecords(definition, ['login-survives', 'business-vms-keep-their-disks']),
         ...promises,
       ],
-      bounds: {
+      limits: {
         outageMs: outage,
         recoveryGapMs: recoveryGap,
-        writeStallMs: bounds?.outageMs === outageWithoutMajority ? writeStallWithoutMajority : writeStall,
+        writeStallMs: bounds.outageMs === outageWithoutMajority ? writeStallWithoutMajority : writeStall,
         viewsAgreeMs: viewsAgree,
         convergenceMs: convergence,
         startMs: start,
