@@ -2,6 +2,7 @@
 // `npm pack`, for a dependency by the repository's URL, and after `npm ci` in a checkout.
 import { cp, rm, symlink } from 'node:fs/promises'
 import { $ } from 'zx/core'
+import { writeForwarding } from './write-forwarding.ts'
 
 const folders = ['app', 'harness', 'scenarios', 'containers', 'clusters', 'reports']
 
@@ -10,6 +11,7 @@ await $`node_modules/.bin/tsc --project tsconfig.package.json`
 // Everything else that the program loads by path: what runs on nodes, images, defects, styles.
 for (const folder of folders)
   await cp(folder, `dist/${folder}`, { recursive: true, filter: path => !/\.ts$|__pycache__/.test(path) })
+await writeForwarding('dist')
 
 // Without it `npx haywire` in a checkout installs the checkout somewhere else first.
 const command = 'node_modules/.bin/haywire'

@@ -44,17 +44,19 @@ const mayImport: Record<string, string[]> = {
   'harness core': [],
   'harness/access': ['harness core', 'harness/engine'],
   'harness/engine': ['harness core'],
-  // Released scenarios import two faults of SSM's from there.
-  'harness/faults': ['harness core', 'harness/systems'],
+  'harness/faults': ['harness core'],
   'harness/probes': ['harness core', 'harness/access'],
   'harness/checks': ['harness core'],
   'harness/systems': ['harness core', 'harness/access', 'harness/checks', 'harness/faults', 'harness/probes'],
+  'harness/api': library,
+  // Only the forwarding of released paths leads here.
+  'harness/compat': library,
   scenarios: ['harness core', 'harness/faults', 'harness/systems'],
   containers: ['harness core', 'harness/engine', 'harness/systems'],
   reports: ['harness core'],
   app: ['harness core'],
   'app/input': ['app', 'harness core'],
-  'app/catalogue': ['app/input', ...underApp],
+  'app/catalogue': ['app/input', 'harness/compat', ...underApp],
   'app/fleet': underApp,
   'app/targets': ['app/input', 'app/catalogue', 'app/fleet', ...underApp],
   'app/scenario': ['app/catalogue', 'app/fleet', ...underApp],
@@ -138,14 +140,13 @@ const mayNameProducts: Record<string, string> = {
   'app/fleet/database.ts': "the fleet's own database is one",
   'harness/systems/index.ts': 'lists the systems',
   'harness/systems/checks.ts': 'lists the checks',
-  'harness/faults/ha-stop.ts': 'released scenarios import it',
-  'harness/faults/central-behaviour.ts': 'released scenarios import it',
+  'app/catalogue/library-paths.ts': 'lists the entry points',
   'harness/history.ts': 'a released field of a history: vip',
 }
 
 test('no product is named outside its own folders', () => {
   const general = globSync('{app,harness,containers,reports}/**/*.{ts,js,py}', { cwd: root }).filter(
-    file => !/^(?:harness\/systems|containers)\/[^/]+\//.test(file),
+    file => !/^(?:(?:harness\/systems|containers)\/[^/]+|harness\/(?:api|compat))\//.test(file),
   )
   const named = general.filter(file => {
     const code = readFileSync(join(root, file), 'utf8').replaceAll(/^\s*(?:\/\/|\*|\/\*|#).*/gm, '')

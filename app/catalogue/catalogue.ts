@@ -7,6 +7,7 @@ import type { Scenario } from '../../harness/scenario.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { projectRoot } from '../project.ts'
+import './import-hook.ts'
 import { isForAny, perSystem, type Exported } from './per-system.ts'
 
 export interface CatalogueEntry extends Scenario {

@@ -1,27 +1,13 @@
-// A scenario of the user's own: a file from anywhere, which imports the harness as `haywire/duration`,
-// `haywire/faults/power-off` …
+// Loads a user's own scenario, from a file in any folder.
 import { messageOf } from '../../harness/error-text.ts'
 import { existsSync } from 'node:fs'
-import { registerHooks } from 'node:module'
-import { basename, extname, join, resolve } from 'node:path'
+import { basename, extname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { codeEnding } from '../../harness/code-ending.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { befallings } from '../../harness/systems/any-cluster.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { projectRoot } from '../project.ts'
+import './import-hook.ts'
 import { isForAny, perSystem, type Exported } from './per-system.ts'
-
-// Such a file gets the very modules that run it, also from a checkout, and where no node_modules is above the file.
-registerHooks({
-  resolve(specifier, context, next) {
-    const [, module] = /^haywire\/(.+?)(\.[jt]s)?$/.exec(specifier) ?? []
-    if (module !== undefined) return next(urlOf(join(projectRoot, 'harness', module + codeEnding)), context)
-    const found = next(specifier, context)
-    // It is written with `import`, whatever `type` the package.json that npm has made beside it says.
-    return found.url.endsWith('.ts') ? { ...found, format: 'module-typescript' } : found
-  },
-})
 
 /** Undefined where there is no such file; throws ExitError 2 where it holds no scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
@@ -45,12 +31,8 @@ export async function ownScenario(path: string): Promise<(Scenario & { file: str
 
 async function load(file: string): Promise<{ default?: Exported }> {
   try {
-    return (await import(urlOf(file))) as { default?: Exported }
+    return (await import(pathToFileURL(file).href)) as { default?: Exported }
   } catch (cause) {
     throw new ExitError(exitCodes.usage, `${file} cannot be loaded: ${messageOf(cause)}`, { cause })
   }
-}
-
-function urlOf(path: string): string {
-  return pathToFileURL(path).href
 }

@@ -1,22 +1,21 @@
 // What was written against the first release keeps working: its scenarios load, and tell step by step what they told
 // then, on a target file of that time. Their files and plan are as `git archive ca32285` and `run --plan` gave them.
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
-import { withoutWatch, withTodaysUndo } from './since.ts'
+import { importFromPackage, withoutWatch, withTodaysUndo } from './since.ts'
 
 const here = join(import.meta.dirname, 'ca32285')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 execFileSync('tar', ['-xzf', join(here, 'scenarios.tar.gz'), '-C', folder])
-// They import `../../harness/…`.
-symlinkSync(resolve(here, '../../../harness'), join(folder, 'harness'))
+importFromPackage(folder)
 
 /** What is looked at the same way by other means is told otherwise. */
 const reworded = [

@@ -2,23 +2,22 @@
 // what they did then. Their files are as `git archive da75a98 scenarios` gave them; the plans are those of that release,
 // for what its twins could be.
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
-import { withoutWatch, withTodaysUndo } from './since.ts'
+import { importFromPackage, withoutWatch, withTodaysUndo } from './since.ts'
 
 const here = join(import.meta.dirname, 'da75a98')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 for (const archive of ['scenarios.tar.gz', 'targets.tar.gz'])
   execFileSync('tar', ['-xzf', join(here, archive), '-C', folder])
-// They import `../../harness/…`.
-symlinkSync(resolve(here, '../../../harness'), join(folder, 'harness'))
+importFromPackage(folder)
 
 /** What is done, or undone, otherwise than then, and better. */
 const mended = [

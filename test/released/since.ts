@@ -1,4 +1,6 @@
-// What every plan has gained since the releases, whatever its scenario.
+// What has changed since the releases for every scenario and plan.
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { recoveryWatchTitle } from '../../app/catalogue/recovery-watch.ts'
 
 /** A released plan with the advice for undoing faults by hand as it is today. */
@@ -11,4 +13,10 @@ export function withTodaysUndo(plan: string): string {
 /** Today's plan without the watch after recovery, which does nothing to the cluster. */
 export function withoutWatch(lines: string[]): string[] {
   return lines.filter(line => !line.includes(recoveryWatchTitle))
+}
+
+/** Makes the released scenarios in `folder` import `haywire/…`, as a user's copies of them do. */
+export function importFromPackage(folder: string): void {
+  for (const file of globSync(join(folder, 'scenarios/**/*.ts')))
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'../../harness/", "'haywire/"))
 }

@@ -1,0 +1,3 @@
+// The entry point `haywire/checks`: what a check is written with, and the groups of checks that scenarios ask for.
+export { fail, pass, unknown, type Check, type ScenarioView, type Verdict } from '../check.ts'
+export { whileLost } from '../systems/while-lost.ts'

@@ -1,2 +1,0 @@
-// Released scenarios import it from here.
-export * from './parse/ha-status.ts'
