@@ -104,6 +104,15 @@ export const pass = (why: string, ...at: number[]): Verdict => ({ verdict: 'pass
 export const fail = (why: string, ...at: number[]): Verdict => ({ verdict: 'fail', why, at })
 export const unknown = (why: string, ...at: number[]): Verdict => ({ verdict: 'unknown', why, at })
 
+/** The checks that a user defined for a scenario, as its history describes them. */
+export function customChecksIn({
+  begin,
+}: Pick<ScenarioView, 'begin'>): Pick<Check, 'name' | 'statement' | 'bounds'>[] {
+  return (Array.isArray(begin?.customChecks) ? begin.customChecks : [])
+    .filter(check => typeof check?.name === 'string' && typeof check.statement === 'string')
+    .map(({ name, statement }) => ({ name, statement, bounds: [] }))
+}
+
 /** The worst of several: fail before unknown before pass; nothing at all is unknown. */
 export function worst(outcomes: Outcome[]): Outcome {
   if (outcomes.includes('fail')) return 'fail'

@@ -9,6 +9,8 @@ export interface Fault<P = unknown> {
   kind: string
   node: string
   parameters: P
+  /** of a fault from `defineFault`: what histories and reports call it */
+  custom?: { name: string; description: string }
   /** one line for people: `isolate primary-node from every network, both directions` */
   title: string
 }
@@ -72,6 +74,11 @@ export interface FaultKind<P = unknown> {
   by?(parameters: P, node: string): string
   /** how a person undoes it by hand; with the target where it is only planned: how it is done may depend on that */
   undo(parameters: P, node: string, lease: string, target?: Target): string
+}
+
+/** The name under which histories record a fault. */
+export function recordedName({ kind, custom }: Fault): string {
+  return custom?.name ?? kind
 }
 
 /** The nodes that these faults break, once each; what is done around a node breaks none. */

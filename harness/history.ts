@@ -73,6 +73,8 @@ export type ScenarioEvent = {
   phase: 'begin' | 'end'
   title?: string
   promises?: string[]
+  /** the checks among `promises` that a user defined; their code is not part of the history */
+  customChecks?: { name: string; statement: string }[]
   covers?: string[]
   bounds?: Bounds
   boundSources?: Record<string, string>
@@ -184,6 +186,8 @@ export type FaultEvent = {
   effect?: Effect
   /** with `requested`, of a network fault: which traffic it drops */
   drops?: Dropped
+  /** with `requested`, of a fault that a user defined: what it does */
+  description?: string
 }
 /** The traffic that a network fault drops at its node. An absent list means all. */
 export type Dropped = { direction: 'in' | 'out' | 'both'; peers?: string[]; ports?: string[] }

@@ -1,4 +1,5 @@
 // A scenario is a value: what it promises, what it covers, and the body that injects faults and tells what it sees.
+import type { Check } from './check.ts'
 import { milliseconds, type Duration } from './duration.ts'
 import type { Bounds, MayDiffer } from './history.ts'
 import { bootLimitMs } from './leases/limits.ts'
@@ -74,6 +75,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   covers: string[]
   /** names of the checks that judge it */
   promises: string[]
+  /** those of them that a user defined */
+  customChecks?: Check[]
   /** those of them that the product's documents take back for what happens here, with why: the report names them */
   waived?: Record<string, string>
   /** its own limits, by name; a target may override them */

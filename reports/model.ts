@@ -1,5 +1,5 @@
 // What every report shows, worked out once from the history and its verdict; no report interprets events by itself.
-import { scenariosOf, worst, type ScenarioView } from '../harness/check.ts'
+import { customChecksIn, scenariosOf, worst, type ScenarioView } from '../harness/check.ts'
 import type { Bounds, Evidence, FaultPhase, History, Outcome, RunEvent, StepEvent } from '../harness/history.ts'
 import type { Tally, Presentation } from '../harness/presentation.ts'
 import { holdersIn, rowsOf, type Row } from './lanes.ts'
@@ -251,7 +251,7 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
   const bounds = boundsOf(view.bounds, { ...begin?.boundSources, ...view.begin?.boundSources })
   const error = view.end?.error
   const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === id))
-  const judged = checksOf(checkedIn(view, verdicts), { bounds, known: known.checks })
+  const judged = checksOf(checkedIn(view, verdicts), { bounds, known: [...customChecksIn(view), ...known.checks] })
   const steps = stepsOf(view.events, judged)
   const checks = judged.map(check => ({ ...check, assertions: assertionsOf(check.name, check.told, steps) }))
   const faults = faultsOf(view.events, glossary)
@@ -421,7 +421,7 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
       fault: event.fault,
       node: event.node,
       title: `${event.fault} ${event.node}`,
-      what: glossary.faults[event.fault] ?? '',
+      what: event.description ?? glossary.faults[event.fault] ?? '',
       phases: {},
     }
     fault.phases[event.phase] ??= { t: event.t, detail: event.detail ?? '' }

@@ -2,14 +2,14 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
-import { scenariosOf } from '../../harness/check.ts'
+import { customChecksIn, scenariosOf } from '../../harness/check.ts'
 import { HistoryError } from '../../harness/history.ts'
 import { headline, scopeLines } from '../../reports/end-text.ts'
 import { hasResult } from '../../reports/index.ts'
 import { plain } from '../../reports/redact.ts'
 import { readRecord } from '../../reports/verdict/open-run.ts'
 import { sayReasons } from '../../reports/verdict/reasons.ts'
-import type { CheckVerdict } from '../../reports/verdict/recorded.ts'
+import { recordedCustomChecks, type CheckVerdict } from '../../reports/verdict/recorded.ts'
 import { checkedIn } from '../../reports/verdict/scope.ts'
 import { verdictOf, type RunRecord, type RunVerdict } from '../../reports/verdict/verdict.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -37,7 +37,11 @@ export function judgeCommand(): Command {
       '\nPrints [{scenario, check, verdict, why, at}]. Exit codes: 0 all pass, 1 any fails, 4 none fails but the run is not a pass (a check is unknown, the history is incomplete, …), 2 no history.',
     )
     .action((asked: string, { check: names, strict }: { check: string[]; strict?: boolean }) => {
-      const known = knownChecks.map(({ name }) => name)
+      const path = historyOf(asked)
+      const record = read(path, { withFolder: path !== asked && hasResult(dirname(path)) })
+      const views = scenariosOf(record.history)
+      const custom = [...new Set(views.flatMap(customChecksIn).map(({ name }) => name))]
+      const known = [...knownChecks.map(({ name }) => name), ...custom]
       const strangers = names.filter(name => !known.includes(name))
       if (strangers.length > 0) {
         throw new ExitError(
@@ -45,9 +49,6 @@ export function judgeCommand(): Command {
           `unknown check ${strangers.map(name => JSON.stringify(name)).join(', ')}; there are:\n${known.map(name => `  ${name}`).join('\n')}`,
         )
       }
-      const path = historyOf(asked)
-      const record = read(path, { withFolder: path !== asked && hasResult(dirname(path)) })
-      const views = scenariosOf(record.history)
       const stranger = views.map(systemIn).find(system => !Object.hasOwn(systems, system))
       if (stranger !== undefined)
         throw new ExitError(
@@ -56,11 +57,14 @@ export function judgeCommand(): Command {
         )
       const only = names.length > 0 ? names : undefined
       const rejudged = [
-        ...views.flatMap(view => checkedIn(view, judgeScenario(view, only))),
+        ...views.flatMap(view => checkedIn(view, judgeScenario(view, only, recordedCustomChecks(record.history, view)))),
         ...judgeBetweenScenarios(record.history, only),
       ]
       const run = verdictOf(record, glossary(), { strict, rejudged })
       process.stdout.write(`${JSON.stringify([...rejudged, ...run.damage.map(asVerdict)], null, 2)}\n`)
+      const repeated = custom.filter(name => rejudged.some(({ check }) => check === name))
+      if (repeated.length > 0)
+        process.stderr.write(`Custom checks are not run again and keep their verdicts: ${plain(repeated.join(', '))}\n`)
       if (rejudged.length === 0 && run.damage.length === 0 && views.every(({ run }) => !run?.plan))
         throw new ExitError(
           exitCodes.inconclusive,

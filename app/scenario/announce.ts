@@ -22,6 +22,7 @@ export function announce(
     const lacking = lackingFor(target, { needs: [capability] })
     return lacking && ![...unseen.values()].includes(lacking) ? [{ capability, lacking }] : []
   })
+  const customChecks = (scenario.customChecks ?? []).map(({ name, statement }) => ({ name, statement }))
   history.append({
     type: 'scenario',
     scenario: scenario.id,
@@ -29,6 +30,7 @@ export function announce(
     title: scenario.title,
     covers: scenario.covers,
     promises,
+    ...(customChecks.length > 0 ? { customChecks } : {}),
     bounds,
     boundSources,
     logs: { badNews, expected: [...expected, ...(scenario.expectedLines ?? [])] },

@@ -223,7 +223,7 @@ function judge(
     ({ scenario: id }) => id === scenario.id,
   )
   if (!view) throw new Error(`the history of ${scenario.id} is gone: ${context.historyPath}`)
-  const verdicts = judgeScenario(view, names)
+  const verdicts = judgeScenario(view, names, scenario.customChecks)
   history.append(...verdicts.map(verdict => ({ type: 'verdict' as const, scenario: scenario.id, ...verdict })))
   return { view, verdicts }
 }

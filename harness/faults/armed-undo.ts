@@ -61,17 +61,18 @@ done`
 
 /**
  * Applies a fault that could cut our own SSH session. If no command gets through afterwards, the node rolls the fault
- * back within 30 s instead of at the lease's deadline.
+ * back within 30 s instead of at the lease's deadline. `applyMs` extends that for a slow `apply`.
  */
 export async function applyWithRollback(
   node: string,
-  { apply, undo, describeUndo }: { apply: string; undo: string; describeUndo: string },
+  { apply, undo, describeUndo, applyMs = 0 }: { apply: string; undo: string; describeUndo: string; applyMs?: number },
   context: FaultContext,
 ): Promise<void> {
   const { lease, deadlineMs } = context
-  await asRoot(node, arm({ lease, undo, afterMs: deadlineMs, confirmWithinMs: usualConfirmWithinMs }), context)
+  const confirmWithinMs = usualConfirmWithinMs + applyMs
+  await asRoot(node, arm({ lease, undo, afterMs: deadlineMs, confirmWithinMs }), context)
   context.armed(`${describeUndo} by itself after ${deadlineMs} ms`)
-  await asRoot(node, `${onlyIfArmed(lease)}\n${apply}`, context)
+  await asRoot(node, `${onlyIfArmed(lease)}\n${apply}`, { ...context, lastsMs: applyMs })
   await asRoot(node, `rm -f ${unconfirmedFile(lease)}`, context)
 }
 

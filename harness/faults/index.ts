@@ -3,6 +3,7 @@ import type { FaultKind } from '../fault.ts'
 import { blipsKind } from './blips.ts'
 import { clockOffsetKind } from './clock-offset.ts'
 import { closePortsKind } from './close-ports.ts'
+import { customKind } from './custom.ts'
 import { diskFullKind } from './disk-full.ts'
 import { diskReadOnlyKind } from './disk-read-only.ts'
 import { diskTrafficKind } from './disk-traffic.ts'
@@ -44,4 +45,5 @@ export const generalFaults: FaultKind[] = [
   diskReadOnlyKind,
   secondFamilyKind,
   clockOffsetKind,
+  customKind,
 ]

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, quote, type Access } from '../access.ts'
 import { sayMs, type Duration } from '../duration.ts'
 import { eventually, NotObserved, type Look } from '../time/eventually.ts'
-import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
+import { recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
 import type { FaultPhase, HistoryWriter } from '../history.ts'
 import { putInForce } from './in-force.ts'
 import { openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
@@ -230,7 +230,7 @@ export async function healLease(
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
     noted(() =>
-      history.append({ type: 'fault', id, fault: fault.kind, node: fault.node, phase, detail: `${byWhom}${detail}` }),
+      history.append({ type: 'fault', id, fault: recordedName(fault), node: fault.node, phase, detail: `${byWhom}${detail}` }),
     )
   }
   noted(() => journal.append({ type: 'lease', id, phase: 'healing', by }))

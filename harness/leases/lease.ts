@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { milliseconds, sayMs, type Duration } from '../duration.ts'
-import { nodesBrokenBy, type Fault, type FaultContext, type FaultKind } from '../fault.ts'
+import { nodesBrokenBy, recordedName, type Fault, type FaultContext, type FaultKind } from '../fault.ts'
 import { healLease, noted, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history.ts'
@@ -238,6 +238,7 @@ class OpenLease implements Lease {
         limitMs: this.#lengthMs,
         effect: kind.effect(fault.parameters),
         ...(kind.drops && { drops: kind.drops(fault.parameters) }),
+        ...(fault.custom && { description: fault.custom.description }),
       })
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }
@@ -339,9 +340,9 @@ class OpenLease implements Lease {
     }
   }
 
-  #tell(phase: FaultPhase, detail: string, more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops'> = {}): void {
-    const { kind, node } = this.fault
-    this.#options.history.append({ type: 'fault', id: this.id, fault: kind, node, phase, detail, ...more })
+  #tell(phase: FaultPhase, detail: string, more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {}): void {
+    const { node } = this.fault
+    this.#options.history.append({ type: 'fault', id: this.id, fault: recordedName(this.fault), node, phase, detail, ...more })
   }
 
   #deadline(): { deadlineNs: string; deadlineUtc: string } {

@@ -58,9 +58,13 @@ function checksOf(view: ScenarioView): readonly Check[] {
   return Object.hasOwn(systems, system) ? (systems[system]?.checks ?? []) : []
 }
 
-/** Judges one scenario by the checks named; unnamed, by those it promised. */
-export function judgeScenario(view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
-  return judgeBy(checksOf(view), view, names)
+/** Judges one scenario by the checks named, or else by those it lists. `custom` are the checks that a user defined. */
+export function judgeScenario(
+  view: ScenarioView,
+  names?: readonly string[],
+  custom: readonly Check[] = [],
+): NamedVerdict[] {
+  return judgeBy([...custom, ...checksOf(view)], view, names)
 }
 
 const measured = once((view): Measures[] => checksOf(view).map(check => check.measure?.(view) ?? {}))

@@ -1,5 +1,5 @@
 // Tells a run's history as the changes that a board is drawn from.
-import type { Check, Outage, ScenarioView } from '../../harness/check.ts'
+import { customChecksIn, type Check, type Outage, type ScenarioView } from '../../harness/check.ts'
 import { milliseconds } from '../../harness/duration.ts'
 import type {
   Bounds,
@@ -118,7 +118,8 @@ export class Story {
         const { check, verdict, why, short, undecided } = event
         // A check that the target cannot support is not passed by one assertion under its name.
         if (verdict === 'pass' && this.#begin?.unseen?.some(one => one.check === check)) return []
-        const statement = this.#system?.checks.find(({ name }) => name === check)?.statement ?? check
+        const checks = [...customChecksIn({ begin: this.#begin }), ...(this.#system?.checks ?? [])]
+        const statement = checks.find(({ name }) => name === check)?.statement ?? check
         return [{ t, of: 'verdict', check, statement, verdict, why: inShort({ why, short }), undecided }]
       }
       case 'pause': {

@@ -1,5 +1,5 @@
 // The verdicts of checks as a history records them, whichever version wrote it.
-import { worst } from '../../harness/check.ts'
+import { customChecksIn, unknown, worst, type Check, type ScenarioView } from '../../harness/check.ts'
 import type { History, VerdictEvent } from '../../harness/history.ts'
 
 export type CheckVerdict = Omit<VerdictEvent, 't' | 'type'>
@@ -12,6 +12,18 @@ export function recordedVerdicts(history: History): CheckVerdict[] {
       const error = ends.find(({ scenario }) => scenario === verdict.scenario)?.error
       return verdict.undecided ? verdict : { ...verdict, ...inOldWords(verdict, error) }
     })
+}
+
+/** A scenario's custom checks, which repeat their recorded verdicts: reading a history never runs a user's code. */
+export function recordedCustomChecks(history: History, view: ScenarioView): Check[] {
+  const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === view.scenario))
+  return customChecksIn(view).map(check => ({
+    ...check,
+    applies: () => true,
+    judge: () =>
+      verdicts.find(verdict => verdict.check === check.name) ??
+      unknown('the history has no verdict of this custom check, and only a new run can judge it'),
+  }))
 }
 
 /** A check that was judged twice counts with its worse verdict. */

@@ -1,5 +1,5 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
-import type { ScenarioView } from '../../harness/check.ts'
+import { customChecksIn, type ScenarioView } from '../../harness/check.ts'
 import type { Outcome, StepEvent } from '../../harness/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, KnownCheck } from '../glossary.ts'
@@ -147,9 +147,10 @@ export function withUntestedNodes(combined: Scope, scenarios: Scope[]): Scope {
   return { ...combined, neverPrimary, caveats: [...combined.caveats, caveat] }
 }
 
-/** The checks of the system that this history is about. */
-export function checksFor({ run, scenario }: ScenarioView, { systems }: Glossary): readonly KnownCheck[] {
-  return systems[run?.target?.system ?? scenario?.split('/')[0] ?? '']?.checks ?? []
+/** The scenario's custom checks, and those of the system that this history is about. */
+export function checksFor(view: ScenarioView, { systems }: Glossary): readonly KnownCheck[] {
+  const system = view.run?.target?.system ?? view.scenario?.split('/')[0] ?? ''
+  return [...customChecksIn(view), ...(systems[system]?.checks ?? [])]
 }
 
 function notCheckedIn(

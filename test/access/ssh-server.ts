@@ -30,7 +30,10 @@ export async function startSshServer({
   host = '127.0.0.1',
   answers = {},
   rcFile = '',
+  launcher = [],
 }: {
+  /** words before each command's shell, to run it in a sandbox */
+  launcher?: string[]
   /** of this machine's own */
   host?: string
   /** shell commands that run before each command, as .bashrc does */
@@ -147,7 +150,8 @@ export async function startSshServer({
           channel.end()
           return
         }
-        const child = spawn('sh', ['-c', `${rcFile}\n${command}`])
+        const [program = 'sh', ...words] = [...launcher, 'sh', '-c', `${rcFile}\n${command}`]
+        const child = spawn(program, words)
         // ssh2's server ends a channel when the client has no more input; a real one waits for the command.
         channel.removeAllListeners('end')
         channel.on('data', (input: Buffer) => child.stdin.write(input)).once('end', () => child.stdin.end())

@@ -2,7 +2,7 @@
 // from the journal alone, twice if need be.
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import type { Access } from '../../harness/access.ts'
-import type { Fault, FaultContext, FaultKind } from '../../harness/fault.ts'
+import { recordedName, type Fault, type FaultContext, type FaultKind } from '../../harness/fault.ts'
 import { healRun } from '../../harness/leases/heal.ts'
 import { openLeases, type LeasePhase } from '../../harness/leases/journal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
@@ -75,7 +75,7 @@ export function faultContract({ title, kind, open, ready, skip, timeoutMs = 60_0
         await lease.heal()
         expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
         expect(files.phases()).toEqual(
-          ['requested', 'proven', 'healed', 'proven-healed'].map(phase => `${phase} ${fault.kind}`),
+          ['requested', 'proven', 'healed', 'proven-healed'].map(phase => `${phase} ${recordedName(fault)}`),
         )
         expect(await leases.putInForce()).toEqual([])
         expect(openLeases(files.journal.read())).toEqual([])

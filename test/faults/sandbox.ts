@@ -19,6 +19,8 @@ export const noSandbox: string =
 
 export interface Sandbox {
   access: MemoryCluster
+  /** The words that run a program on the node. */
+  launcher: string[]
   /** Runs a command that must exit 0, and returns its trimmed output. */
   sh: (command: string) => Promise<string>
   /** Starts a process of that name, after the words of `launcher`, and waits until it has the name. */
@@ -53,6 +55,7 @@ exec /run/init -c 'echo up; read -r _'`
   const sh = (command: string): Promise<string> => output(root, command)
   return {
     access: new MemoryCluster({ root, ...(target && { target }) }),
+    launcher: ['nsenter', ...enter],
     sh,
     async start(name, launcher = '') {
       const count = `$(cat /proc/[0-9]*/comm 2>/dev/null | grep -cx ${name})`

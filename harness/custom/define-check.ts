@@ -1,0 +1,78 @@
+// Turns a user's function of the history into a check that is judged and reported like a built-in one.
+import { inspect } from 'node:util'
+import { z } from 'zod'
+import { unknown, type Check, type ScenarioView, type Verdict } from '../check.ts'
+import { textOf } from '../error-text.ts'
+import { knownChecks } from '../systems/checks.ts'
+import { callable, fields, newName, placeOf, text, validate } from './definition.ts'
+
+export interface CheckDefinition {
+  /** The check's id in histories and reports, such as `page-is-unchanged`. */
+  name: string
+  /** One sentence that should be true. Reports show it beside the verdict. */
+  description: string
+  /** Returns `pass(…)`, `fail(…)` or `unknown(…)`. If it throws or returns anything else, the verdict is unknown. */
+  judge: (history: ScenarioView) => Verdict
+}
+
+/**
+ * Defines a check: a pure function that judges the history of a scenario after it has ended. List it in the scenario's
+ * `checks`.
+ *
+ * @example
+ * const noErrorPage = defineCheck({
+ *   name: 'no-error-page',
+ *   description: 'The home page always has status 200.',
+ *   judge(history) {
+ *     const wrong = observations(history, 'status').find(({ value }) => value !== '200')
+ *     return wrong ? fail(`${wrong.node} answered ${wrong.value}`, wrong.t) : pass('every status was 200')
+ *   },
+ * })
+ */
+export function defineCheck(definition: CheckDefinition): Check {
+  validate(definitionSchema, definition, placeOf('defineCheck', definition))
+  const { name, description, judge } = definition
+  return {
+    name,
+    statement: description,
+    bounds: [],
+    applies: () => true,
+    judge(view) {
+      try {
+        // A copy, so that a check that sorts or edits events cannot change the verdict of another.
+        return asVerdict(judge(structuredClone(view)))
+      } catch (error) {
+        return unknown(`the check could not decide: ${textOf(error)}`)
+      }
+    },
+  }
+}
+
+const definitionSchema = fields({
+  name: newName(
+    'check',
+    knownChecks.map(({ name }) => name),
+  ),
+  description: text('one sentence that should be true'),
+  judge: callable('a function that takes the history and returns pass(…), fail(…) or unknown(…)'),
+})
+
+/** It drops all other fields: only built-in checks may claim tolerances or missed limits. */
+const verdictSchema = z.object({
+  verdict: z.enum(['pass', 'fail', 'unknown']),
+  why: z.string().regex(/\S/),
+  at: z.array(z.number()),
+})
+
+function asVerdict(returned: unknown): Verdict {
+  if (returned instanceof Promise) {
+    // An unhandled rejection would end the run.
+    returned.catch(() => undefined)
+    return unknown('`judge` returned a promise. It must not be async: record what it needs with t.observe().')
+  }
+  const shown = (): string => inspect(returned, { breakLength: Infinity }).slice(0, 200)
+  return (
+    verdictSchema.safeParse(returned).data ??
+    unknown(`\`judge\` returned ${shown()}. It must return pass(reason), fail(reason) or unknown(reason).`)
+  )
+}

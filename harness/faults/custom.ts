@@ -1,0 +1,151 @@
+// Runs a fault that a user defined as four shell commands.
+//
+// The commands are the fault's parameters, so they are in the journal. The guardian, `haywire heal` and other machines
+// of a fleet therefore heal it without loading the user's module, which may have changed or may not exist there.
+import { quote } from '../access.ts'
+import type { FaultContext, FaultKind, Proof } from '../fault.ts'
+import type { Effect } from '../history.ts'
+import { eventually, type Look } from '../time/eventually.ts'
+import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
+import { proofOf } from './on-node.ts'
+
+/** Each command runs as root on the node, in `sh -e`. */
+export interface FaultCommands {
+  /** Causes the fault. */
+  inject: string
+  /** Exits 0 only while the fault is in effect. */
+  prove: string
+  /** Removes the fault. It must also succeed if `inject` stopped halfway. */
+  undo: string
+  /** Exits 0 only if the node is as it was before the fault. */
+  proveUndone: string
+}
+
+export interface CustomFault {
+  commands: FaultCommands
+  effect: Effect
+  /** how long each command may take, and how long a proof is repeated */
+  timeoutMs: number
+  /** the cluster may repair it before Haywire does */
+  mayEndByItself: boolean
+  /** the file that defined it, for people; it is never loaded from here */
+  module: string
+}
+
+export const customKind: FaultKind<CustomFault> = {
+  name: 'custom',
+  what: 'A fault of your own: shell commands that you give to defineFault.',
+  effect: ({ effect }) => effect,
+  needs: ['root-shell'],
+
+  async prepare(fault, node, context) {
+    for (const [field, command] of Object.entries(fault.commands))
+      await succeed(field, `printf '%s\\n' ${quote(command)} | sh -n`, { fault, node, context })
+    const on = { fault, node, context }
+    if ((await look('prove', on)).satisfied)
+      throw new Error(`\`prove\` already exits 0 on ${node}, so it cannot show that the fault took effect`)
+    const { satisfied, observed } = await look('proveUndone', on)
+    if (!satisfied) throw new Error(`${observed}. It must exit 0 before the fault, or it cannot prove the undo`)
+    return fault
+  },
+
+  async inject(fault, node, context) {
+    await applyWithRollback(
+      node,
+      {
+        apply: injectScript(fault, context.lease),
+        undo: undoScript(fault, context.lease),
+        describeUndo: 'the node runs the undo command',
+        applyMs: fault.timeoutMs,
+      },
+      context,
+    )
+  },
+
+  prove: (fault, node, context) => untilItSucceeds('prove', { fault, node, context }),
+
+  async inForce(fault, node, context) {
+    if (fault.mayEndByItself) return { proven: true, evidence: 'the fault may end by itself' }
+    const { satisfied, observed } = await look('prove', { fault, node, context })
+    return satisfied ? { proven: true, evidence: observed } : { proven: false, why: observed }
+  },
+
+  async heal(fault, node, context) {
+    const on = { fault, node, context }
+    // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
+    if (!(await isArmed(on)) && (await look('proveUndone', on)).satisfied) return
+    await succeed('undo', `${undoScript(fault, context.lease)} || exit\n${disarm(context.lease)}`, on)
+  },
+
+  async proveHealed(fault, node, context) {
+    const on = { fault, node, context }
+    if (await isArmed(on)) return { proven: false, why: `the undo on ${node} is still armed` }
+    return untilItSucceeds('proveUndone', on)
+  },
+
+  by: ({ commands }, node) => `as root on ${node}: ${commands.inject.trim()}`,
+
+  undo: ({ commands }, node, lease) => `as root on ${node}: ${inShell(commands.undo)}; ${disarmByHand(lease)}`,
+}
+
+interface OnNode {
+  fault: CustomFault
+  node: string
+  context: FaultContext
+}
+
+type ProofField = 'prove' | 'proveUndone'
+
+/** Holds the process group of an `inject` that is still running. */
+const injectingFile = (lease: string): string => `/run/haywire-${lease}.injecting`
+
+const inShell = (command: string): string => `sh -ec ${quote(command.trim())}`
+
+function injectScript({ commands }: CustomFault, lease: string): string {
+  const script = `echo $$ > ${injectingFile(lease)}
+(${onlyIfArmed(lease)}) && ${inShell(commands.inject)}
+code=$?
+rm -f ${injectingFile(lease)}
+[ $code = 0 ] || echo "\\\`inject\\\` exited $code" >&2
+exit $code`
+  return `setsid sh -c ${quote(script)} || exit`
+}
+
+/** If Haywire was killed during `inject`, that command still runs and could cause the fault after the undo. */
+function undoScript({ commands }: CustomFault, lease: string): string {
+  const file = injectingFile(lease)
+  return `if [ -s ${file} ]; then kill -s KILL -- "-$(cat ${file})" 2>/dev/null; rm -f ${file}; fi
+${inShell(commands.undo)}`
+}
+
+async function isArmed(on: OnNode): Promise<boolean> {
+  return (await succeed('undo', whetherArmed(on.context.lease), on)) !== ''
+}
+
+function untilItSucceeds(field: ProofField, on: OnNode): Promise<Proof> {
+  return proofOf(
+    eventually(`\`${field}\` exits 0`, signal => look(field, { ...on, context: { ...on.context, signal } }), {
+      within: `${on.fault.timeoutMs}ms`,
+      every: '250ms',
+      signal: on.context.signal,
+    }),
+  )
+}
+
+function look(field: ProofField, on: OnNode): Promise<Look<string>> {
+  return run(field, inShell(on.fault.commands[field]), on)
+}
+
+async function succeed(field: string, script: string, on: OnNode): Promise<string> {
+  const { value, satisfied, observed } = await run(field, script, on)
+  if (!satisfied) throw new Error(`${observed} (defined in ${on.fault.module})`)
+  return value
+}
+
+async function run(field: string, script: string, { fault, node, context }: OnNode): Promise<Look<string>> {
+  const { access, signal } = context
+  const { code, stdout, stderr } = await access.root(node).run(script, { signal, timeoutMs: fault.timeoutMs })
+  const printed = (stderr.trim() || stdout.trim()).slice(-500)
+  const ended = code === null ? 'was killed' : `exited ${code}`
+  return { value: stdout, satisfied: code === 0, observed: `\`${field}\` ${ended} on ${node}${printed && `: ${printed}`}` }
+}
