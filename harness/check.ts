@@ -105,9 +105,7 @@ export const fail = (why: string, ...at: number[]): Verdict => ({ verdict: 'fail
 export const unknown = (why: string, ...at: number[]): Verdict => ({ verdict: 'unknown', why, at })
 
 /** The checks that a user defined for a scenario, as its history describes them. */
-export function customChecksIn({
-  begin,
-}: Pick<ScenarioView, 'begin'>): Pick<Check, 'name' | 'statement' | 'bounds'>[] {
+export function customChecksIn({ begin }: Pick<ScenarioView, 'begin'>): Pick<Check, 'name' | 'statement' | 'bounds'>[] {
   return (Array.isArray(begin?.customChecks) ? begin.customChecks : [])
     .filter(check => typeof check?.name === 'string' && typeof check.statement === 'string')
     .map(({ name, statement }) => ({ name, statement, bounds: [] }))

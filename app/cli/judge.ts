@@ -57,7 +57,9 @@ export function judgeCommand(): Command {
         )
       const only = names.length > 0 ? names : undefined
       const rejudged = [
-        ...views.flatMap(view => checkedIn(view, judgeScenario(view, only, recordedCustomChecks(record.history, view)))),
+        ...views.flatMap(view =>
+          checkedIn(view, judgeScenario(view, only, recordedCustomChecks(record.history, view))),
+        ),
         ...judgeBetweenScenarios(record.history, only),
       ]
       const run = verdictOf(record, glossary(), { strict, rejudged })

@@ -1,8 +1,11 @@
 // The entry point `haywire/faults`: the faults that work on any cluster. A fault does nothing until it is injected.
+export { quote } from '../access.ts'
+export { defineFault, type FaultDefinition, type FaultEffect } from '../custom/define-fault.ts'
 export type { Fault } from '../fault.ts'
 export { blips } from '../faults/blips.ts'
 export { clockOffset } from '../faults/clock-offset.ts'
 export { closePorts } from '../faults/close-ports.ts'
+export type { FaultCommands } from '../faults/custom.ts'
 export { diskFull } from '../faults/disk-full.ts'
 export { diskReadOnly } from '../faults/disk-read-only.ts'
 export { diskTraffic } from '../faults/disk-traffic.ts'

@@ -1,5 +1,7 @@
 // The entry point `haywire`: what a scenario for any cluster is written with.
 export type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
+export { defineCheck, type CheckDefinition } from '../custom/define-check.ts'
+export { defineFault, type FaultDefinition } from '../custom/define-fault.ts'
 export type { Duration } from '../duration.ts'
 export type { Lease } from '../leases/lease.ts'
 export type { Story } from '../story.ts'

@@ -147,5 +147,9 @@ async function run(field: string, script: string, { fault, node, context }: OnNo
   const { code, stdout, stderr } = await access.root(node).run(script, { signal, timeoutMs: fault.timeoutMs })
   const printed = (stderr.trim() || stdout.trim()).slice(-500)
   const ended = code === null ? 'was killed' : `exited ${code}`
-  return { value: stdout, satisfied: code === 0, observed: `\`${field}\` ${ended} on ${node}${printed && `: ${printed}`}` }
+  return {
+    value: stdout,
+    satisfied: code === 0,
+    observed: `\`${field}\` ${ended} on ${node}${printed && `: ${printed}`}`,
+  }
 }

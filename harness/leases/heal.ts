@@ -230,7 +230,14 @@ export async function healLease(
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
     noted(() =>
-      history.append({ type: 'fault', id, fault: recordedName(fault), node: fault.node, phase, detail: `${byWhom}${detail}` }),
+      history.append({
+        type: 'fault',
+        id,
+        fault: recordedName(fault),
+        node: fault.node,
+        phase,
+        detail: `${byWhom}${detail}`,
+      }),
     )
   }
   noted(() => journal.append({ type: 'lease', id, phase: 'healing', by }))

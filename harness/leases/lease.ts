@@ -340,9 +340,21 @@ class OpenLease implements Lease {
     }
   }
 
-  #tell(phase: FaultPhase, detail: string, more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {}): void {
+  #tell(
+    phase: FaultPhase,
+    detail: string,
+    more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {},
+  ): void {
     const { node } = this.fault
-    this.#options.history.append({ type: 'fault', id: this.id, fault: recordedName(this.fault), node, phase, detail, ...more })
+    this.#options.history.append({
+      type: 'fault',
+      id: this.id,
+      fault: recordedName(this.fault),
+      node,
+      phase,
+      detail,
+      ...more,
+    })
   }
 
   #deadline(): { deadlineNs: string; deadlineUtc: string } {

@@ -23,7 +23,10 @@ function verdictOf(judge: (history: ScenarioView) => unknown, view = viewOf({}, 
 test.each([
   [{ name: 'cluster-converges' }, '"cluster-converges": `name` is taken by a built-in check; choose another name'],
   [{ description: 3 }, '"mine": `description` must be one sentence that should be true'],
-  [{ judge: undefined }, '"mine": `judge` is missing; it must be a function that takes the history and returns pass(…), fail(…) or unknown(…)'],
+  [
+    { judge: undefined },
+    '"mine": `judge` is missing; it must be a function that takes the history and returns pass(…), fail(…) or unknown(…)',
+  ],
   [{ check: 1 }, '"mine": the definition has no field `check`; its fields are name, description, judge'],
 ])('the mistake %j is refused with its field', (mistake, message) => {
   expect(() => defineCheck({ ...definition, ...mistake } as never)).toThrow(new TypeError(`defineCheck ${message}`))
@@ -35,8 +38,16 @@ test.each<[string, (history: ScenarioView) => unknown, string]>([
   ['returns true', () => true, `\`judge\` returned true. ${mustReturn}`],
   ['returns nothing', () => undefined, `\`judge\` returned undefined. ${mustReturn}`],
   ['gives no reason', () => pass(''), `\`judge\` returned { verdict: 'pass', why: '', at: [] }. ${mustReturn}`],
-  ['is async', () => Promise.reject(new Error('late')), '`judge` returned a promise. It must not be async: record what it needs with t.observe().'],
-  ['finds no observation', history => observations(history, 'page'), 'the check could not decide: the scenario recorded no observation "page"'],
+  [
+    'is async',
+    () => Promise.reject(new Error('late')),
+    '`judge` returned a promise. It must not be async: record what it needs with t.observe().',
+  ],
+  [
+    'finds no observation',
+    history => observations(history, 'page'),
+    'the check could not decide: the scenario recorded no observation "page"',
+  ],
 ])('a check that %s is unknown', (_, judge, why) => {
   expect(verdictOf(judge)).toMatchObject({ check: 'mine', verdict: 'unknown', why })
 })
@@ -62,7 +73,10 @@ test('observations say whether a fault was in effect', () => {
 test('a scenario records the output of a command or the value of a function; a failing command is an error', async () => {
   const { folder, history } = runFiles()
   const cluster = new Cluster(memoryTarget, new MemoryCluster({ root: localShell }), undefined as never)
-  const t = { cluster, story: new Story({ scenario: 'x', history, evidenceDir: folder, signal: untilEnd(), without: [] }) }
+  const t = {
+    cluster,
+    story: new Story({ scenario: 'x', history, evidenceDir: folder, signal: untilEnd(), without: [] }),
+  }
   await observe(t, 'page', 'primary-node', 'echo hello')
   await observe(t, 'page', 'secondary-node', async () => ({ status: 200 }))
   await expect(observe(t, 'page', 'primary-node', 'exit 7')).rejects.toThrow('`exit 7` exited 7 on primary-node')

@@ -23,11 +23,23 @@ const files = (node: Sandbox): Promise<string> => node.sh('ls /run | grep "broke
 test.each([
   [{ name: 'power-off' }, '"power-off": `name` is taken by a built-in fault; choose another name'],
   [{ name: 'Break It' }, '"Break It": `name` must be lowercase words joined by hyphens, such as "my-name"'],
-  [{ description: undefined }, '"break-it": `description` is missing; it must be one sentence that says what the fault does'],
-  [{ commands: undefined }, '"break-it": `commands` is missing; it must be four shell commands: inject, prove, undo and proveUndone'],
+  [
+    { description: undefined },
+    '"break-it": `description` is missing; it must be one sentence that says what the fault does',
+  ],
+  [
+    { commands: undefined },
+    '"break-it": `commands` is missing; it must be four shell commands: inject, prove, undo and proveUndone',
+  ],
   [{ commands: 'reboot' }, '"break-it": `commands` must be an object with the fields inject, prove, undo, proveUndone'],
-  [{ commands: { ...commands, undo: ' ' } }, '"break-it": `commands.undo` must be a shell command that removes the fault'],
-  [{ commands: { ...commands, heal: ':' } }, '"break-it": `commands` has no field `heal`; its fields are inject, prove, undo, proveUndone'],
+  [
+    { commands: { ...commands, undo: ' ' } },
+    '"break-it": `commands.undo` must be a shell command that removes the fault',
+  ],
+  [
+    { commands: { ...commands, heal: ':' } },
+    '"break-it": `commands` has no field `heal`; its fields are inject, prove, undo, proveUndone',
+  ],
   [{ effect: 'hurt' }, '"break-it": `effect` must be one of degraded, stopped, partitioned, isolated, none'],
   [{ timeout: 30 }, `"break-it": \`timeout\` must be a duration from '1s' to '60s'`],
   [{ timeout: '2min' }, `"break-it": \`timeout\` must be a duration from '1s' to '60s'`],
@@ -67,9 +79,15 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
 
   test.each([
     [{ prove: 'true' }, 'not injected: `prove` already exits 0 on primary-node'],
-    [{ proveUndone: 'echo no; false' }, 'not injected: `proveUndone` exited 1 on primary-node: no. It must exit 0 before'],
+    [
+      { proveUndone: 'echo no; false' },
+      'not injected: `proveUndone` exited 1 on primary-node: no. It must exit 0 before',
+    ],
     [{ undo: 'rm "/run/broken' }, /not injected: `undo` exited 2 on primary-node: .*Syntax error/],
-    [{ inject: 'touch /run/broken; false; true' }, 'not proven, so nothing can be concluded: primary-node: `inject` exited 1'],
+    [
+      { inject: 'touch /run/broken; false; true' },
+      'not proven, so nothing can be concluded: primary-node: `inject` exited 1',
+    ],
     [{ inject: 'true' }, 'not proven, so nothing can be concluded: not within 5000ms: `prove` exits 0'],
   ])('with %j it is not proven, and nothing is left', async (own, message) => {
     const node = await sandbox()
