@@ -220,6 +220,23 @@ function told({ code, message, verdicts }: Awaited<ReturnType<typeof judgeFile>>
   return { code, message, verdicts }
 }
 
+test.each([
+  ['fail', 'fail', 1],
+  ['pass', 'pass', 0],
+  [undefined, 'unknown', 4],
+] as const)('a custom check whose recorded verdict is %s is %s', async (recorded, verdict, code) => {
+  const customChecks = [{ name: 'mine', statement: 'All is well.' }]
+  const events = [
+    run(),
+    { ...frame(1, 'any/own', 'begin', ['mine']), customChecks },
+    frame(2, 'any/own', 'end'),
+    recorded ? [{ t: 2001, type: 'verdict', scenario: 'any/own', check: 'mine', verdict, why: 'seen', at: [] }] : [],
+  ] as HistoryEvent[]
+  const expected = { code, verdicts: [{ scenario: 'any/own', check: 'mine', verdict }] }
+  expect(await judge(events)).toMatchObject(expected)
+  expect(await judge(events, '--check', 'mine')).toMatchObject(expected)
+})
+
 function judge(events: (HistoryEvent | HistoryEvent[])[], ...options: string[]) {
   return judgeText(
     events
