@@ -85,7 +85,7 @@ export const customKind: FaultKind<CustomFault> = {
 
   by: ({ commands }, node) => `as root on ${node}: ${commands.inject.trim()}`,
 
-  undo: ({ commands }, node, lease) => `as root on ${node}: ${inShell(commands.undo)}; ${disarmByHand(lease)}`,
+  undo: ({ commands }, node, lease) => `as root on ${node}: ${forPeople(commands.undo)}; ${disarmByHand(lease)}`,
 }
 
 interface OnNode {
@@ -100,6 +100,9 @@ type ProofField = 'prove' | 'proveUndone'
 const injectingFile = (lease: string): string => `/run/haywire-${lease}.injecting`
 
 const inShell = (command: string): string => `sh -ec ${quote(command.trim())}`
+
+/** As the user wrote it, if another command can follow it on the same line. */
+const forPeople = (command: string): string => (/[\n#]|[;&]\s*$/.test(command) ? inShell(command) : command)
 
 function injectScript({ commands }: CustomFault, lease: string): string {
   const script = `echo $$ > ${injectingFile(lease)}

@@ -65,7 +65,7 @@ describe.skipIf(noSandbox)(`a killed run${noSandbox}`, () => {
     const report = await healRuns('memory', () => undefined)
     expect(report).toEqual({
       healed: [],
-      left: [expect.stringContaining("by hand: as root on primary-node: sh -ec 'rmdir /run/broken'")],
+      left: [expect.stringContaining('by hand: as root on primary-node: rmdir /run/broken; ')],
     })
     expect(() => requireHealed(report)).toThrow(expect.objectContaining({ code: 5 }))
   })

@@ -22,7 +22,9 @@ test('the report describes both', () => {
 })
 
 test('JUnit has the check as a failed test case', () => {
-  expect(junitXml(report(events, 'fail'))).toMatch(/<failure[^>]*>The &lt;b&gt;page&lt;\/b&gt; is served.\na answered 503/)
+  expect(junitXml(report(events, 'fail'))).toMatch(
+    /<failure[^>]*>The &lt;b&gt;page&lt;\/b&gt; is served.\na answered 503/,
+  )
 })
 
 test('the dashboard shows the verdict with its description', () => {
