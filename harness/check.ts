@@ -3,6 +3,7 @@ import type { Bounds, History, HistoryEvent, Outcome, RunEvent, ScenarioEvent, V
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
 
+/** The result of a check: pass, fail or unknown, with the reason and the times that it rests on. */
 export type Verdict = Pick<VerdictEvent, 'short' | 'undecided' | 'told' | 'tolerances'> & {
   verdict: Outcome
   /** for a person at 3 a.m.: expected, observed, since which fault */
@@ -22,6 +23,7 @@ export interface MissedLimit {
   to: number
 }
 
+/** A guarantee that Haywire verifies after a scenario, as a pure function of the recorded history. */
 export interface Check {
   /** a statement that ought to be true: `one-active-at-a-time` */
   name: string
@@ -100,8 +102,11 @@ export interface ScenarioView {
   events: History
 }
 
+/** The verdict that the guarantee held. `at` lists the times of the evidence, in ms since the run began. */
 export const pass = (why: string, ...at: number[]): Verdict => ({ verdict: 'pass', why, at })
+/** The verdict that the guarantee was broken. `at` lists the times of the evidence, in ms since the run began. */
 export const fail = (why: string, ...at: number[]): Verdict => ({ verdict: 'fail', why, at })
+/** The verdict that the history proves neither a pass nor a failure. It never counts as a pass. */
 export const unknown = (why: string, ...at: number[]): Verdict => ({ verdict: 'unknown', why, at })
 
 /** The checks that a user defined for a scenario, as its history describes them. */

@@ -4,6 +4,7 @@ import type { Fault } from './fault.ts'
 import type { InjectOptions, Lease, Leases } from './leases/lease.ts'
 import type { Target, TargetNode } from './target.ts'
 
+/** One node of the cluster, with its name and addresses. In a template string it prints as its name. */
 export class ClusterNode {
   readonly name: string
   /** by network: `public`, `heartbeat` */
@@ -38,6 +39,7 @@ export function nameOf(node: NodeLike): string {
 
 type JointLease = Pick<Lease, 'hold' | 'heal'> & AsyncDisposable
 
+/** The running cluster under test. A scenario finds its nodes here, and injects every fault through it. */
 export class Cluster<T extends Target = Target> {
   readonly target: T
   readonly access: Access<T>

@@ -1,5 +1,6 @@
 // Durations are written as people say them ('30s') and kept in milliseconds.
 
+/** A length of time with its unit, such as `'500ms'`, `'30s'` or `'2min'`. */
 export type Duration = `${number}${'ms' | 's' | 'min'}`
 
 const unitMs = { ms: 1, s: 1000, min: 60_000 } as const

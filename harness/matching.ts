@@ -1,6 +1,7 @@
 // Compares what was seen with the part of it that was promised, and says the difference in one line.
 import type { Look } from './time/eventually.ts'
 
+/** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
 export type Partially<T> = T extends object ? { [K in keyof T]?: Partially<T[K]> | undefined } : T | RegExp
 
 /**

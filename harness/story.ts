@@ -40,6 +40,7 @@ export class ExpectationFailed extends Error {
   override name = 'ExpectationFailed'
 }
 
+/** Records the stages, steps and expectations of a scenario in the history, for the reports and the checks. */
 export class Story {
   readonly signal: AbortSignal
   readonly #history: HistoryWriter

@@ -17,6 +17,7 @@ interface DiskFull {
   found?: DatabaseDisk & { /** of the file system, if the node can tell it */ uuid?: string }
 }
 
+/** Fills the disk that holds the node's database. Healing deletes the file that fills it. */
 export function diskFull(node: NodeLike): Fault<DiskFull> {
   return {
     kind: 'disk-full',

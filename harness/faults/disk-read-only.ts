@@ -15,6 +15,7 @@ interface DiskReadOnly {
   found?: DatabaseDisk & { device: string }
 }
 
+/** Makes the disk that holds the node's database read-only, as the kernel does after I/O errors. */
 export function diskReadOnly(node: NodeLike): Fault<DiskReadOnly> {
   return {
     kind: 'disk-read-only',

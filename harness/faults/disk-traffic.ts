@@ -21,6 +21,7 @@ interface DiskTraffic {
   found?: { folder: string; fileMiB: number }
 }
 
+/** Keeps the node's disk busy, as a backup would, so that other writes have to wait. */
 export function diskTraffic(node: NodeLike): Fault<DiskTraffic> {
   const name = nameOf(node)
   return { kind: 'disk-traffic', node: name, parameters: {}, title: `a neighbour keeps the disk of ${name} busy` }

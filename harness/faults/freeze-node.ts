@@ -19,6 +19,7 @@ interface FreezeNode {
   clock?: ClockReading
 }
 
+/** Suspends the whole node, like a paused virtual machine. Healing resumes it. */
 export function freezeNode(node: NodeLike): Fault<FreezeNode> {
   return { kind: 'freeze-node', node: nameOf(node), parameters: {}, title: `freeze ${nameOf(node)}` }
 }

@@ -25,6 +25,7 @@ interface LinkDown extends ByPorts {
   }
 }
 
+/** Takes down the node's interface on a network (`ip link set down`), which also removes its routes. */
 export function linkDown(node: NodeLike, network: string): Fault<LinkDown> {
   return {
     kind: 'link-down',

@@ -16,6 +16,7 @@ const says = { accepts: 'accepts connections', refuses: 'refuses connections', s
 
 type PowerOff = Record<string, never>
 
+/** Cuts the node's power without warning. Healing powers it on again. */
 export function powerOff(node: NodeLike): Fault<PowerOff> {
   return { kind: 'power-off', node: nameOf(node), parameters: {}, title: `power off ${nameOf(node)}` }
 }

@@ -13,6 +13,7 @@ interface SecondFamily {
 /** Of the addresses that are kept for documentation and examples (RFC 9637): nobody answers to it but this node. */
 const ownAddress = '3fff::5/64'
 
+/** Makes the node reachable over IPv6 as well as IPv4. */
 export function secondFamily(node: NodeLike): Fault<SecondFamily> {
   return {
     kind: 'second-family',

@@ -13,6 +13,7 @@ const silentForMs = 500
 
 type ShutDown = Record<string, never>
 
+/** Shuts the node down gracefully and leaves it powered off. Healing powers it on again. */
 export function shutDown(node: NodeLike): Fault<ShutDown> {
   return { kind: 'shut-down', node: nameOf(node), parameters: {}, title: `shut down ${nameOf(node)}` }
 }

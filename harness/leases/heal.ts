@@ -121,11 +121,11 @@ function putAllInForce(healing: Healing, signal: AbortSignal | undefined): Promi
  * back.
  */
 export async function removeMade(
-  { journal, writer, by, access }: Pick<RunHealing, 'journal' | 'writer' | 'by' | 'access'>,
+  { journal, writer, by, access }: Pick<RunHealing, 'journal' | 'writer' | 'by'> & { access?: Access },
   {
     signal = new AbortController().signal,
     // A boot and a takeover; it counts anew as long as things go.
-    within = `${bootLimitMs(access.target)}ms`,
+    within = access ? `${bootLimitMs(access.target)}ms` : '150s',
     every = '2s',
   }: { signal?: AbortSignal | undefined; within?: Duration; every?: Duration } = {},
 ): Promise<HealReport> {

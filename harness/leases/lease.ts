@@ -23,6 +23,7 @@ export class NotProven extends Error {
   override name = 'NotProven'
 }
 
+/** An injected fault. It lasts until `heal()` is called or its `await using` block ends. */
 export interface Lease extends AsyncDisposable {
   readonly id: string
   readonly fault: Fault

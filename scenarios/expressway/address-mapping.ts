@@ -1,18 +1,20 @@
 // Peers with two network cards each know each other by the inner one. The cluster is told another address for a name: all
 // peers go by that, whatever DNS says, also where they verify certificates.
-import type { ClusterNode } from '../../harness/cluster.ts'
+import type { ClusterNode } from 'haywire'
 import {
+  clustered,
   enforce,
+  expectGreen,
+  expectNotSaved,
+  expectState,
+  mapped,
+  plainScenario,
   readdress,
   restart,
   restartByPage,
   restartInOrder,
-} from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen, expectNotSaved, expectState } from '../../harness/systems/expressway/clustering-shown.ts'
-import type { Expressway } from '../../harness/systems/expressway/expectations.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { mapped } from '../../harness/systems/expressway/faults/mapped.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+  type Expressway,
+} from 'haywire/expressway'
 
 const mappingOn = { 'Cluster address mapping enabled': 'On' }
 

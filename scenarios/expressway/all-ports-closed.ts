@@ -1,6 +1,6 @@
 // A firewall closes every port that peers have between them, and leaves clients alone: the peers are apart, and serve on.
-import { closePorts } from '../../harness/faults/close-ports.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
+import { lostPeers } from 'haywire/expressway'
+import { closePorts } from 'haywire/faults'
 
 export default lostPeers('expressway/all-ports-closed', {
   title: 'With all ports between them closed, peers serve on; once they are open, the primary’s configuration wins',

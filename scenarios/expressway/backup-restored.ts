@@ -1,13 +1,18 @@
 // A peer is beyond repair: it is taken out of its cluster, which resets it, its database is destroyed, and its backup brings
 // it back to where it was.
-import { backUp, rejoin } from '../../harness/systems/expressway/backup.ts'
-import { clearedAddresses, restart, save } from '../../harness/systems/expressway/clustering.ts'
-import { resetTold } from '../../harness/systems/expressway/factory-reset.ts'
-import { databaseDestroyed } from '../../harness/systems/expressway/faults/database-destroyed.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
+import {
+  backUp,
+  clearedAddresses,
+  databaseDestroyed,
+  expectFollowing,
+  expectSetting,
+  plainScenario,
+  rejoin,
+  resetTold,
+  restart,
+  save,
+  setting,
+} from 'haywire/expressway'
 
 const name = 'SystemUnit Name'
 const ownName = 'named-before-the-backup'

@@ -1,12 +1,15 @@
 // Nonsense that is typed into a form, or sent to a port between peers, changes nothing.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { sayMs } from '../../harness/duration.ts'
-import { endpoints } from '../../harness/systems/expressway/bounds.ts'
-import { expectGreen, expectNotSaved } from '../../harness/systems/expressway/clustering-shown.ts'
-import type { Expressway } from '../../harness/systems/expressway/expectations.ts'
-import { changedCertificate } from '../../harness/systems/expressway/faults/certified.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { systemUnit } from '../../harness/systems/expressway/system-unit.ts'
+import type { ClusterNode } from 'haywire'
+import {
+  changedCertificate,
+  endpoints,
+  expectGreen,
+  expectNotSaved,
+  plainScenario,
+  sayMs,
+  systemUnit,
+  type Expressway,
+} from 'haywire/expressway'
 
 const ports = ['tcp/4372', 'tcp/4371', 'udp/1719']
 /** What a peer might be called: none of it is an address. */

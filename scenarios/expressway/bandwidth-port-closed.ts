@@ -1,10 +1,7 @@
 // A firewall closes the port by which gatekeepers speak of bandwidth. Consoles call the other's gatekeeper failed then,
 // while pages tell of the database, which replicates as before.
-import { closePorts } from '../../harness/faults/close-ports.ts'
-import { silence } from '../../harness/systems/expressway/bounds.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expectLogged, logsFrom } from '../../harness/systems/expressway/logged.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectFollowing, expectLogged, logsFrom, plainScenario, silence } from 'haywire/expressway'
+import { closePorts } from 'haywire/faults'
 
 export default plainScenario(
   'expressway/bandwidth-port-closed',

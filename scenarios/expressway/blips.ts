@@ -1,8 +1,7 @@
 // A peer is cut off for moments, as by a switch that restarts a port. Some databases of this kind stay apart for good
 // after 5 ms, and look joined.
-import { blips } from '../../harness/faults/blips.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectFollowing, expresswayScenario } from 'haywire/expressway'
+import { blips } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/blips',

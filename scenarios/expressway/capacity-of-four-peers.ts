@@ -1,6 +1,5 @@
 // The product's table of capacities is one for clusters of four: they say what it has, and take as many calls.
-import { expectCapacity, expectToCarry } from '../../harness/systems/expressway/capacity.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity-of-four-peers',

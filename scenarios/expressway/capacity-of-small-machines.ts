@@ -1,6 +1,5 @@
 // Small virtual machines are clustered for resilience alone.
-import { expectCapacity, expectToCarry } from '../../harness/systems/expressway/capacity.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity-of-small-machines',

@@ -1,7 +1,6 @@
 // Each peer says how much the whole cluster carries: four times what one does, whether it has four peers or six. Calls fill
 // the first four, and the others take none.
-import { expectCapacity, expectToCarry } from '../../harness/systems/expressway/capacity.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity',

@@ -1,12 +1,16 @@
 // The primary has no power, and another peer takes its place. When the former one is back it still calls itself primary:
 // it must be told, and must not have overwritten anybody until then.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { makePrimary, restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectPrimary } from '../../harness/systems/expressway/clustering-shown.ts'
-import { expectToServe } from '../../harness/systems/expressway/endpoints-expected.ts'
-import { lostPeerAlarms, primaryAlarms } from '../../harness/systems/expressway/peers.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  administeredScenario,
+  expectFollowing,
+  expectPrimary,
+  expectToServe,
+  lostPeerAlarms,
+  makePrimary,
+  primaryAlarms,
+  restart,
+} from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default administeredScenario(
   'expressway/change-of-a-lost-primary',

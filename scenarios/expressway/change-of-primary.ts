@@ -1,9 +1,13 @@
 // Another peer becomes the configuration primary while the former one runs, and then the former one again: each time the
 // new one has the last word, and nothing is lost.
-import { makePrimary, restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen, expectPrimary } from '../../harness/systems/expressway/clustering-shown.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  administeredScenario,
+  expectFollowing,
+  expectGreen,
+  expectPrimary,
+  makePrimary,
+  restart,
+} from 'haywire/expressway'
 
 export default administeredScenario(
   'expressway/change-of-primary',

@@ -1,19 +1,19 @@
 // Peers share lists and single settings. What is removed or set on the primary is so everywhere and takes effect there, and
 // what another peer removes comes back. What a peer has of its own stays its own.
-import type { ClusterNode } from '../../harness/cluster.ts'
+import type { ClusterNode } from 'haywire'
 import {
+  administeredScenario,
+  deniedOn,
   expectDenied,
-  expectRouted,
+  expectFollowing,
   expectForgotten,
   expectRegistrationsFor,
+  expectRouted,
+  expectSetting,
   registerAndVanish,
-} from '../../harness/systems/expressway/endpoints-expected.ts'
-import type { Expressway } from '../../harness/systems/expressway/expectations.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
-import { deniedOn } from '../../harness/systems/expressway/settings.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
+  setting,
+  type Expressway,
+} from 'haywire/expressway'
 
 /** For how many seconds an endpoint may be registered that asks for more. */
 const refresh = 'SIP Registration Standard Refresh Maximum'

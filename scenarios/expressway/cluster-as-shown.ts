@@ -1,11 +1,11 @@
 // What a healthy cluster shows of itself, by page, REST and console. Nothing is changed.
-import { expectStars } from '../../harness/systems/expressway/backup.ts'
 import {
   expectClusteringPage,
   expectPeersByRest,
   expectSameFields,
-} from '../../harness/systems/expressway/clustering-shown.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+  expectStars,
+  plainScenario,
+} from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/cluster-as-shown',

@@ -1,15 +1,21 @@
 // A peer's database cannot be read any more. Its alarm says so, the others serve on, and the documented repair brings it
 // back: out of the cluster, which resets it, and in again with its own backup.
-import { backUp, rejoin } from '../../harness/systems/expressway/backup.ts'
-import { addressFields, restart, save } from '../../harness/systems/expressway/clustering.ts'
-import { resetTold } from '../../harness/systems/expressway/factory-reset.ts'
-import { expectSnapshot } from '../../harness/systems/expressway/diagnostics.ts'
-import { databaseDamaged } from '../../harness/systems/expressway/faults/database-damaged.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { followingAlarms, lostPeerAlarms } from '../../harness/systems/expressway/peers.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
+import {
+  addressFields,
+  backUp,
+  databaseDamaged,
+  expectFollowing,
+  expectSetting,
+  expectSnapshot,
+  followingAlarms,
+  lostPeerAlarms,
+  plainScenario,
+  rejoin,
+  resetTold,
+  restart,
+  save,
+  setting,
+} from 'haywire/expressway'
 
 const databaseFailure = '15005'
 const ownName = 'SystemUnit Name'

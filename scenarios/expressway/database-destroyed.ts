@@ -1,8 +1,6 @@
 // The last resort of the document: as root the database of a peer is destroyed. It starts with nothing, and has all of it
 // from the primary after the next copy.
-import { databaseDestroyed } from '../../harness/systems/expressway/faults/database-destroyed.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { databaseDestroyed, expectFollowing, expresswayScenario } from 'haywire/expressway'
 
 export default expresswayScenario(
   'expressway/database-destroyed',

@@ -1,6 +1,6 @@
 // A firewall closes the port by which a peer's database replicates: both ends serve on with alarms, and can be changed.
-import { closePorts } from '../../harness/faults/close-ports.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
+import { lostPeers } from 'haywire/expressway'
+import { closePorts } from 'haywire/faults'
 
 export default lostPeers('expressway/database-port-closed', {
   title:

@@ -1,8 +1,6 @@
 // What the vendor's support asks for after a failure: logs of a certain time, with what went over the network, and a
 // snapshot.
-import { expectLogsOf, expectSnapshot } from '../../harness/systems/expressway/diagnostics.ts'
-import { diagnosticLogging } from '../../harness/systems/expressway/faults/diagnostic-logging.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { diagnosticLogging, expectLogsOf, expectSnapshot, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/diagnostics',

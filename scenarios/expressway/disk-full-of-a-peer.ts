@@ -1,8 +1,6 @@
 // The disk of a peer that copies fills up: it cannot keep what the primary has, and may not hide that.
-import { diskFull } from '../../harness/faults/disk-full.ts'
-import { expectToServe } from '../../harness/systems/expressway/endpoints-expected.ts'
-import { ownAlarms } from '../../harness/systems/expressway/expectations.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import { administeredScenario, expectToServe, ownAlarms } from 'haywire/expressway'
+import { diskFull } from 'haywire/faults'
 
 /** There was an error during automatic replication of configuration. */
 const copyFailed = '20009'

@@ -1,10 +1,7 @@
 // The primary's disk fills up while clients change its configuration, and once there is room again it loses power: what was
 // only in its memory is gone then, and everybody copies from it.
-import { diskFull } from '../../harness/faults/disk-full.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { expectToServe } from '../../harness/systems/expressway/endpoints-expected.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectFollowing, expectToServe, expresswayScenario } from 'haywire/expressway'
+import { diskFull, powerOff } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/disk-full',

@@ -1,7 +1,5 @@
 // An Expressway-E has two network cards: a factory reset keeps the internal one, and takes the other out of use.
-import { clearedAddresses, restart, save } from '../../harness/systems/expressway/clustering.ts'
-import { beforeReset, expectReset, resetTold } from '../../harness/systems/expressway/factory-reset.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { beforeReset, clearedAddresses, expectReset, plainScenario, resetTold, restart, save } from 'haywire/expressway'
 
 const scenario = plainScenario(
   'expressway/factory-reset-at-the-edge',

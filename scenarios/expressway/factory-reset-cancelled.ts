@@ -1,11 +1,14 @@
 // All addresses are cleared on one peer: its next restart would reset it to factory settings. Put back in the same order
 // they prevent that, and after it the peer is in the cluster as before.
-import { clearedAddresses, restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen } from '../../harness/systems/expressway/clustering-shown.ts'
-import { expectAnnounced } from '../../harness/systems/expressway/factory-reset.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  administeredScenario,
+  clearedAddresses,
+  clustered,
+  expectAnnounced,
+  expectFollowing,
+  expectGreen,
+  restart,
+} from 'haywire/expressway'
 
 export default administeredScenario(
   'expressway/factory-reset-cancelled',

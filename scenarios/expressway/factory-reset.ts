@@ -1,18 +1,22 @@
 // A peer leaves its cluster as the document has it: its addresses are cleared, and its restart resets it. What makes it
 // reachable stays, and nothing else does.
-import { clearedAddresses, removePeer, restart, save } from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen } from '../../harness/systems/expressway/clustering-shown.ts'
 import {
   beforeReset,
+  clearedAddresses,
   expectAnnounced,
+  expectGreen,
   expectReset,
+  expectSetting,
+  followingAlarms,
   haveOptionKey,
+  lostPeerAlarms,
+  plainScenario,
+  removePeer,
   resetTold,
-} from '../../harness/systems/expressway/factory-reset.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { lostPeerAlarms, followingAlarms } from '../../harness/systems/expressway/peers.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+  restart,
+  save,
+  setting,
+} from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/factory-reset',

@@ -1,12 +1,20 @@
 // A machine that was installed from its image and never upgraded has nothing to reset itself with: it says so, and keeps
 // what it has.
-import { clearedAddresses, restart, save } from '../../harness/systems/expressway/clustering.ts'
-import { hasRoot } from '../../harness/faults/cut/ports.ts'
-import { beforeReset, expectReset, putImage, resetTold } from '../../harness/systems/expressway/factory-reset.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { lostPeerAlarms, followingAlarms } from '../../harness/systems/expressway/peers.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { upgrade } from '../../harness/systems/expressway/upgrade.ts'
+import {
+  beforeReset,
+  clearedAddresses,
+  clustered,
+  expectReset,
+  followingAlarms,
+  hasRoot,
+  lostPeerAlarms,
+  plainScenario,
+  putImage,
+  resetTold,
+  restart,
+  save,
+  upgrade,
+} from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/failed-factory-reset',

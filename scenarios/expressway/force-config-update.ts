@@ -1,9 +1,13 @@
 // A peer that could not copy the primary's configuration has an alarm until the next copy. An administrator who does not
 // want to wait asks for it now.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import type { Promised } from '../../harness/systems/expectations.ts'
-import { followingAlarms, lostPeerAlarms, noPrimaryAlarm } from '../../harness/systems/expressway/peers.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  administeredScenario,
+  followingAlarms,
+  lostPeerAlarms,
+  noPrimaryAlarm,
+  type Promised,
+} from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default administeredScenario(
   'expressway/force-config-update',

@@ -1,17 +1,21 @@
 // New machines become a cluster as the document has it: first a cluster of one, then one more peer at a time, up to six.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { backUp, restore } from '../../harness/systems/expressway/backup.ts'
-import { addressFields, restart, restartByPage, save } from '../../harness/systems/expressway/clustering.ts'
-import { expectCapacity } from '../../harness/systems/expressway/capacity.ts'
+import type { ClusterNode } from 'haywire'
 import {
+  addressFields,
+  backUp,
+  expectCapacity,
   expectClusteringPage,
   expectGreen,
-  expectSameFields,
   expectNotSaved,
+  expectSameFields,
   expectState,
-} from '../../harness/systems/expressway/clustering-shown.ts'
-import { restartAlarm } from '../../harness/systems/expressway/peers.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+  plainScenario,
+  restart,
+  restartAlarm,
+  restartByPage,
+  restore,
+  save,
+} from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/form-a-cluster',

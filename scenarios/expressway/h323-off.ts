@@ -1,8 +1,5 @@
 // Peers speak H.323 to each other: where it is off each of them says so, until it is on.
-import { milliseconds } from '../../harness/duration.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import { administeredScenario, expectFollowing, milliseconds, setting } from 'haywire/expressway'
 
 const scenario = administeredScenario(
   'expressway/h323-off',

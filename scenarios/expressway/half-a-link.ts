@@ -1,6 +1,6 @@
 // A peer hears none of the others, while they hear it: a broken fibre of two. Both sides have to see that as a loss.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
+import { lostPeers } from 'haywire/expressway'
+import { isolate } from 'haywire/faults'
 
 export default lostPeers('expressway/half-a-link', {
   title: 'When a peer no longer hears the others, but they hear it, both sides notice the loss and the return',

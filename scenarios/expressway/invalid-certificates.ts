@@ -1,11 +1,18 @@
 // A peer with a wrong certificate: as long as nobody verifies it that is a note on a page; once certificates are verified
 // the peer stays outside.
-import { enforce, restart, restartInOrder } from '../../harness/systems/expressway/clustering.ts'
-import { expectCertificate, expectGreen, expectNotSaved } from '../../harness/systems/expressway/clustering-shown.ts'
-import { certified } from '../../harness/systems/expressway/faults/certified.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { followingAlarms, lostPeerAlarms } from '../../harness/systems/expressway/peers.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  certified,
+  clustered,
+  enforce,
+  expectCertificate,
+  expectGreen,
+  expectNotSaved,
+  followingAlarms,
+  lostPeerAlarms,
+  plainScenario,
+  restart,
+  restartInOrder,
+} from 'haywire/expressway'
 
 /** What the page says of each. Only the first has its words in the documents. */
 const judgements = { otherName: /^Invalid \(.*\bname\b/i, expired: /^Invalid/, unknownCa: /^Invalid/ }

@@ -1,11 +1,14 @@
 // Before an administrator works on a peer it goes into maintenance mode: its endpoints move to the others, and come back
 // to it as they like.
-import { restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectEndpointsElsewhere, expectToServe } from '../../harness/systems/expressway/endpoints-expected.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
+import {
+  administeredScenario,
+  expectEndpointsElsewhere,
+  expectFollowing,
+  expectSetting,
+  expectToServe,
+  restart,
+  setting,
+} from 'haywire/expressway'
 
 const mode = 'SystemUnit Maintenance Mode'
 const maintenanceAlarm = '15015'

@@ -1,13 +1,16 @@
 // A cluster whose peers know each other by IP address is moved to names, one peer after the other, as the document has it.
 // One that has names is moved to addresses first, in the same way; one that has addresses gets them back.
 import { isIP } from 'node:net'
-import { modeField } from '../../harness/systems/expressway/clustering-fields.ts'
-import { readdress, restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen, expectState } from '../../harness/systems/expressway/clustering-shown.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import type { ClusterNode } from '../../harness/cluster.ts'
-import type { Lease } from '../../harness/leases/lease.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import type { ClusterNode, Lease } from 'haywire'
+import {
+  administeredScenario,
+  expectFollowing,
+  expectGreen,
+  expectState,
+  modeField,
+  readdress,
+  restart,
+} from 'haywire/expressway'
 
 const mappingField = 'Cluster address mapping enabled'
 /** RFC 1918 and RFC 4193 */

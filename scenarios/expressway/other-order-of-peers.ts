@@ -1,10 +1,12 @@
 // One peer has the same addresses in another order: who is peer 1 decides who is primary, so that is no cluster any more.
-import { swappedAddresses } from '../../harness/systems/expressway/clustering.ts'
-import { ownAlarms } from '../../harness/systems/expressway/expectations.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { restartAlarms } from '../../harness/systems/expressway/peers.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  administeredScenario,
+  clustered,
+  expectFollowing,
+  ownAlarms,
+  restartAlarms,
+  swappedAddresses,
+} from 'haywire/expressway'
 
 export default administeredScenario(
   'expressway/other-order-of-peers',

@@ -1,7 +1,6 @@
 // A peer stands in another city: as far from the others as the document allows.
-import { impairLinks } from '../../harness/faults/impair-links.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectFollowing, expresswayScenario } from 'haywire/expressway'
+import { impairLinks } from 'haywire/faults'
 
 /** There and back, in ms: what the peer sends is late, and what the others send is not. */
 const apartMs = 80

@@ -1,8 +1,8 @@
 // A peer that copies from the primary loses power: the primary goes on serving, says what is wrong, and has the last word
 // when the peer is back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { lostPeers } from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-a-peer', {
   title: 'When a peer loses power the others serve on with two alarms, and it returns to the primary’s configuration',

@@ -1,6 +1,6 @@
 // All peers but the last lose power: that one serves alone, for as long as it takes.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
+import { lostPeers } from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-all-but-one', {
   title: 'The last peer that has power serves alone, and all others return to the primary’s configuration',

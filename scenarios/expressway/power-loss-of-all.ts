@@ -1,12 +1,14 @@
 // The whole site loses its power. No peer can wait for another one that went on: each starts with what it kept, and what the
 // primary had acknowledged last is there.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { expectToServe } from '../../harness/systems/expressway/endpoints-expected.ts'
-import { setting } from '../../harness/systems/expressway/faults/setting.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { endpointsAfterAll } from '../../harness/systems/expressway/bounds.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { expectSetting } from '../../harness/systems/expressway/settings-expected.ts'
+import {
+  endpointsAfterAll,
+  expectFollowing,
+  expectSetting,
+  expectToServe,
+  plainScenario,
+  setting,
+} from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 const name = 'SystemUnit Name'
 const ownName = 'named-before-the-loss'

@@ -1,8 +1,8 @@
 // The primary loses power: every other peer serves on, and what was changed on one of them meanwhile is gone when the
 // primary is back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { lostPeers } from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-the-primary', {
   title:

@@ -1,6 +1,6 @@
 // Two peers lose power at once, the primary among them: no majority is needed to serve.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { lostPeers } from '../../harness/systems/expressway/lost-peers.ts'
+import { lostPeers } from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-two-peers', {
   title: 'When two peers lose power at once, the primary among them, the others serve on',

@@ -1,11 +1,15 @@
 // A peer loses power ten times in a row: each time the cluster is whole again as soon as the first time, and nothing adds up
 // on the others, which run on.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { again } from '../../harness/systems/again.ts'
-import { expectGreen } from '../../harness/systems/expressway/clustering-shown.ts'
-import { expectFollowing, unseenMs } from '../../harness/systems/expressway/following.ts'
-import { lostPeerAlarms, followingAlarms } from '../../harness/systems/expressway/peers.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { again } from 'haywire'
+import {
+  expectFollowing,
+  expectGreen,
+  expresswayScenario,
+  followingAlarms,
+  lostPeerAlarms,
+  unseenMs,
+} from 'haywire/expressway'
+import { powerOff } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/power-losses-in-a-row',

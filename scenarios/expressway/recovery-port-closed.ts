@@ -1,7 +1,6 @@
 // A firewall closes the port by which peers recover their database: they say so, and copy on.
-import { closePorts } from '../../harness/faults/close-ports.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { expresswayScenario } from '../../harness/systems/expressway/scenario.ts'
+import { expectFollowing, expresswayScenario } from 'haywire/expressway'
+import { closePorts } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/recovery-port-closed',

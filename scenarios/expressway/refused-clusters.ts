@@ -1,7 +1,5 @@
 // Which clusters System > Clustering does not save. Only pages that are known to refuse them are asked to.
-import { enforce } from '../../harness/systems/expressway/clustering.ts'
-import { expectNotSaved } from '../../harness/systems/expressway/clustering-shown.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import { enforce, expectNotSaved, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/refused-clusters',

@@ -1,6 +1,6 @@
 // A cluster is restarted as the document has it, the primary first and each peer when the one before is back: somebody
 // serves all the time.
-import { restarts } from '../../harness/systems/expressway/restarts.ts'
+import { restarts } from 'haywire/expressway'
 
 export default restarts('expressway/restart-in-order', {
   title: 'Restarted one by one, the primary first, peers are green again each time, and copying goes on',

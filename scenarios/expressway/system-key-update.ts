@@ -1,5 +1,5 @@
 // After an upgrade in the wrong order the primary, which has no alarm, gives its system key to all.
-import { wrongOrder } from '../../harness/systems/expressway/wrong-order.ts'
+import { wrongOrder } from 'haywire/expressway'
 
 export default wrongOrder('expressway/system-key-update', {
   title: 'xCommand ForceSystemKeyUpdate on a peer without the alarm repairs the system key of those that have it',

@@ -1,11 +1,17 @@
 // Peers are made to verify each other's certificates: it is set once, told to all, and takes effect with a restart of each.
-import { enforce, restartInOrder } from '../../harness/systems/expressway/clustering.ts'
-import { expectGreen, expectModeEverywhere } from '../../harness/systems/expressway/clustering-shown.ts'
-import { clustered } from '../../harness/systems/expressway/faults/clustered.ts'
-import { expectLogged, logsFrom } from '../../harness/systems/expressway/logged.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { restartAlarm, restartAlarms } from '../../harness/systems/expressway/peers.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
+import {
+  clustered,
+  enforce,
+  expectFollowing,
+  expectGreen,
+  expectLogged,
+  expectModeEverywhere,
+  logsFrom,
+  plainScenario,
+  restartAlarm,
+  restartAlarms,
+  restartInOrder,
+} from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/tls-enforced',

@@ -1,9 +1,6 @@
 // Two subordinates lose each other, and no one else: both say so, and both go on copying from the primary.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { ownAlarms } from '../../harness/systems/expressway/expectations.ts'
-import { expectFollowing } from '../../harness/systems/expressway/following.ts'
-import { followingAlarms, lostPeerAlarms } from '../../harness/systems/expressway/peers.ts'
-import { administeredScenario } from '../../harness/systems/expressway/scenario.ts'
+import { administeredScenario, expectFollowing, followingAlarms, lostPeerAlarms, ownAlarms } from 'haywire/expressway'
+import { isolate } from 'haywire/faults'
 
 export default administeredScenario(
   'expressway/two-peers-apart',

@@ -1,9 +1,6 @@
 // Machines that do not meet a requirement are added to a cluster of one, each by itself: none of them may get what is set
 // there, and both sides say what is wrong for as long as they are together.
-import { addPeer, removePeer, restart } from '../../harness/systems/expressway/clustering.ts'
-import { expectNotSaved } from '../../harness/systems/expressway/clustering-shown.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import type { Unfit } from '../../harness/systems/expressway/target.ts'
+import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type Unfit } from 'haywire/expressway'
 
 /** What it breaks, which row says so, and the alarms that both have. */
 const kinds: Partial<Record<Unfit, { row: string; alarms: string[] }>> = {

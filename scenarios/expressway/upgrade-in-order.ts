@@ -1,8 +1,6 @@
 // A cluster gets new software as the document has it, the primary first: what differs until all have it is told by an
 // alarm, and the configuration is copied again when they do.
-import { expectGreen } from '../../harness/systems/expressway/clustering-shown.ts'
-import { plainScenario } from '../../harness/systems/expressway/scenario.ts'
-import { upgrade } from '../../harness/systems/expressway/upgrade.ts'
+import { expectGreen, plainScenario, upgrade } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/upgrade-in-order',

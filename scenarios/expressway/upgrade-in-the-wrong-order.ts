@@ -1,6 +1,5 @@
 // After an upgrade in the wrong order the primary is upgraded once more, with the same package.
-import { upgrade } from '../../harness/systems/expressway/upgrade.ts'
-import { wrongOrder } from '../../harness/systems/expressway/wrong-order.ts'
+import { upgrade, wrongOrder } from 'haywire/expressway'
 
 export default wrongOrder('expressway/upgrade-in-the-wrong-order', {
   title: 'A peer that was upgraded before the primary is in conflict with it until the primary is upgraded once more',

@@ -1,8 +1,6 @@
 // The active server loses every network at once in every way networks can be lost, and runs on: it lets go of
 // everything, and the other takes over.
-import { giveUp, unplannedOutage } from '../../harness/systems/ssm/bounds.ts'
-import { cutsOfTheActive } from '../../harness/systems/ssm/cuts-of-the-active.ts'
-import { cardTaken, guardGivesUp } from '../../harness/systems/ssm/expected-lines.ts'
+import { cardTaken, cutsOfTheActive, giveUp, guardGivesUp, unplannedOutage } from 'haywire/ssm'
 
 // The documents are silent on it. However it is cut off, an operator demands what ssm/isolation-of-the-active proves
 // for the silent cut: it holds nothing any more after T1, also while it still hears, or is still heard; for nobody can

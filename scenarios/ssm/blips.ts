@@ -1,8 +1,7 @@
 // All links of the active server, and then of the standby, fail for 5 to 500 ms, ten times in a row: too short for
 // anybody to take over.
-import { blips } from '../../harness/faults/blips.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { blips } from 'haywire/faults'
+import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 /** In ms. All are shorter than what any timer of the cluster waits for (containers/ssm/README.md, Timers). */
 const widths = [5, 10, 20, 50, 100, 150, 200, 300, 400, 500]

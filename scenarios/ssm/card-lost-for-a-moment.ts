@@ -1,10 +1,7 @@
 // The active server's network card goes, with its addresses, and comes back sooner than anybody hands over: somebody
 // has to see that the VIP is not there.
-import { engineDisconnect } from '../../harness/faults/engine-disconnect.ts'
-import { outOfReach, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { engineDisconnect } from 'haywire/faults'
+import { cardTaken, masterOf, normalPage, outOfReach, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55). Addresses that others manage (a network manager, a hypervisor) come back
 // with the card, the VIP does not: an operator demands that it is put back, or that the other server serves.

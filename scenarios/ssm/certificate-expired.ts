@@ -1,8 +1,6 @@
 // The certificate that products are shown expires: no product is let in by it, those registered say why, and a
 // synchronization brings a new one.
-import { centralBehaviour } from '../../harness/systems/ssm/faults/central-behaviour.ts'
-import { hostLate } from '../../harness/systems/ssm/bounds.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import { centralBehaviour, hostLate, ssmScenario } from 'haywire/ssm'
 
 const expired = /certificate verify failed.*certificate has expired/i
 /** Long enough to register within. */

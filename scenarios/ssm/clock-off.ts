@@ -1,8 +1,7 @@
 // The wall clocks of the cluster's services are wrong by 10 minutes, ahead and behind, and jump: nobody who counts
 // seconds may count them by the time of day.
-import { clockOffset } from '../../harness/faults/clock-offset.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { clockOffset } from 'haywire/faults'
+import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 // The documents are silent on it. A time server that is wrong, or a virtual machine that is resumed, sets clocks off by
 // minutes; an operator demands that nothing moves, that nobody has to log in anew, and that nothing waits for the

@@ -1,8 +1,7 @@
 // The servers lose each other, and nothing else: both reach the gateway and every client, and each might think that the
 // other has died.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { cutOffPage, masterAlone, masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { isolate } from 'haywire/faults'
+import { cutOffPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 // The documents are silent on it. Without a third opinion this is how two servers both become active, with two
 // histories that nobody can join again: an operator demands that the one that serves goes on, and that the other does

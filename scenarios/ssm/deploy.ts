@@ -1,19 +1,21 @@
 // The document's way to a cluster, from a server that has accounts and one that is newly installed: keys, standby,
 // deployment, in that order and no other.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { hostLate } from '../../harness/systems/ssm/bounds.ts'
+import type { ClusterNode } from 'haywire'
+import { powerOff } from 'haywire/faults'
 import {
+  cardTaken,
   deploy,
   deployedFromTo,
   generateKeys,
+  haStop,
+  hostLate,
   installSecondAnew,
+  masterOf,
+  normalPage,
+  notEnabled,
   provision,
-} from '../../harness/systems/ssm/deployment.ts'
-import { masterOf, normalPage, notEnabled } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+  ssmScenario,
+} from 'haywire/ssm'
 
 const commands = [
   'ha_cluster_start',

@@ -1,10 +1,7 @@
 // The disk under the standby's database fills up: it is told everything, keeps nothing, and may not keep the active
 // server from going on.
-import { diskFull } from '../../harness/faults/disk-full.ts'
-import { convergenceOfTheFailed } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf, normalPage, slaveOf } from '../../harness/systems/ssm/shown.ts'
-import { diskIsFull } from '../../harness/systems/ssm/expected-lines.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { diskFull } from 'haywire/faults'
+import { convergenceOfTheFailed, diskIsFull, masterOf, normalPage, slaveOf, standbyScenario } from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55): an operator demands what holds for a standby that is lost.
 export default standbyScenario(

@@ -1,10 +1,7 @@
 // The disk under the active server's database fills up, and once more when there was room again. What is read is in
 // memory, so the server looks well, and cannot keep anything any more.
-import { diskFull } from '../../harness/faults/disk-full.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { convergenceOfTheFailed, diskRefuses } from '../../harness/systems/ssm/bounds.ts'
-import { componentFailure } from '../../harness/systems/ssm/component-failure.ts'
-import { diskIsFull } from '../../harness/systems/ssm/expected-lines.ts'
+import { diskFull } from 'haywire/faults'
+import { componentFailure, convergenceOfTheFailed, diskIsFull, diskRefuses, haStop } from 'haywire/ssm'
 
 // An operator demands that the server with room takes over, that no refused account is said to be kept, and that room
 // alone mends it.

@@ -1,9 +1,7 @@
 // The disk under the active server's database returns errors, and the kernel makes it read-only: the database dies at
 // its next write, and cannot start there.
-import { diskReadOnly } from '../../harness/faults/disk-read-only.ts'
-import { diskRefuses } from '../../harness/systems/ssm/bounds.ts'
-import { componentFailure } from '../../harness/systems/ssm/component-failure.ts'
-import { diskIsReadOnly } from '../../harness/systems/ssm/expected-lines.ts'
+import { diskReadOnly } from 'haywire/faults'
+import { componentFailure, diskIsReadOnly, diskRefuses } from 'haywire/ssm'
 
 // An operator demands that the other server takes over, that no account is said to be kept that is not, and that a
 // boot, which checks the disk, mends it.

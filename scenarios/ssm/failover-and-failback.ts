@@ -1,23 +1,25 @@
 // The document's own demonstration: HA is stopped and started on one server, then on the other; the service moves over
 // and back, and nothing is lost.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import type { Partially } from '../../harness/matching.ts'
-import type { Ssm } from '../../harness/systems/ssm/expectations.ts'
+import type { ClusterNode } from 'haywire'
 import {
   degradedPage,
+  documentedInformation as systemInformation,
+  haStop,
   masterAlone,
   masterCaughtUp,
   normalPage,
   pcsdOf,
+  plannedOutage,
   replayLocation,
   slaveOf,
+  ssmScenario,
   stopped,
-} from '../../harness/systems/ssm/shown.ts'
-import type { HaStatus } from '../../harness/systems/ssm/parse/ha-status.ts'
-import { documentedInformation as systemInformation } from '../../harness/systems/ssm/readings.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
-import { plannedOutage, writeStall } from '../../harness/systems/ssm/bounds.ts'
+  underLoad,
+  writeStall,
+  type HaStatus,
+  type Partially,
+  type Ssm,
+} from 'haywire/ssm'
 
 const tiles = [
   'Access Management',

@@ -1,10 +1,6 @@
 // The active server goes away while Cisco Software Central has not answered yet: the other claims nothing of that
 // synchronization, and does it when asked again.
-import { centralBehaviour } from '../../harness/systems/ssm/faults/central-behaviour.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { hostLate, plannedOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf } from '../../harness/systems/ssm/shown.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import { centralBehaviour, haStop, hostLate, masterOf, plannedOutage, ssmScenario } from 'haywire/ssm'
 
 /** From setting it: longer than until the other server is active. */
 const dueInMs = 20_000

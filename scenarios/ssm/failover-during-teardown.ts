@@ -1,12 +1,19 @@
 // The active server is torn down first, against the document's order: the other takes over meanwhile. Then that one
 // loses power in the middle of its own teardown.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { hostLate } from '../../harness/systems/ssm/bounds.ts'
-import { deploy, generateKeys, installSecondAnew } from '../../harness/systems/ssm/deployment.ts'
-import { degradedPage, masterAlone, normalPage, notEnabled } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import type { ClusterNode } from 'haywire'
+import { powerOff } from 'haywire/faults'
+import {
+  cardTaken,
+  degradedPage,
+  deploy,
+  generateKeys,
+  hostLate,
+  installSecondAnew,
+  masterAlone,
+  normalPage,
+  notEnabled,
+  ssmScenario,
+} from 'haywire/ssm'
 
 // The document tears down the standby first and in peace. An operator who does otherwise demands the same: one server
 // serves, each keeps what it had, and a teardown that was cut off is given again.

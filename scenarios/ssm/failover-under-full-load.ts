@@ -1,10 +1,7 @@
 // The active server loses power while clients ask for as many accounts as it will bear: the standby is behind by
 // whatever is under way, and has to have what was acknowledged.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { fullLoad, unplannedOutage, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { cardTaken, fullLoad, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
 
 export default ssmScenario(
   'ssm/failover-under-full-load',

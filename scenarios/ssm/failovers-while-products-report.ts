@@ -1,11 +1,7 @@
 // Two failovers within a minute, the second by a loss of power, while one product reports in all the time and a crowd
 // of others registers: nothing acknowledged is lost, nothing is counted twice.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { unplannedOutage, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { cardTaken, haStop, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
 
 /** Beside the accounts: enough to have some under way at any moment of a handover. */
 const registrationsPerSecond = 4

@@ -1,12 +1,20 @@
 // The active server is frozen as a whole, longer than T2, and thawed: it wakes up believing that it is active, while
 // the other is.
-import { freezeNode } from '../../harness/faults/freeze-node.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { letGo, unplannedOutage, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { degradedPage, masterAlone, masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { guardGivesUp } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
-import { takesOver } from '../../harness/systems/ssm/takes-over.ts'
+import { freezeNode } from 'haywire/faults'
+import {
+  degradedPage,
+  guardGivesUp,
+  haStop,
+  letGo,
+  masterAlone,
+  masterOf,
+  normalPage,
+  ssmScenario,
+  takesOver,
+  underLoad,
+  unplannedOutage,
+  writeOutage,
+} from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55). Nobody fences the frozen server, so an operator demands that it lets go by
 // itself as soon as it can think again.

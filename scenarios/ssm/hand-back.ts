@@ -1,8 +1,6 @@
 // The end of a run on a cluster that somebody needs again: the server that was active before the run is made active
 // again.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { plannedOutage } from '../../harness/systems/ssm/bounds.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import { haStop, plannedOutage, ssmScenario } from 'haywire/ssm'
 
 // Where nobody has to hand over there is no fault: it promises only what can be judged then, too.
 export default ssmScenario(

@@ -1,10 +1,18 @@
 // A planned handover between two servers whose services disagree on the time of day by 20 minutes: it is none of the
 // clock's business who may be active.
-import { clockOffset } from '../../harness/faults/clock-offset.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { plannedOutage, writeStall } from '../../harness/systems/ssm/bounds.ts'
-import { degradedPage, masterAlone, masterOf, normalPage, stopped } from '../../harness/systems/ssm/shown.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { clockOffset } from 'haywire/faults'
+import {
+  degradedPage,
+  haStop,
+  masterAlone,
+  masterOf,
+  normalPage,
+  plannedOutage,
+  ssmScenario,
+  stopped,
+  underLoad,
+  writeStall,
+} from 'haywire/ssm'
 
 // The documents are silent on it. An operator who hands over because a server's clock is wrong demands the handover of
 // every other day: within its bound, with nothing lost. The server that takes over is behind, so that whatever the

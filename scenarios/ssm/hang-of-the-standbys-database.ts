@@ -1,8 +1,6 @@
 // PostgreSQL of the standby hangs: it takes what it is sent into its buffers, confirms nothing, and looks alive.
-import { pauseProcess } from '../../harness/faults/pause-process.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { databaseKilled } from '../../harness/systems/ssm/expected-lines.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { pauseProcess } from 'haywire/faults'
+import { databaseKilled, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55): an operator demands what holds for a standby that is lost, and that the
 // cluster mends it without being asked, for nobody looks at a standby until it is needed.

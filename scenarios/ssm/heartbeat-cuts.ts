@@ -1,11 +1,8 @@
 // The heartbeat network is lost in every way a network can be lost: silently, refused, half, with the link, with the
 // network card. They differ for whoever sends; for a client they must not.
-import type { NodeLike } from '../../harness/cluster.ts'
-import { hasRoot } from '../../harness/faults/cut/ports.ts'
-import { everyCut } from '../../harness/faults/every-cut.ts'
-import { linkDown } from '../../harness/faults/link-down.ts'
-import { cutOffPage, masterAlone, masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import type { NodeLike } from 'haywire'
+import { everyCut, linkDown } from 'haywire/faults'
+import { cutOffPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 export default standbyScenario(
   'ssm/heartbeat-cuts',

@@ -1,10 +1,17 @@
 // An active server that is cut off from every network, but runs on, lets go of everything before the other takes over.
-import { hasFirewall } from '../../harness/faults/cut/ports.ts'
-import { isolate } from '../../harness/faults/isolate.ts'
-import { giveUp, outageAfterGivingUp, takeOver, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { guardGivesUp } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { isolate } from 'haywire/faults'
+import {
+  giveUp,
+  guardGivesUp,
+  hasFirewall,
+  masterOf,
+  normalPage,
+  outageAfterGivingUp,
+  ssmScenario,
+  takeOver,
+  underLoad,
+  writeOutage,
+} from 'haywire/ssm'
 
 export default ssmScenario(
   'ssm/isolation-of-the-active',

@@ -1,10 +1,6 @@
 // While the standby takes over, its database is killed: a failover has to survive a fault of its own.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { killProcess } from '../../harness/faults/kill-process.ts'
-import { failoverInterrupted, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf } from '../../harness/systems/ssm/shown.ts'
-import { databaseKilled } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { killProcess } from 'haywire/faults'
+import { databaseKilled, failoverInterrupted, haStop, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
 export default ssmScenario(
   'ssm/kill-during-failover',

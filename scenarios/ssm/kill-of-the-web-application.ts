@@ -1,7 +1,6 @@
 // The web application of the active server is killed: the cluster starts it again.
-import { killProcess } from '../../harness/faults/kill-process.ts'
-import { webLoss } from '../../harness/systems/ssm/bounds.ts'
-import { componentFailure } from '../../harness/systems/ssm/component-failure.ts'
+import { killProcess } from 'haywire/faults'
+import { componentFailure, webLoss } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-the-web-application', {
   title: 'When the web application dies on the active server, it serves again within the bound',

@@ -1,10 +1,7 @@
 // The cluster software of the standby dies, one part after the other: reads go on, and the cluster is whole again by
 // itself.
-import { killProcess } from '../../harness/faults/kill-process.ts'
-import { pacemakerDaemons } from '../../harness/systems/ssm/component-failure.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { guardGivesUp } from '../../harness/systems/ssm/expected-lines.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { killProcess } from 'haywire/faults'
+import { guardGivesUp, masterOf, normalPage, pacemakerDaemons, standbyScenario } from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55). A standby whose cluster software is gone looks like one for as long as
 // nobody needs it, and then nobody takes over: an operator demands that it comes back without being asked, as on the

@@ -1,11 +1,16 @@
 // A server that is alone loses its web application, and then its database: there is nobody to hand over to, so it
 // serves again itself.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { killProcess } from '../../harness/faults/kill-process.ts'
-import { databaseLoss, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterAlone, masterOf } from '../../harness/systems/ssm/shown.ts'
-import { databaseKilled } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { killProcess } from 'haywire/faults'
+import {
+  databaseKilled,
+  databaseLoss,
+  haStop,
+  masterAlone,
+  masterOf,
+  ssmScenario,
+  underLoad,
+  writeOutage,
+} from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55). With a standby a failure may be left behind by a handover, and a server that
 // has failed be avoided for a while; an operator demands that a server without one is not given up for it.

@@ -1,10 +1,7 @@
 // The standby is lost, the active server goes on alone and is lost as well; then only the standby comes back. What was
 // acknowledged meanwhile is not in its copy.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterAlone, masterOf } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { cardTaken, masterAlone, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
 // An operator demands that accounts do not disappear without a word: the older copy refuses to serve until its peer (or
 // an operator's own decision) says otherwise.

@@ -1,9 +1,6 @@
 // Maintenance of both servers: HA is stopped on the standby, then on the active server, and started in the same order.
 // Between the two stops accounts are acknowledged that only one copy has.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { degradedPage, masterAlone, masterOf, stopped } from '../../harness/systems/ssm/shown.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import { degradedPage, haStop, masterAlone, masterOf, ssmScenario, stopped, underLoad, writeOutage } from 'haywire/ssm'
 
 // With two nodes each stop has the quorum at stake. An operator demands that the first one stops nothing but the
 // standby, that the second one does stop the service although nobody takes it over, and that the server that was

@@ -1,7 +1,5 @@
 // Maintenance of one server: HA is stopped on the standby and started again, while clients are served by the other.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { degradedPage, masterAlone, masterOf, stopped } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
+import { degradedPage, haStop, masterAlone, masterOf, standbyScenario, stopped } from 'haywire/ssm'
 
 export default standbyScenario(
   'ssm/planned-stop-of-the-standby',

@@ -1,11 +1,16 @@
 // The standby loses power and returns; later the active server loses power. Nothing learnt of the first loss may keep the
 // standby from taking over, and commits have to wait for it again, or the last ones are lost.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { unplannedOutage, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterBesideDead, masterOf } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
-import { query } from '../../harness/systems/ssm/sql.ts'
+import { powerOff } from 'haywire/faults'
+import {
+  cardTaken,
+  masterBesideDead,
+  masterOf,
+  query,
+  ssmScenario,
+  underLoad,
+  unplannedOutage,
+  writeOutage,
+} from 'haywire/ssm'
 
 /** Messages that no table keeps. */
 const muchLog =

@@ -1,11 +1,8 @@
 // Both servers lose power at the same moment and come back in every order: whoever was active has all that was
 // acknowledged, and one serves when both are there.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { bothLost } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf, normalPage, slaveOf } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import type { ClusterNode } from 'haywire'
+import { powerOff } from 'haywire/faults'
+import { bothLost, cardTaken, masterOf, normalPage, slaveOf, ssmScenario, underLoad } from 'haywire/ssm'
 
 // The documents are silent on it (SSM-55). A server that boots alone cannot know what the other did since: it waits for
 // it (two_node implies wait_for_all). So nobody serves until both are back.

@@ -1,12 +1,19 @@
 // The active server loses power: the other serves within the bound, and the lost one comes back as its standby.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { unplannedOutage, writeOutage } from '../../harness/systems/ssm/bounds.ts'
-import { degradedPage, masterBesideDead, masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
-import { takesOver } from '../../harness/systems/ssm/takes-over.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { powerOff } from 'haywire/faults'
+import {
+  cardTaken,
+  degradedPage,
+  haStop,
+  masterBesideDead,
+  masterOf,
+  normalPage,
+  ssmScenario,
+  takesOver,
+  underLoad,
+  unplannedOutage,
+  writeOutage,
+} from 'haywire/ssm'
 
 // The document is silent on unplanned losses (SSM-55): an operator demands the same end as after a planned stop.
 export default ssmScenario(

@@ -1,9 +1,8 @@
 // The standby loses power, twice: clients notice nothing but a pause in writing, and nothing that was acknowledged is
 // lost.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { degradedPage, masterBesideDead, masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { standbyScenario } from '../../harness/systems/ssm/standby-scenario.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { powerOff } from 'haywire/faults'
+import { degradedPage, masterBesideDead, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 export default standbyScenario(
   'ssm/power-loss-of-the-standby',

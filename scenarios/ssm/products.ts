@@ -1,13 +1,20 @@
 // The document's second demonstration: two products register before the failover, two after it, through the VIP;
 // instances, licences and last contacts are the same after the fallback.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { secondFamily } from '../../harness/faults/second-family.ts'
-import { convergence, hostLate, plannedOutage } from '../../harness/systems/ssm/bounds.ts'
-import type { Ssm } from '../../harness/systems/ssm/expectations.ts'
-import { degradedPage, masterOf, normalPage, slaveOf } from '../../harness/systems/ssm/shown.ts'
-import { usageOf } from '../../harness/systems/ssm/licensing.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import type { ClusterNode } from 'haywire'
+import { secondFamily } from 'haywire/faults'
+import {
+  convergence,
+  degradedPage,
+  haStop,
+  hostLate,
+  masterOf,
+  normalPage,
+  plannedOutage,
+  slaveOf,
+  ssmScenario,
+  usageOf,
+  type Ssm,
+} from 'haywire/ssm'
 
 const tabs = [
   'Alerts',

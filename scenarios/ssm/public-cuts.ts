@@ -1,8 +1,6 @@
 // The active server loses the clients' network in every way a network can be lost, and keeps the heartbeat: the service
 // goes to where clients can reach it.
-import { outOfReach } from '../../harness/systems/ssm/bounds.ts'
-import { cutsOfTheActive } from '../../harness/systems/ssm/cuts-of-the-active.ts'
-import { cardTaken } from '../../harness/systems/ssm/expected-lines.ts'
+import { cardTaken, cutsOfTheActive, outOfReach } from 'haywire/ssm'
 
 // The documents are silent on it. A server that no client can reach serves nobody, however healthy it is, while its
 // standby is whole and in reach: an operator demands a handover, also where one direction still works, for half a link

@@ -1,12 +1,8 @@
 // The switch fails under both servers: the clients' network alone, then every network. Nobody can serve meanwhile, and
 // nobody is the better one.
-import type { Duration } from '../../harness/duration.ts'
-import { hasFirewall } from '../../harness/faults/cut/ports.ts'
-import { isolate } from '../../harness/faults/isolate.ts'
-import { switchAway } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf, normalPage } from '../../harness/systems/ssm/shown.ts'
-import { guardGivesUp } from '../../harness/systems/ssm/expected-lines.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
+import type { Duration } from 'haywire'
+import { isolate } from 'haywire/faults'
+import { guardGivesUp, hasFirewall, masterOf, normalPage, ssmScenario, switchAway, underLoad } from 'haywire/ssm'
 
 // The documents are silent on it. An operator demands that the service is there again when the network is: no server
 // holds the outage against itself for good, and where the servers hear each other, nobody moves, for the other one is

@@ -1,11 +1,15 @@
 // An account synchronizes with Cisco Software Central by hand and on schedule, whichever server is active; while
 // Central refuses or is away nothing is claimed, and nothing else stops.
-import { centralBehaviour } from '../../harness/systems/ssm/faults/central-behaviour.ts'
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { convergence, hostLate, plannedOutage } from '../../harness/systems/ssm/bounds.ts'
-import { masterOf } from '../../harness/systems/ssm/shown.ts'
-import type { Synchronized } from '../../harness/systems/ssm/licensing.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+import {
+  centralBehaviour,
+  convergence,
+  haStop,
+  hostLate,
+  masterOf,
+  plannedOutage,
+  ssmScenario,
+  type Synchronized,
+} from 'haywire/ssm'
 
 const failed = 'Synchronization Failed'
 

@@ -1,18 +1,18 @@
 // The document's way back to servers without a cluster: the second server is torn down, then the first; each is left
 // with what it had, on its own address.
-import type { ClusterNode } from '../../harness/cluster.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { hostLate } from '../../harness/systems/ssm/bounds.ts'
+import type { ClusterNode } from 'haywire'
+import { powerOff } from 'haywire/faults'
 import {
   degradedPage,
+  hostLate,
   masterAlone,
   masterOf,
   normalPage,
   notEnabled,
   slaveOf,
-} from '../../harness/systems/ssm/shown.ts'
-import type { Synchronized } from '../../harness/systems/ssm/licensing.ts'
-import { ssmScenario } from '../../harness/systems/ssm/scenario.ts'
+  ssmScenario,
+  type Synchronized,
+} from 'haywire/ssm'
 
 const title = 'Smart Software Manager On-Prem'
 const product = 'annanr-39'

@@ -1,8 +1,6 @@
 // What a first failover leaves behind shows at the tenth: the service goes back and forth, and nothing adds up.
-import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
-import { plannedOutage, writeStall } from '../../harness/systems/ssm/bounds.ts'
-import { ssmScenario, underLoad } from '../../harness/systems/ssm/scenario.ts'
-import { again } from '../../harness/systems/again.ts'
+import { again } from 'haywire'
+import { haStop, plannedOutage, ssmScenario, underLoad, writeStall } from 'haywire/ssm'
 
 export default ssmScenario(
   'ssm/ten-handovers',

@@ -1,7 +1,6 @@
 // The node that runs the management VM is cut off for moments, as by a switch that restarts a port: nothing may move.
-import { blips } from '../../harness/faults/blips.ts'
-import { afterBlips } from '../../harness/systems/zstack/bounds.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { blips } from 'haywire/faults'
+import { afterBlips, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/blips',

@@ -1,17 +1,17 @@
 // A configuration that is imported reaches all nodes at once, and the management VM when it is switched off from inside.
-import { haltVm } from '../../harness/systems/zstack/faults/halt-vm.ts'
-import { vmPassword } from '../../harness/systems/zstack/faults/vm-password.ts'
-import { configured } from '../../harness/systems/zstack/faults/configured.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
 import {
+  configured,
   currentConfiguration,
   expectConfiguration,
   expectExported,
   expectFirstPassword,
   expectNameServer,
+  haltVm,
   importAnew,
+  vmPassword,
   withNameServer,
-} from '../../harness/systems/zstack/zsha.ts'
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/changed-configuration',

@@ -1,18 +1,23 @@
 // The console of a healthy cluster: what it says of itself, and what it refuses. Nothing is broken, and nothing changes.
-import { shows } from '../../harness/matching.ts'
-import { diskGrowth, hostLate, plannedGap, viewsAgree } from '../../harness/systems/zstack/bounds.ts'
-import type { ClusterConfiguration } from '../../harness/systems/zstack/cluster-configuration.ts'
-import { parseUninstall } from '../../harness/systems/zstack/parse/install.ts'
-import { parseStatus } from '../../harness/systems/zstack/parse/status.ts'
-import { parseCheck, parseVersion, parseWritten } from '../../harness/systems/zstack/parse/sayings.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
 import {
   currentConfiguration,
+  diskGrowth,
   expectConfiguration,
   expectImage,
   expectRefused,
   expectSaid,
-} from '../../harness/systems/zstack/zsha.ts'
+  hostLate,
+  parseCheck,
+  parseStatus,
+  parseUninstall,
+  parseVersion,
+  parseWritten,
+  plainScenario,
+  plannedGap,
+  shows,
+  viewsAgree,
+  type ClusterConfiguration,
+} from 'haywire/zstack'
 
 const subCommands =
   /install[^]*uninstall[^]*check-config[^]*config-sample[^]*export-config[^]*import-config[^]*migrate[^]*status[^]*status-conf[^]*stop[^]*start[^]*-h[^]*-v/

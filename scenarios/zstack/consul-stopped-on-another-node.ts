@@ -1,7 +1,6 @@
 // consul is stopped on a node that does not run the management VM: two of three are a majority, and nothing moves.
-import { stopService } from '../../harness/faults/stop-service.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { consulUnitRead } from '../../harness/systems/zstack/readings.ts'
+import { stopService } from 'haywire/faults'
+import { componentFailure, consulUnitRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/consul-stopped-on-another-node', {
   title: 'When consul is stopped on a node without the management VM, clients notice nothing and nothing moves',

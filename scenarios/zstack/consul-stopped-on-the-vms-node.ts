@@ -1,7 +1,6 @@
 // consul is stopped on the node that runs the management VM: the node can no longer know that it is the only one.
-import { stopService } from '../../harness/faults/stop-service.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { consulUnitRead } from '../../harness/systems/zstack/readings.ts'
+import { stopService } from 'haywire/faults'
+import { componentFailure, consulUnitRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/consul-stopped-on-the-vms-node', {
   title: 'When consul is stopped on the node that runs the management VM, the VM moves, once',

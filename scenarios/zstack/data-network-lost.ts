@@ -1,8 +1,6 @@
 // The network of the business VMs is cut at the node that runs the management VM, which has nothing to do with it.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { recoveryGap } from '../../harness/systems/zstack/bounds.ts'
-import { dataNetwork } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { dataNetwork, recoveryGap, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/data-network-lost',

@@ -1,6 +1,5 @@
 // Somebody ends the management VM with the tool for virtual machines: it is started again.
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { virshDestroy } from '../../harness/systems/zstack/faults/virsh-destroy.ts'
+import { componentFailure, virshDestroy } from 'haywire/zstack'
 
 export default componentFailure('zstack/destroy-of-the-vm', {
   title: 'A management VM that is ended by virsh destroy is started again, once, on whichever node',

@@ -1,10 +1,6 @@
 // The agent by which the platform rules a host is killed, and hangs. The business VMs need it as little as the host does.
-import { killProcessWith } from '../../harness/faults/kill-process.ts'
-import { pauseProcessWith } from '../../harness/faults/pause-process.ts'
-import { expectGoOn, expectProcess, vmsOn } from '../../harness/systems/zstack/business-vms.ts'
-import { byHand } from '../../harness/systems/zstack/faults/by-hand.ts'
-import { agentRead, hostsAgent } from '../../harness/systems/zstack/readings.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { killProcessWith, pauseProcessWith } from 'haywire/faults'
+import { agentRead, byHand, expectGoOn, expectProcess, hostsAgent, vmsOn, zstackScenario } from 'haywire/zstack'
 
 const { argument, names } = hostsAgent
 

@@ -1,7 +1,7 @@
 // The node that runs the management VM is frozen as a whole, until another runs it, and thawed: it wakes up with a copy
 // of its own.
-import { freezeNode } from '../../harness/faults/freeze-node.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
+import { freezeNode } from 'haywire/faults'
+import { componentFailure } from 'haywire/zstack'
 
 export default componentFailure('zstack/freeze-of-the-vms-node', {
   title:

@@ -1,8 +1,7 @@
 // The node that runs the management VM hears none of the others, while they hear it, as when one fibre of a pair
 // breaks. It cannot renew the lock, whatever it sends.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { storageNetwork } from '../../harness/systems/zstack/networks.ts'
+import { isolate } from 'haywire/faults'
+import { componentFailure, storageNetwork } from 'haywire/zstack'
 
 export default componentFailure('zstack/half-a-link', {
   title: 'When the node that runs the management VM no longer hears the others, but they hear it, the VM moves, once',

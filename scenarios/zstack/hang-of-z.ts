@@ -1,7 +1,6 @@
 // The daemon z hangs on the node that runs the management VM, and renews nothing: its copy may not outlive the lock.
-import { pauseProcess } from '../../harness/faults/pause-process.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { daemonRead } from '../../harness/systems/zstack/readings.ts'
+import { pauseProcess } from 'haywire/faults'
+import { componentFailure, daemonRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/hang-of-z', {
   title:

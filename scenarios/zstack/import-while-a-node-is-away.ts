@@ -1,15 +1,15 @@
 // A configuration is imported while a node is away: that node has it when it returns, and so has a management VM that
 // another node starts.
-import { haltVm } from '../../harness/systems/zstack/faults/halt-vm.ts'
-import { configured } from '../../harness/systems/zstack/faults/configured.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
 import {
+  configured,
   currentConfiguration,
   expectConfiguration,
   expectNameServer,
+  haltVm,
   withNameServer,
-} from '../../harness/systems/zstack/zsha.ts'
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/import-while-a-node-is-away',

@@ -1,15 +1,15 @@
 // Business VMs die while their host is well: the platform has to notice by itself, and to look after each by its level.
-import { killProcessWith } from '../../harness/faults/kill-process.ts'
+import { killProcessWith } from 'haywire/faults'
 import {
+  byHand,
   expectLevelTaken,
   expectProcess,
   expectVm,
   startVmByHand,
   vmsOn,
   withDashes,
-} from '../../harness/systems/zstack/business-vms.ts'
-import { byHand } from '../../harness/systems/zstack/faults/by-hand.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/kill-of-a-business-vm',

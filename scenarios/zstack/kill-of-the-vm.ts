@@ -1,6 +1,6 @@
 // The management VM dies while its node is well, and nobody has asked for that: it is started again.
-import { killProcessWith } from '../../harness/faults/kill-process.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
+import { killProcessWith } from 'haywire/faults'
+import { componentFailure } from 'haywire/zstack'
 
 export default componentFailure('zstack/kill-of-the-vm', {
   title: 'A management VM that is killed from outside is started again, once, on whichever node',

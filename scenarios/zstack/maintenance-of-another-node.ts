@@ -1,7 +1,6 @@
 // A node that does not run the management VM is maintained: the VM stays where it is, and the node is used again after that.
-import { shutDown } from '../../harness/faults/shut-down.ts'
-import { maintenance } from '../../harness/systems/zstack/faults/maintenance.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { shutDown } from 'haywire/faults'
+import { maintenance, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/maintenance-of-another-node',

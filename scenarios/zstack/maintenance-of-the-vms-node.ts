@@ -1,9 +1,7 @@
 // The management VM's own node is maintained: the VM first moves to another one while it runs, and clients are served
 // throughout.
-import { shutDown } from '../../harness/faults/shut-down.ts'
-import { maintenance } from '../../harness/systems/zstack/faults/maintenance.ts'
-import { moveVm } from '../../harness/systems/zstack/migration.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { shutDown } from 'haywire/faults'
+import { maintenance, moveVm, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/maintenance-of-the-vms-node',

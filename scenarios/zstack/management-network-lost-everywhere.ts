@@ -1,7 +1,6 @@
 // The switch of the management network restarts: no node is better off than another, so nothing may move or end.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { managementNetwork } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { managementNetwork, zstackScenario } from 'haywire/zstack'
 
 const lasts = '15s'
 

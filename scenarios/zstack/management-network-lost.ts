@@ -1,7 +1,6 @@
 // The node that runs the management VM loses the network by which clients come to it: the VM moves to where they do.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { managementNetwork } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { managementNetwork, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/management-network-lost',

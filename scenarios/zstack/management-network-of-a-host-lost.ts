@@ -1,9 +1,7 @@
 // The platform cannot reach a host that is well and has its storage: the business VMs go on there, so they must not be
 // started on another host.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { expectPlatform, vmsOn } from '../../harness/systems/zstack/business-vms.ts'
-import { managementNetwork } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { expectPlatform, managementNetwork, vmsOn, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/management-network-of-a-host-lost',

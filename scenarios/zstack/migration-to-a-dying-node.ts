@@ -1,7 +1,6 @@
 // The node that the management VM is moving to loses power in the middle: the VM goes on where it is.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { beginToMove, expectStays } from '../../harness/systems/zstack/migration.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { beginToMove, expectStays, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/migration-to-a-dying-node',

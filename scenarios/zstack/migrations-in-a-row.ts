@@ -1,6 +1,5 @@
 // The management VM moves from node to node, twenty times: each move is measured as clients see it.
-import { moveVm } from '../../harness/systems/zstack/migration.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { moveVm, zstackScenario } from 'haywire/zstack'
 
 const moves = 20
 

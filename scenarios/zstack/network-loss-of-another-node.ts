@@ -1,8 +1,6 @@
 // A node without the management VM is cut off: nothing happens to the VM, and the node is missed until it is back.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { recoveryGap } from '../../harness/systems/zstack/bounds.ts'
-import { vitalNetworks } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { recoveryGap, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/network-loss-of-another-node',

@@ -1,7 +1,6 @@
 // The node that runs the management VM is cut off and goes on running: it has to end its copy before another one starts.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { expectCopyEnded, vitalNetworks } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { expectCopyEnded, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/network-loss-of-the-vms-node',

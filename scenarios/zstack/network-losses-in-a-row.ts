@@ -1,9 +1,8 @@
 // The node that runs the management VM is cut off, ten times, whichever it is: each time is measured from the loss to
 // the end of the old copy, and to the answer of the new one, and what the first losses leave behind shows at the last.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { again } from '../../harness/systems/again.ts'
-import { vitalNetworks } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { again } from 'haywire'
+import { isolate } from 'haywire/faults'
+import { vitalNetworks, zstackScenario } from 'haywire/zstack'
 
 const losses = 10
 

@@ -1,6 +1,5 @@
 // The networks of a cluster as the installation has to leave them: everybody is reached, by frames of the full size.
-import { expectPeersReached } from '../../harness/systems/zstack/connections.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
+import { expectPeersReached, plainScenario } from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/networks',

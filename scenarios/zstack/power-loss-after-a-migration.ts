@@ -1,11 +1,17 @@
 // The management VM has just moved, while it ran, to a node that runs business VMs as well, and that node loses power: what
 // was written since the move has to be in the image, and the platform that is started anew looks after the VMs.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from '../../harness/systems/zstack/business-vms.ts'
-import { expectStillDeleted, makeAndDelete } from '../../harness/systems/zstack/deleted-zone.ts'
-import { byHand } from '../../harness/systems/zstack/faults/by-hand.ts'
-import { moveVm } from '../../harness/systems/zstack/migration.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import {
+  byHand,
+  expectRunsWithout,
+  expectStillDeleted,
+  expectVm,
+  makeAndDelete,
+  moveVm,
+  startVmByHand,
+  vmsOn,
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/power-loss-after-a-migration',

@@ -1,17 +1,18 @@
 // A node loses power that runs business VMs and not the management VM: the platform stays, and looks after them by their
 // level.
-import { powerOff } from '../../harness/faults/power-off.ts'
+import { powerOff } from 'haywire/faults'
 import {
+  byHand,
+  currentConfiguration,
+  expectImage,
   expectRunsWithout,
   expectStorages,
   expectStoragesShared,
   expectVm,
   startVmByHand,
   vmsOn,
-} from '../../harness/systems/zstack/business-vms.ts'
-import { byHand } from '../../harness/systems/zstack/faults/by-hand.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
-import { currentConfiguration, expectImage } from '../../harness/systems/zstack/zsha.ts'
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/power-loss-of-a-host-of-vms',

@@ -1,7 +1,6 @@
 // All nodes lose power at once, and only a majority comes back: that is enough.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { outageWithoutMajority } from '../../harness/systems/zstack/bounds.ts'
-import { servedOtherwise, zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/power-loss-of-all',

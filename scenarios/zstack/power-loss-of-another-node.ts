@@ -1,7 +1,7 @@
 // A node without the management VM loses power: nothing happens to the VM, and the node is missed until it is back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { componentFailure } from '../../harness/systems/zstack/component-failure.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { powerOff } from 'haywire/faults'
+import { componentFailure } from 'haywire/zstack'
 
 export default componentFailure('zstack/power-loss-of-another-node', {
   title: 'When a node without the management VM loses power the VM stays and serves, and the node comes back by itself',

@@ -1,7 +1,7 @@
 // The node that runs the management VM loses power: another one runs it, and the lost one returns without taking it back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { servedOtherwise, zstackScenario } from '../../harness/systems/zstack/scenario.ts'
-import { whileLost } from '../../harness/systems/while-lost.ts'
+import { whileLost } from 'haywire/checks'
+import { powerOff } from 'haywire/faults'
+import { servedOtherwise, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/power-loss-of-the-vms-node',

@@ -1,8 +1,7 @@
 // The management VM's node loses power, then the one that took the VM over: the last one runs nothing alone. They come
 // back one at a time.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { outageWithoutMajority } from '../../harness/systems/zstack/bounds.ts'
-import { servedOtherwise, zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/power-losses-in-a-row',

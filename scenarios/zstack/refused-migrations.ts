@@ -1,9 +1,7 @@
 // What cannot be done is refused with nothing moved: the management VM goes to no stranger, to no node that is off, and not
 // to where it is.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { addressedAs } from '../../harness/systems/zstack/console.ts'
-import { expectRefused } from '../../harness/systems/zstack/migration.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { addressedAs, expectMigrationRefused, zstackScenario } from 'haywire/zstack'
 
 /** Of nobody, anywhere: RFC 5737. */
 const stranger = '192.0.2.99'
@@ -24,18 +22,22 @@ export default zstackScenario(
     const named = async (node: string) => (await addressedAs(cluster.access, holder.name, node, story.signal)).name
 
     story.stage('steady')
-    await expectRefused(zstack, holder, {
+    await expectMigrationRefused(zstack, holder, {
       target: () => named(holder.name),
       called: 'the node that runs it',
       words: /domain '.*' is already active/,
       rows: ['ZST-38'],
     })
-    await expectRefused(zstack, holder, { target: async () => stranger, called: 'a stranger', rows: ['ZST-39'] })
+    await expectMigrationRefused(zstack, holder, {
+      target: async () => stranger,
+      called: 'a stranger',
+      rows: ['ZST-39'],
+    })
 
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await expectRefused(zstack, holder, {
+    await expectMigrationRefused(zstack, holder, {
       target: async () => (await addressedAs(cluster.access, holder.name, lost.name, story.signal)).address,
       called: 'a node that is off',
       rows: ['ZST-40'],

@@ -1,10 +1,19 @@
 // A node whose disk is lost is replaced by a newly installed machine: the others go on, and it becomes a node like them.
-import { convergence, hostLate, installationStall, outage, viewsAgree } from '../../harness/systems/zstack/bounds.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { install, reconnect, replace } from '../../harness/systems/zstack/installing.ts'
-import { moveVm } from '../../harness/systems/zstack/migration.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
-import { currentConfiguration, expectConfiguration } from '../../harness/systems/zstack/zsha.ts'
+import { powerOff } from 'haywire/faults'
+import {
+  convergence,
+  currentConfiguration,
+  expectConfiguration,
+  hostLate,
+  install,
+  installationStall,
+  moveVm,
+  outage,
+  plainScenario,
+  reconnect,
+  replace,
+  viewsAgree,
+} from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/replaced-node',

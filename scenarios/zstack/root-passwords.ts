@@ -1,9 +1,17 @@
 // Root needs the same password on all nodes while the HA suite is installed, and no longer.
-import { convergence, diskGrowth, hostLate, plannedGap, viewsAgree } from '../../harness/systems/zstack/bounds.ts'
-import { nodePassword } from '../../harness/systems/zstack/faults/node-password.ts'
-import { moveVm } from '../../harness/systems/zstack/migration.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
-import { currentConfiguration, expectRefused, installer } from '../../harness/systems/zstack/zsha.ts'
+import {
+  convergence,
+  currentConfiguration,
+  diskGrowth,
+  expectRefused,
+  hostLate,
+  installer,
+  moveVm,
+  nodePassword,
+  plainScenario,
+  plannedGap,
+  viewsAgree,
+} from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/root-passwords',

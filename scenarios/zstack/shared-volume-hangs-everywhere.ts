@@ -1,7 +1,6 @@
 // The server of the shared volume restarts: the management VM is nowhere better off, and has to keep zones again as soon as
 // the volume is back.
-import { sharedVolume } from '../../harness/systems/zstack/faults/shared-volume.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/shared-volume-hangs-everywhere',

@@ -1,6 +1,5 @@
 // The shared volume hangs under the running management VM, which then answers with what it remembers and keeps nothing.
-import { sharedVolume } from '../../harness/systems/zstack/faults/shared-volume.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/shared-volume-hangs',

@@ -1,6 +1,5 @@
 // The shared volume is gone on one node, then read-only on the one that runs the management VM.
-import { sharedVolume } from '../../harness/systems/zstack/faults/shared-volume.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 /** What `Checking Host I/O` says of a volume that does not work is in no document. */
 const ioFails = { hostIo: /^(?!done)/ }

@@ -1,21 +1,20 @@
 // The whole cluster is shut down for maintenance and started again, in the order that the manual has; what comes too early
 // is refused.
-import { shutDown } from '../../harness/faults/shut-down.ts'
-import { stopService } from '../../harness/faults/stop-service.ts'
-import { outageWithoutMajority } from '../../harness/systems/zstack/bounds.ts'
+import { shutDown, stopService } from 'haywire/faults'
 import {
+  byHand,
   expectPlatform,
+  expectRefused,
   expectStartRefused,
   expectVm,
+  outageWithoutMajority,
   setHaSwitchByHand,
   setHostsByHand,
   startVmByHand,
   vmOfEachLevel,
-} from '../../harness/systems/zstack/business-vms.ts'
-import { byHand } from '../../harness/systems/zstack/faults/by-hand.ts'
-import { zshaStop } from '../../harness/systems/zstack/faults/zsha-stop.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
-import { expectRefused } from '../../harness/systems/zstack/zsha.ts'
+  zshaStop,
+  zstackScenario,
+} from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/shutdown-of-the-whole-cluster',

@@ -1,8 +1,7 @@
 // The node that runs the management VM loses the network on which the nodes hear each other, and the shared volume with
 // it. Clients still reach it: it has to end a copy that works.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { expectCopyEnded, storageNetwork } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { expectCopyEnded, storageNetwork, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/storage-network-lost',

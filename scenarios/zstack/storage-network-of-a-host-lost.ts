@@ -1,6 +1,5 @@
 // A host of business VMs loses the storage with their disks. The platform still reaches it, and must not take it for well.
-import { hostCutOff } from '../../harness/systems/zstack/host-cut-off.ts'
-import { storageNetwork } from '../../harness/systems/zstack/networks.ts'
+import { hostCutOff, storageNetwork } from 'haywire/zstack'
 
 export default hostCutOff('zstack/storage-network-of-a-host-lost', {
   title:

@@ -1,9 +1,7 @@
 // Two of three nodes are cut off, the one that runs the management VM among them: three nodes run, and none may run the
 // VM. They come back one at a time.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { outageWithoutMajority } from '../../harness/systems/zstack/bounds.ts'
-import { expectCopyEnded, vitalNetworks } from '../../harness/systems/zstack/networks.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { isolate } from 'haywire/faults'
+import { expectCopyEnded, outageWithoutMajority, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/two-nodes-isolated',

@@ -1,8 +1,7 @@
 // Two of three nodes lose power: the last one may not run the management VM alone, and it runs again, once, when a second
 // is back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { outageWithoutMajority } from '../../harness/systems/zstack/bounds.ts'
-import { servedOtherwise, zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/two-nodes-lost',

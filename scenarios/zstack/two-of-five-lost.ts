@@ -1,6 +1,6 @@
 // Five nodes bear the loss of two: three are a majority.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { zstackScenario } from '../../harness/systems/zstack/scenario.ts'
+import { powerOff } from 'haywire/faults'
+import { zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/two-of-five-lost',

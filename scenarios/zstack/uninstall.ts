@@ -1,9 +1,15 @@
 // The HA suite is removed from all nodes, only where that is really meant; the management VM's image stays.
-import { hostLate } from '../../harness/systems/zstack/bounds.ts'
-import { expectNoSuite, uninstall } from '../../harness/systems/zstack/installing.ts'
-import { parseUninstall } from '../../harness/systems/zstack/parse/install.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
-import { currentConfiguration, expectImage, expectSaid, expectStopped } from '../../harness/systems/zstack/zsha.ts'
+import {
+  currentConfiguration,
+  expectImage,
+  expectNoSuite,
+  expectSaid,
+  expectStopped,
+  hostLate,
+  parseUninstall,
+  plainScenario,
+  uninstall,
+} from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/uninstall',

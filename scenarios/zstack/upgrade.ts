@@ -1,24 +1,29 @@
 // The HA suite is installed over the one that runs, as for an upgrade: while everything runs, and as the document has it,
 // after `zsha stop`. Where one node is not fit for it nothing is installed, and everything is as it was.
-import { convergence, diskGrowth, hostLate, viewsAgree } from '../../harness/systems/zstack/bounds.ts'
-import type { ClusterConfiguration } from '../../harness/systems/zstack/cluster-configuration.ts'
-import type { Zstack } from '../../harness/systems/zstack/expectations.ts'
-import { configured } from '../../harness/systems/zstack/faults/configured.ts'
-import { sharedVolume } from '../../harness/systems/zstack/faults/shared-volume.ts'
-import { spareBridge, spareBridgeName } from '../../harness/systems/zstack/faults/spare-bridge.ts'
-import { expectOneVersion, install } from '../../harness/systems/zstack/installing.ts'
-import { parseWritten } from '../../harness/systems/zstack/parse/sayings.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
 import {
+  configured,
+  convergence,
   currentConfiguration,
+  diskGrowth,
   expectConfiguration,
+  expectOneVersion,
   expectRefused,
   expectSaid,
   expectStopped,
+  hostLate,
   importAnew,
+  install,
   installer,
+  parseWritten,
+  plainScenario,
+  sharedVolume,
+  spareBridge,
+  spareBridgeName,
+  viewsAgree,
   withNameServer,
-} from '../../harness/systems/zstack/zsha.ts'
+  type ClusterConfiguration,
+  type Zstack,
+} from 'haywire/zstack'
 
 const kept = 'no-acknowledged-zone-lost'
 

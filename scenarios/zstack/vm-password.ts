@@ -1,15 +1,18 @@
 // Root's password in the management VM: changed inside, and reset from a node only where the configuration allows it.
-import { diskGrowth, hostLate, plannedGap, viewsAgree } from '../../harness/systems/zstack/bounds.ts'
-import { configured } from '../../harness/systems/zstack/faults/configured.ts'
-import { vmPassword } from '../../harness/systems/zstack/faults/vm-password.ts'
-import { parseReset } from '../../harness/systems/zstack/parse/sayings.ts'
-import { plainScenario } from '../../harness/systems/zstack/scenario.ts'
 import {
+  configured,
   currentConfiguration,
+  diskGrowth,
   expectFirstPassword,
   expectRefused,
   expectSaid,
-} from '../../harness/systems/zstack/zsha.ts'
+  hostLate,
+  parseReset,
+  plainScenario,
+  plannedGap,
+  viewsAgree,
+  vmPassword,
+} from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/vm-password',

@@ -25,6 +25,7 @@ export interface ByPorts {
   ports?: Port[]
 }
 
+/** Whether the target has a root login on every node. */
 export function hasRoot({ nodes }: Pick<Target, 'nodes'>): boolean {
   return nodes.every(({ root }) => root !== undefined)
 }

@@ -11,6 +11,7 @@ const createBackup = 'Create system backup file'
 /** It is a file of this run's, which nobody else gets. */
 const password = 'haywire'
 
+/** Downloads a backup of a peer from its web interface. */
 export function backUp(expressway: Expressway, node: ClusterNode): Promise<FileToSend> {
   const { story } = expressway
   return story.step(`back up ${node}`, () =>

@@ -114,11 +114,6 @@ export async function expectToCarry(
   })
 }
 
-/** Released scenarios import it; the peers say themselves which platform they are. */
-export function expectCallsRefused(expressway: Expressway, _: string, options: { rows: string[] }): Promise<void> {
-  return expectToCarry(expressway, 'audio calls', options)
-}
-
 interface Filled {
   taken: number
   /** why the peer took no more */

@@ -1,5 +1,6 @@
 // The fields of System > Clustering, as the document calls them.
 export const primaryField = 'Configuration primary'
+/** The label of the field that sets TLS verification between the peers. */
 export const modeField = 'TLS verification mode'
 
 export const documentedFields = [

@@ -10,6 +10,7 @@ import type { Expressway } from './expectations.ts'
 import { clustered, type ClusteringFields } from './faults/clustered.ts'
 import { restarted } from './faults/restarted.ts'
 
+/** The field values that turn on TLS verification between the peers. */
 export const enforce: ClusteringFields = { 'TLS verification mode': 'Enforce' }
 
 /** On that peer first, then on the former primary, which leads the others. The leases are in the order to heal them in. */

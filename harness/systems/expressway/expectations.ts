@@ -15,9 +15,6 @@ import { allow, deniedLocation, deniedOn, deny, isDeniedIn, peerAddresses, prima
 import type { ExpresswayTarget } from './target.ts'
 import { alarmsInXml, certificateOf, xmlAt } from './wire.ts'
 
-// Released scenarios import it from here.
-export type { Promised }
-
 /** Pages cost a browser's work: they are not asked more often. */
 const lookEvery: Duration = '500ms'
 

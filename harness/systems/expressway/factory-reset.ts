@@ -12,6 +12,7 @@ import type { XStatus } from './parse/xstatus.ts'
 import { deniedOn, peerAddresses } from './settings.ts'
 import { systemUnit } from './system-unit.ts'
 
+/** The log lines that are expected when a peer does a factory reset. */
 export const resetTold: ExpectedLine[] = [
   {
     program: 'alarm',

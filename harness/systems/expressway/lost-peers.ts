@@ -43,6 +43,7 @@ interface LostPeers extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   needs: string[]
 }
 
+/** Builds a scenario in which some peers lose contact with the others, keep serving and raise alarms. */
 export function lostPeers(
   id: `expressway/${string}`,
   {

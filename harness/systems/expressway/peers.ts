@@ -7,6 +7,7 @@ import { wordingFor, type ExpresswayWording } from './words.ts'
 const databaseFailure = '20006'
 /** A peer does not answer. */
 const communicationFailure = '20004'
+/** The ids of the alarms that a peer raises when it loses contact with another. */
 export const lostPeerAlarms = [communicationFailure, databaseFailure]
 /** The primary's configuration could not be copied. Only the next copy ends this alarm. */
 export const noPrimaryAlarm = '20016'

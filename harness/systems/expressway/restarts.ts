@@ -13,6 +13,7 @@ interface Restarts {
   order: (primary: ClusterNode, others: ClusterNode[]) => ClusterNode[]
 }
 
+/** Builds a scenario that restarts the peers one at a time, in a given order. */
 export function restarts(id: `expressway/${string}`, { title, rows = [], order }: Restarts): ExpresswayScenario {
   return expresswayScenario(
     id,

@@ -82,6 +82,7 @@ async function nameAt(
   return entries.find(entry => entry.id === id)?.name
 }
 
+/** Reads a peer's registration deny list from its console. */
 export async function deniedOn(
   console: ExpresswayConsole,
   node: NodeLike,

@@ -6,6 +6,7 @@ import type { XStatus } from './parse/xstatus.ts'
 /** Of its software, such as X14.2.5; or the seconds since it started. */
 type Said = 'Version' | 'Uptime'
 
+/** Reads one value of `xStatus SystemUnit` from a peer's console. */
 export async function systemUnit(
   { console }: Pick<Expressway, 'console'>,
   node: ClusterNode,

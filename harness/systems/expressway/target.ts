@@ -29,6 +29,7 @@ export interface ExpresswayTarget extends Target {
 }
 
 export const unfitReasons = ['version', 'platform', 'role', 'name server', 'time server', 'never upgraded'] as const
+/** A reason why a certificate is not valid for a peer. */
 export type Unfit = (typeof unfitReasons)[number]
 
 export interface SipAccess {

@@ -14,6 +14,7 @@ interface WrongOrder {
   remedy: (expressway: Expressway, primary: ClusterNode) => Promise<unknown>
 }
 
+/** Builds a scenario that upgrades a subordinate peer before the primary, and then applies a remedy. */
 export function wrongOrder(id: `expressway/${string}`, { title, row, remedy }: WrongOrder): ExpresswayScenario {
   return plainScenario(
     id,

@@ -10,8 +10,6 @@ import { masterOf, normalPage } from './shown.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 import { takesOver } from './takes-over.ts'
 
-export { pacemakerDaemons } from './pacemaker-daemons.ts'
-
 export interface ComponentFailure {
   title: string
   fault: (active: ClusterNode) => Fault
@@ -44,6 +42,7 @@ export interface ComponentFailure {
   viewsMayDiffer?: true
 }
 
+/** Builds a scenario in which one component of the active server dies, hangs or fails. */
 export function componentFailure(
   id: `ssm/${string}`,
   {

@@ -24,6 +24,7 @@ export interface CutsOfTheActive {
   expectedLines: ExpectedLine[]
 }
 
+/** Builds a scenario that cuts the active server off from the given networks, in each possible way. */
 export function cutsOfTheActive(
   id: `ssm/${string}`,
   { title, networks, outage, giveUp, other: called, page, expectedLines }: CutsOfTheActive,

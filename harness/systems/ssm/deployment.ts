@@ -11,6 +11,7 @@ export function deployedFromTo({ cluster }: Ssm): { first: ClusterNode; second: 
   return { first: cluster.node('primary-node'), second: cluster.node('secondary-node') }
 }
 
+/** The console command that provisions a standby, with the primary's public key as its answer. */
 export function provision(key: string): Entered {
   return { command: 'ha_provision_standby', answer: { question: 'has printed on primary-node:', text: key } }
 }

@@ -29,9 +29,6 @@ import { whoServes } from './who-serves.ts'
 import { anyOf, type SsmWord } from './words.ts'
 import { serverAt } from './wire.ts'
 
-// Released scenarios import it from here.
-export * from './shown.ts'
-
 /** Exit code of pacemaker's commands for what is not there: CRM_EX_NOSUCH, include/crm/common/results.h. */
 const noSuchItem = 105
 

@@ -16,6 +16,7 @@ export interface InTurn {
   expectedLines?: ExpectedLine[]
 }
 
+/** Builds a scenario of several failovers in a row, each caused by a fault on the server that is active then. */
 export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expectedLines }: InTurn): SsmScenario {
   return ssmScenario(
     id,

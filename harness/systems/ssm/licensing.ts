@@ -11,9 +11,6 @@ import type { ApiClient } from './rest.ts'
 import { literal, query, replayed } from './sql.ts'
 import type { TargetProduct } from './target.ts'
 
-export { usageOf }
-export type { Synchronized } from './licensing/synchronizations.ts'
-
 export class Licensing extends Products {
   #client: Promise<ApiClient> | undefined
 

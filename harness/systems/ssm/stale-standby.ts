@@ -19,6 +19,7 @@ export interface StaleStandby {
   backAlone?: true
 }
 
+/** Builds a scenario in which the active server is lost while the standby lacks acknowledged writes. */
 export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, backAlone }: StaleStandby): SsmScenario {
   return ssmScenario(
     id,

@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import type { Ssm } from './expectations.ts'
 
+/** Stops the active server with the fault that `stop` returns, and expects the standby to take over. */
 export async function takesOver(ssm: Ssm, standby: ClusterNode, stop: (node: ClusterNode) => Fault): Promise<void> {
   const { cluster, story } = ssm
   const active = cluster.otherThan(standby)

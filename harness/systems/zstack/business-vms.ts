@@ -85,6 +85,7 @@ export async function expectPlatform(
 
 const stateWhen = { runs: 'Running', 'runs again': 'Running', 'stays stopped': 'Stopped' }
 
+/** Expects a business VM to be in the given state. */
 export function expectVm(
   zstack: Zstack,
   { name }: BusinessVm,

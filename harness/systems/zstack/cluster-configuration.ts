@@ -4,6 +4,7 @@ import type { Access } from '../../access.ts'
 import { parseStatus } from './parse/status.ts'
 import { consoleLimitMs, printedStatus } from './printed-status.ts'
 
+/** The configuration of management-node HA, as a node's console prints it. */
 export type ClusterConfiguration = Record<string, unknown>
 
 export async function shownBy(access: Access, node: string, signal: AbortSignal): Promise<ClusterConfiguration> {

@@ -24,6 +24,7 @@ export interface ComponentFailure extends Pick<ChecksAndLimits, 'checks' | 'prom
   needs?: string[]
 }
 
+/** Builds a scenario in which one component of a node, or the whole node, fails for a while. */
 export function componentFailure(
   id: `zstack/${string}`,
   {

@@ -12,6 +12,7 @@ const withoutPing = 127
 /** What IPv4 and ICMP add to the payload of a ping, in bytes. */
 const headerBytes = 28
 
+/** Expects every node to reach all others, by ping and on Consul's port. */
 export async function expectPeersReached({ cluster, story }: Zstack): Promise<void> {
   for (const node of cluster.nodes) {
     const others = cluster.nodes.filter(({ name }) => name !== node.name)

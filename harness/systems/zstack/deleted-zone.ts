@@ -30,6 +30,7 @@ export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<st
   return name
 }
 
+/** Expects a deleted zone to stay deleted. */
 export async function expectStillDeleted({ api, story }: Zstack, name: string): Promise<void> {
   await story.expect(`${name}, which was deleted`, {
     check,

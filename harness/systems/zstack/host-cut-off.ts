@@ -12,6 +12,7 @@ interface HostCutOff {
   needs?: string[]
 }
 
+/** Builds a scenario that partitions a host, which must stop its VMs before another host starts them. */
 export function hostCutOff(
   id: `zstack/${string}`,
   { title, covers: rows, from, needs = [] }: HostCutOff,

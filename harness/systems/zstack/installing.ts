@@ -64,6 +64,7 @@ export async function expectOneVersion(
   })
 }
 
+/** Removes the HA suite from all nodes with `zsha uninstall`. */
 export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
   await expectSaid(zstack, from, 'zsha uninstall --yes-i-really-really-mean-it', {
     parse: said => ({ everywhere: parseUninstall(said).nodes.length === zstack.cluster.nodes.length }),
@@ -96,6 +97,7 @@ pgrep -l -x consul
 pgrep -f '[m]nvm[.]img'
 exit 0`
 
+/** Expects that the HA suite is not installed on a node. */
 export async function expectNoSuite(
   { cluster, story, patience }: Zstack,
   node: ClusterNode,

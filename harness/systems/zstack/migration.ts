@@ -52,7 +52,7 @@ export async function moveVm(
 }
 
 /** The console says no to that target, in those words where they are known, and the VM is where it was. */
-export async function expectRefused(
+export async function expectMigrationRefused(
   zstack: Zstack,
   holder: ClusterNode,
   { target, called, words, rows }: { target: () => Promise<string>; called: string; words?: RegExp; rows: string[] },

@@ -7,7 +7,9 @@ import type { ZstackTarget } from './target.ts'
 
 /** Business VMs alone are on it. */
 export const dataNetwork = 'data'
+/** The name of the storage network in a target file. */
 export const storageNetwork = 'storage'
+/** The name of the management network in a target file. */
 export const managementNetwork = 'management'
 
 /** A cluster may have one network for all of it: then none can be lost alone. */

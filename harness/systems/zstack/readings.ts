@@ -21,8 +21,11 @@ export const settingsPageRead = 'settings-page'
 export const storagesPageRead = 'storages-page'
 export const vmsPageRead = 'vms-page'
 export const configurationRead = 'zsha-configuration'
+/** What a scenario needs if it has to find Consul's systemd unit. */
 export const consulUnitRead = 'consul-unit'
+/** What a scenario needs if it has to find the process of the HA daemon. */
 export const daemonRead = 'daemon-z'
+/** What a scenario needs if it has to find the process of the host agent. */
 export const agentRead = 'hosts-agent'
 /** The agent by which the platform rules a host: a program in Python, which has its name among its arguments. */
 export const hostsAgent = { names: ['python3|python|python2|python2.7'], argument: 'kvmagent' }

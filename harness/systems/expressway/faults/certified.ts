@@ -26,6 +26,7 @@ interface Certified {
   which: keyof NodeCertificates
 }
 
+/** Uploads another server certificate to a peer. Healing uploads the valid one again. */
 export function certified(node: NodeLike, which: keyof NodeCertificates): Fault<Certified> {
   return {
     kind: 'certified',

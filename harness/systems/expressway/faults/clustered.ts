@@ -16,6 +16,7 @@ interface Clustered {
   before?: ClusteringFields
 }
 
+/** Changes fields on a peer's System > Clustering page. Healing restores their old values. */
 export function clustered(node: NodeLike, fields: ClusteringFields): Fault<Clustered> {
   const values = Object.entries(fields).map(([label, value]) => `${label} = ${value || 'nothing'}`)
   return {

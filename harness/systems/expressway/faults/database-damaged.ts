@@ -13,6 +13,7 @@ const kept = `${file}.undamaged`
 const places = (name: string): string =>
   `find / '(' -path /proc -o -path /sys ')' -prune -o -type f -name ${name} -print 2>/dev/null`
 
+/** Corrupts the schema file of a peer's database and restarts the peer's software. */
 export function databaseDamaged(node: NodeLike): Fault<Record<string, never>> {
   return {
     kind: 'database-damaged',

@@ -7,6 +7,7 @@ import { restartedKind } from './restarted.ts'
 
 const command = 'clusterdb_destroy_and_purge_data.sh'
 
+/** Destroys a peer's database with the product's own last-resort command. */
 export function databaseDestroyed(node: NodeLike): Fault<Record<string, never>> {
   return { kind: 'database-destroyed', node: nameOf(node), parameters: {}, title: `${command} on ${nameOf(node)}` }
 }

@@ -11,6 +11,7 @@ interface Set {
   before?: string
 }
 
+/** Changes one setting on a peer's console. Healing restores its old value. */
 export function setting(node: NodeLike, path: string, value: string): Fault<Set> {
   return {
     kind: 'setting',

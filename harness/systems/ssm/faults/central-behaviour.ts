@@ -13,6 +13,7 @@ export const softwareCentral = 'software-central'
 
 const commandLimitMs = 10_000
 
+/** Makes Cisco Software Central slow, unreachable or refusing, or has it sign short-lived certificates. */
 export function centralBehaviour(behaviour: Behaviour): Fault<Behaviour> {
   return {
     kind: 'central-behaviour',

@@ -19,6 +19,7 @@ const stopEndsWithin = '120s'
 
 type HaStop = Record<string, never>
 
+/** Stops HA on a server with `ha_cluster_stop`. Healing starts it again. */
 export function haStop(node: NodeLike): Fault<HaStop> {
   return { kind: 'ha-stop', node: nameOf(node), parameters: {}, title: `ha_cluster_stop on ${nameOf(node)}` }
 }

@@ -5,6 +5,7 @@ import { quoted } from '../../transcripts/transcript.ts'
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 import { readWrapped } from '../../transcripts/wrapped.ts'
 
+/** The parsed output of `ha_status`. */
 export interface HaStatus {
   /** of this node: its cluster runs, is stopped, or HA is not enabled at all */
   cluster: 'running' | 'stopped' | 'not-enabled'

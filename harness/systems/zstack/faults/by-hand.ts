@@ -21,6 +21,7 @@ interface ByHand {
   vms?: VmStates
 }
 
+/** Saves the state that a scenario is about to change in the web UI. Healing restores it. */
 export function byHand({ nodes }: Pick<Cluster, 'nodes'>): Fault<ByHand> {
   const node = nodes[0]?.name ?? ''
   return {

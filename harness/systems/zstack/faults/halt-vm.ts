@@ -12,6 +12,7 @@ const goneWithin = '90s'
 /** Which start of the VM is to end. */
 type HaltVm = { boot?: string }
 
+/** Powers off the management VM from inside, with `halt -p`. */
 export function haltVm(runsOn: NodeLike): Fault<HaltVm> {
   return { kind: 'halt-vm', node: nameOf(runsOn), parameters: {}, title: 'halt -p in the management VM' }
 }

@@ -13,6 +13,7 @@ import { putBack, runningOn, type VmStates } from './vms-before.ts'
 /** The host's uuid, and the VMs that ran there, found before it is changed. */
 type Maintenance = { uuid?: string; vms?: VmStates }
 
+/** Puts a host into maintenance mode until the fault is healed. */
 export function maintenance(node: NodeLike): Fault<Maintenance> {
   return { kind: 'maintenance', node: nameOf(node), parameters: {}, title: `maintenance mode for ${nameOf(node)}` }
 }

@@ -6,6 +6,7 @@ import { changedPassword, restoredByHand, type ChangedPassword } from './changed
 
 const limitMs = 20_000
 
+/** Changes the root password of a node until the fault is healed. */
 export function nodePassword(node: NodeLike): Fault<ChangedPassword> {
   return {
     kind: 'node-password',

@@ -25,6 +25,7 @@ interface SharedVolume {
 /** Whoever uses the volume sends something within that time. */
 const lostWithin = '20s'
 
+/** Makes the shared volume hang, turn read-only or disappear on one node. */
 export function sharedVolume(node: NodeLike, how: VolumeFailure): Fault<SharedVolume> {
   const title = { hangs: 'hangs', 'read-only': 'turns read-only', gone: 'is gone' }[how]
   return {

@@ -4,6 +4,7 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 
+/** The name of the bridge that `spareBridge` adds. */
 export const spareBridgeName = 'haywire0'
 /** A cable of its own: both ends are on the node, one in the bridge. */
 const ends = [`${spareBridgeName}a`, `${spareBridgeName}b`] as const
@@ -14,6 +15,7 @@ interface SpareBridge {
   linked: boolean
 }
 
+/** Adds an unused network bridge to a node, with or without a link. */
 export function spareBridge(node: NodeLike, { linked }: SpareBridge): Fault<SpareBridge> {
   return {
     kind: 'spare-bridge',

@@ -11,6 +11,7 @@ const goneWithin = '10s'
 /** Which run of the VM is to end, by libvirt's number. */
 type VirshDestroy = { id?: string }
 
+/** Kills the management VM with `virsh destroy` on the node that runs it. */
 export function virshDestroy(node: NodeLike): Fault<VirshDestroy> {
   return { kind: 'virsh-destroy', node: nameOf(node), parameters: {}, title: `virsh destroy on ${nameOf(node)}` }
 }

@@ -5,6 +5,7 @@ import type { ZstackTarget } from '../target.ts'
 import { inVm } from '../vm-login.ts'
 import { changedPassword, restoredByHand, type ChangedPassword } from './changed-password.ts'
 
+/** Changes the root password in the management VM until the fault is healed. */
 export function vmPassword(runsOn: NodeLike): Fault<ChangedPassword> {
   return { kind: 'vm-password', node: nameOf(runsOn), parameters: {}, title: 'passwd root in the management VM' }
 }

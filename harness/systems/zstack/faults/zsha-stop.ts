@@ -13,6 +13,7 @@ const stoppedWithin = '20s'
 
 type ZshaStop = Record<string, never>
 
+/** Stops the management VM and HA on all nodes with `zsha stop`. Healing starts them again. */
 export function zshaStop(node: NodeLike): Fault<ZshaStop> {
   return { kind: 'zsha-stop', node: nameOf(node), parameters: {}, title: `zsha stop on ${nameOf(node)}, for all nodes` }
 }

@@ -1,0 +1,59 @@
+// The entry point `haywire/ssm`: what scenarios for Cisco SSM On-Prem are written with.
+export { hasFirewall, hasRoot } from '../faults/cut/ports.ts'
+export type { Partially } from '../matching.ts'
+export {
+  bothLost,
+  convergence,
+  convergenceOfTheFailed,
+  databaseHangs,
+  databaseLoss,
+  diskRefuses,
+  failoverInterrupted,
+  fullLoad,
+  giveUp,
+  hostLate,
+  letGo,
+  outageAfterGivingUp,
+  outOfReach,
+  plannedOutage,
+  readGap,
+  switchAway,
+  takeOver,
+  unplannedOutage,
+  webLoss,
+  writeOutage,
+  writesAfterHang,
+  writeStall,
+} from '../systems/ssm/bounds.ts'
+export { componentFailure } from '../systems/ssm/component-failure.ts'
+export { cutsOfTheActive } from '../systems/ssm/cuts-of-the-active.ts'
+export { deploy, deployedFromTo, generateKeys, installSecondAnew, provision } from '../systems/ssm/deployment.ts'
+export type { Ssm } from '../systems/ssm/expectations.ts'
+export { cardTaken, databaseKilled, diskIsFull, diskIsReadOnly, guardGivesUp } from '../systems/ssm/expected-lines.ts'
+export { centralBehaviour } from '../systems/ssm/faults/central-behaviour.ts'
+export { haStop } from '../systems/ssm/faults/ha-stop.ts'
+export { inTurn } from '../systems/ssm/in-turn.ts'
+export { usageOf } from '../systems/ssm/licensing/shown.ts'
+export type { Synchronized } from '../systems/ssm/licensing/synchronizations.ts'
+export { pacemakerDaemons } from '../systems/ssm/pacemaker-daemons.ts'
+export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
+export { documentedInformation } from '../systems/ssm/readings.ts'
+export { ssmScenario, underLoad } from '../systems/ssm/scenario.ts'
+export {
+  cutOffPage,
+  degradedPage,
+  masterAlone,
+  masterBesideDead,
+  masterCaughtUp,
+  masterOf,
+  normalPage,
+  notEnabled,
+  pcsdOf,
+  replayLocation,
+  slaveOf,
+  stopped,
+} from '../systems/ssm/shown.ts'
+export { query } from '../systems/ssm/sql.ts'
+export { staleStandby } from '../systems/ssm/stale-standby.ts'
+export { standbyScenario } from '../systems/ssm/standby-scenario.ts'
+export { takesOver } from '../systems/ssm/takes-over.ts'

@@ -1,0 +1,83 @@
+// The entry point `haywire/zstack`: what scenarios for ZStack are written with.
+export { shows } from '../matching.ts'
+export {
+  afterBlips,
+  convergence,
+  diskGrowth,
+  hostLate,
+  installationStall,
+  outage,
+  outageWithoutMajority,
+  plannedGap,
+  recoveryGap,
+  viewsAgree,
+} from '../systems/zstack/bounds.ts'
+export {
+  expectGoOn,
+  expectLevelTaken,
+  expectPlatform,
+  expectProcess,
+  expectRunsWithout,
+  expectStartRefused,
+  expectStorages,
+  expectStoragesShared,
+  expectVm,
+  setHaSwitchByHand,
+  setHostsByHand,
+  startVmByHand,
+  vmOfEachLevel,
+  vmsOn,
+  withDashes,
+} from '../systems/zstack/business-vms.ts'
+export type { ClusterConfiguration } from '../systems/zstack/cluster-configuration.ts'
+export { componentFailure } from '../systems/zstack/component-failure.ts'
+export { expectPeersReached } from '../systems/zstack/connections.ts'
+export { addressedAs } from '../systems/zstack/console.ts'
+export { expectStillDeleted, makeAndDelete } from '../systems/zstack/deleted-zone.ts'
+export type { Zstack } from '../systems/zstack/expectations.ts'
+export { byHand } from '../systems/zstack/faults/by-hand.ts'
+export { configured } from '../systems/zstack/faults/configured.ts'
+export { haltVm } from '../systems/zstack/faults/halt-vm.ts'
+export { maintenance } from '../systems/zstack/faults/maintenance.ts'
+export { nodePassword } from '../systems/zstack/faults/node-password.ts'
+export { sharedVolume } from '../systems/zstack/faults/shared-volume.ts'
+export { spareBridge, spareBridgeName } from '../systems/zstack/faults/spare-bridge.ts'
+export { virshDestroy } from '../systems/zstack/faults/virsh-destroy.ts'
+export { vmPassword } from '../systems/zstack/faults/vm-password.ts'
+export { zshaStop } from '../systems/zstack/faults/zsha-stop.ts'
+export { hostCutOff } from '../systems/zstack/host-cut-off.ts'
+export {
+  expectNoSuite,
+  expectOneVersion,
+  install,
+  reconnect,
+  replace,
+  uninstall,
+} from '../systems/zstack/installing.ts'
+export { beginToMove, expectMigrationRefused, expectStays, moveVm } from '../systems/zstack/migration.ts'
+export {
+  dataNetwork,
+  expectCopyEnded,
+  managementNetwork,
+  storageNetwork,
+  vitalNetworks,
+} from '../systems/zstack/networks.ts'
+export { parseUninstall } from '../systems/zstack/parse/install.ts'
+export { parseCheck, parseReset, parseVersion, parseWritten } from '../systems/zstack/parse/sayings.ts'
+export { parseStatus } from '../systems/zstack/parse/status.ts'
+export { agentRead, consulUnitRead, daemonRead, hostsAgent } from '../systems/zstack/readings.ts'
+export { plainScenario, servedOtherwise, zstackScenario } from '../systems/zstack/scenario.ts'
+export {
+  currentConfiguration,
+  expectConfiguration,
+  expectExported,
+  expectFirstPassword,
+  expectImage,
+  expectNameServer,
+  expectRefused,
+  expectSaid,
+  expectStopped,
+  importAnew,
+  installer,
+  withNameServer,
+} from '../systems/zstack/zsha.ts'

@@ -1,0 +1,14 @@
+// Released exports for Expressway whose signatures have changed.
+import { Administrators } from '../systems/expressway/administrators.ts'
+import { expectToCarry } from '../systems/expressway/capacity.ts'
+import type { Expressway } from '../systems/expressway/expectations.ts'
+import type { Maker } from './types.ts'
+
+export class AdministratorsWithWords extends Administrators implements Maker {
+  readonly words = { create: this.writes.create, read: this.writes.read, clients: this.writes.clients }
+}
+
+/** The platform argument is ignored, because the peers report their platform themselves. */
+export function expectCallsRefused(expressway: Expressway, _: string, options: { rows: string[] }): Promise<void> {
+  return expectToCarry(expressway, 'audio calls', options)
+}

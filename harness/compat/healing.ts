@@ -1,0 +1,18 @@
+// The guardian and the removal of accounts, with the signatures of the first release.
+import { join } from 'node:path'
+import { codeEnding } from '../code-ending.ts'
+import { startGuardian, type Guardian } from '../leases/guardian.ts'
+import { removeMade, type HealReport, type RunHealing } from '../leases/heal.ts'
+
+export const healLimitMs = 180_000
+
+export function startOwnGuardian(contextPath: string): Promise<Guardian> {
+  return startGuardian(contextPath, join(import.meta.dirname, `../../app/run/guardian-process${codeEnding}`))
+}
+
+export function removeAccounts(
+  { accounts, ...healing }: Pick<RunHealing, 'journal' | 'by'> & { accounts: RunHealing['writer'] },
+  options?: Parameters<typeof removeMade>[1],
+): Promise<HealReport> {
+  return removeMade({ ...healing, writer: accounts }, options)
+}

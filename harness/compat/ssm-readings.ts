@@ -1,0 +1,96 @@
+// Released readers of an SSM history: the servers' flight records, and the answers at the VIP and their own addresses.
+import type { ScenarioView } from '../check.ts'
+import { readConnected } from '../checks/reading/answers.ts'
+import { isRecord, nodesOf, once, readingsOf, type Reading } from '../checks/reading/evidence.ts'
+import type { FaultStory } from '../checks/reading/faults.ts'
+import type { Finding } from '../checks/reading/findings.ts'
+import { skewMs } from '../checks/reading/joint-faults.ts'
+import { attemptsOf, type Operation } from '../checks/reading/ledger.ts'
+import { heldBy, recordsOf, spansOf, type Held, type Span } from '../checks/reading/roles.ts'
+import type { Silence } from '../checks/reading/silences.ts'
+import { usualGapMs, type Surface } from '../checks/reading/surfaces.ts'
+import { missingFrom, recordGapMs } from '../checks/reading/watch.ts'
+import { vip } from '../systems/ssm/checks/doors.ts'
+import { gapMs } from '../systems/ssm/checks/readings.ts'
+import { accounts } from '../systems/ssm/writes.ts'
+
+/** A database answer that is older than this says nothing about the present. */
+const outdatedMs = 200
+
+export const gapLimitMs = {
+  ...gapMs,
+  'vip-tcp': usualGapMs.tcp,
+  'vip-ping-cached': usualGapMs.ping,
+  'vip-ping-fresh': usualGapMs.ping,
+  flight: recordGapMs,
+} as const
+
+export interface Flight {
+  vip: boolean
+  role: 'primary' | 'standby' | 'down'
+  writable: boolean
+  outdated: boolean
+}
+
+export function readFlight(value: unknown): Flight | undefined {
+  if (!isRecord(value) || typeof value.vip !== 'boolean' || typeof value.writable !== 'boolean') return undefined
+  const { vip, writable, role, databaseAgeMs } = value
+  const outdated = typeof databaseAgeMs === 'number' && databaseAgeMs > outdatedMs
+  return role === 'primary' || role === 'standby' || role === 'down' ? { vip, writable, role, outdated } : undefined
+}
+
+export function holds({ vip, writable, role }: Flight): boolean {
+  return vip || writable || role === 'primary'
+}
+
+export function surelyHolds(flight: Flight): boolean {
+  return flight.vip || (holds(flight) && !flight.outdated)
+}
+
+export const flightsOf = once(view => recordsOf(view, readFlight))
+
+export function servingServers(view: ScenarioView): { held: Held; missing: Finding[] } {
+  const doors = nodesOf(view).map(node => ({
+    node,
+    ...readingsOf(view, { probe: 'own-tcp', node }, readConnected),
+  }))
+  return {
+    held: heldBy(
+      new Map(
+        // A refusal or a timeout counts as not serving.
+        doors.map(({ node, readings }) => [
+          node,
+          readings.map(({ value, ...look }) => ({ ...look, value: value ?? { ok: false } })),
+        ]),
+      ),
+      ({ ok }) => ok,
+    ),
+    missing: doors.flatMap(({ node, odd, readings }) => [
+      ...odd,
+      ...missingFrom(view, `look at the web port of ${node}'s own address`, readings, gapMs['own-tcp']),
+    ]),
+  }
+}
+
+/** `flightsOf` of the first release, which called the records `flights`. */
+export function firstFlightsOf(view: ScenarioView): { flights: Map<string, Reading<Flight>[]>; missing: Finding[] } {
+  const { records, missing } = flightsOf(view)
+  return { flights: records, missing }
+}
+
+export function activeSpans(flights: Map<string, Reading<Flight>[]>): Span[] {
+  return spansOf(heldBy(flights, holds))
+}
+
+export function vipSpans(flights: Map<string, Reading<Flight>[]>): Span[] {
+  return spansOf(heldBy(flights, flight => flight.vip))
+}
+
+export const surfacesOf = (view: ScenarioView): Surface[] => vip.surfacesOf(view)
+export const silencesOf = (view: ScenarioView): Silence[] => vip.silencesOf(view)
+export const createsOf = (view: ScenarioView): Operation[] => attemptsOf(view, accounts)
+
+export function faultBehind(faults: FaultStory[], { before, failed }: Silence): FaultStory | undefined {
+  const from = failed?.first ?? before
+  return faults.findLast(fault => fault.began <= from + skewMs)
+}

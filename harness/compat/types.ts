@@ -1,0 +1,27 @@
+// Released interfaces whose members have other names today.
+import type { Finding } from '../checks/reading/findings.ts'
+import type { Held } from '../checks/reading/roles.ts'
+import type { Capability } from '../systems/capability.ts'
+import type { Target } from '../target.ts'
+import type { Writer } from '../workload.ts'
+
+export interface Gift<T extends Target = Target> {
+  called: string
+  given(target: T): T
+}
+
+export interface CapabilityWithGift<T extends Target = Target> extends Capability<T> {
+  gift?: Gift<T>
+}
+
+export interface Maker extends Omit<Writer, 'writes'> {
+  words: { create: string; read: string; clients: string }
+}
+
+export interface PrimaryEvidence {
+  what: string
+  held: Held
+  limitMs: number
+  skewMs?: number
+  missing: Finding[]
+}
