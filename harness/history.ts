@@ -4,12 +4,16 @@ import { gunzipSync } from 'node:zlib'
 import type { NotedEndpoint } from './door.ts'
 import { now, type RunClock } from './time/clock.ts'
 import type { LogLists } from './logs.ts'
+import { messageBehind, type Message } from './message.ts'
 
 /**
  * Upper and lower limits a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`,
  * `loadPerSecond`.
  */
 export type Bounds = Record<string, number>
+
+/** The ids and values of the event's English sentences, for translation. Older histories have none. */
+type WithMessages = { messages?: Message[] }
 
 export type RunEvent = {
   t: number
@@ -47,7 +51,7 @@ export type RunPlan = {
   strict?: true
 }
 /** The run is over and nothing is being healed any more. Only remarks may follow. */
-export type EndEvent = {
+export type EndEvent = WithMessages & {
   t: number
   type: 'end'
   /** how many events the history had before this one, not counting remarks */
@@ -66,7 +70,7 @@ export type Ending = 'pass' | 'fail' | 'inconclusive' | 'skipped' | 'unfit' | 'u
  * Frames the events of one scenario. A history without them is one scenario. `begin` names what it promised and its own
  * bounds.
  */
-export type ScenarioEvent = {
+export type ScenarioEvent = WithMessages & {
   t: number
   type: 'scenario'
   scenario: string
@@ -114,7 +118,7 @@ export type Evidence = { title: string; /** relative to the run's folder */ path
  * What the scenario is doing (`begin`), and how it ended (`end`). A step that asserts names the check it speaks for and
  * carries expected, observed and outcome. `rows` are the acceptance rows that this very assertion proves.
  */
-export type StepEvent = {
+export type StepEvent = WithMessages & {
   t: number
   type: 'step'
   step: string
@@ -172,7 +176,7 @@ export const effects = [
 ] as const
 
 export type FaultPhase = 'requested' | 'proven' | 'healed' | 'proven-healed'
-export type FaultEvent = {
+export type FaultEvent = WithMessages & {
   t: number
   type: 'fault'
   id: string
@@ -225,7 +229,7 @@ export type OpEvent = {
   /** of a read, at `ok`: each record's name and text, in the order in which they were listed */
   contents?: [name: string, content: string][]
 }
-export type VerdictEvent = {
+export type VerdictEvent = WithMessages & {
   t: number
   type: 'verdict'
   scenario?: string
@@ -243,7 +247,7 @@ export type VerdictEvent = {
 }
 
 /** The run waits for the people who follow it, and everything that watches goes on. */
-export type PauseEvent = {
+export type PauseEvent = WithMessages & {
   t: number
   type: 'pause'
   pause: string
@@ -307,9 +311,38 @@ export class HistoryWriter {
   /** Writes at once; an event without a `t` gets the present one. Returns the events' times. */
   append(...events: NewEvent[]): number[] {
     const t = now(this.clock)
-    const timed = events.map(event => ({ ...event, t: event.t ?? t }))
+    const timed = events.map(event => ({ ...event, t: event.t ?? t, ...messagesOf(event) }))
     if (timed.length > 0) appendFileSync(this.#path, timed.map(historyLine).join(''))
     return timed.map(event => event.t)
+  }
+}
+
+function messagesOf(event: NewEvent): WithMessages {
+  const messages = [...new Set(sentencesOf(event))].flatMap(text => (text && messageBehind(text)) || [])
+  return messages.length > 0 ? { messages } : {}
+}
+
+function sentencesOf(event: NewEvent): (string | undefined)[] {
+  switch (event.type) {
+    case 'scenario':
+      return [
+        event.error,
+        ...(event.unseen ?? []).map(({ why }) => why),
+        ...Object.values(event.unwatched ?? {}),
+        ...(event.lessEvidence ?? []),
+      ]
+    case 'step':
+      return [event.title, event.expected, event.observed, event.seenLast, event.unwatched]
+    case 'fault':
+      return [event.detail]
+    case 'verdict':
+      return [event.why, event.short, event.told]
+    case 'pause':
+      return [event.title, ...(event.promised ?? [])]
+    case 'end':
+      return event.scenarios.flatMap(({ why, spoiled }) => [why, spoiled])
+    default:
+      return []
   }
 }
 

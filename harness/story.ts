@@ -5,6 +5,7 @@ import type { Duration } from './duration.ts'
 import { always, eventually, NotObserved, once, type Look } from './time/eventually.ts'
 import { EvidenceFolder } from './evidence-folder.ts'
 import type { Evidence, HistoryWriter, Outcome, StepEvent } from './history.ts'
+import { message, nested, type NestedText } from './message.ts'
 import { NoteTaker } from './notes.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
@@ -38,6 +39,11 @@ export interface Expectation<T> {
 /** An assertion that did not hold; it has been written to the history already. */
 export class ExpectationFailed extends Error {
   override name = 'ExpectationFailed'
+}
+
+/** What an assertion that passed has observed, with how long it waited. */
+export function observedAfter(seen: NestedText, tookMs: number): string {
+  return message('reason.observed-after', '{seen} (after {number} ms)', { seen, number: Math.round(tookMs) })
 }
 
 /** Records the stages, steps and expectations of a scenario in the history, for the reports and the checks. */
@@ -134,7 +140,9 @@ export class Story {
         type: 'step',
         step,
         phase: 'end',
-        title: `${title} (${takenOut ? `not looked at: ${check} is taken out` : 'not watched'})`,
+        title: takenOut
+          ? message('step.taken-out', '{step} (not looked at: {check} is taken out)', { step: nested(title), check })
+          : message('step.not-checked', '{step} (not watched)', { step: nested(title) }),
         stage: this.#stage,
         ...(unwatched === undefined ? {} : { check, unwatched }),
       })
@@ -160,7 +168,7 @@ export class Story {
     }
     try {
       const found = await this.#wait(title, { ...expectation, look })
-      await end('pass', `${found.observed} (after ${Math.round(found.tookMs)} ms)`)
+      await end('pass', observedAfter(nested(found.observed), found.tookMs))
       return found.value
     } catch (error) {
       const failed = error instanceof NotObserved && !error.blind

@@ -87,12 +87,12 @@ describe('arrows', () => {
     expect(wrong).toEqual([])
   })
 
-  test('the core imports nothing but node', () => {
+  test('the core imports nothing but node and the formatter of messages', () => {
     expect(
       sources
         .filter(file => partOf(file) === 'harness core')
         .flatMap(file => packagesOf(file).filter(name => !name.startsWith('node:'))),
-    ).toEqual([])
+    ).toEqual(['intl-messageformat'])
   })
 
   test('only harness/engine talks to the container engine', () => {

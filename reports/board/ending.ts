@@ -24,6 +24,10 @@ export class RunEnd {
     this.run = first.concluded ?? first.judged
   }
 
+  get reruns(): BookRun[] {
+    return this.#parts.filter(({ retake }) => retake)
+  }
+
   /** A reservation may change the verdict after the run is over. */
   add(remark: RemarkEvent): void {
     this.#parts[0]?.remarks.push(remark)

@@ -9,8 +9,10 @@ import { now, type RunClock } from '../../harness/time/clock.ts'
 import { oneLine, plain, redactor } from '../redact.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { Exhibits } from '../evidence.ts'
-import type { Words } from '../book/book.ts'
+import { wordsOf } from '../book/book.ts'
 import type { Glossary } from '../glossary.ts'
+import type { Language } from '../language/language.ts'
+import { Translator } from '../language/translator.ts'
 import type { Change } from './change.ts'
 import { RunEnd } from './ending.ts'
 import type { Feed } from './feed.ts'
@@ -38,7 +40,7 @@ export class Follower {
   readonly #history: HistoryTail
   readonly #writer: HistoryWriter
   readonly #clean: (text: string) => string
-  readonly #words: Words
+  readonly #translator: Translator
   readonly #glossary: Glossary
   readonly #over = new AbortController()
   readonly #following: Promise<void>
@@ -54,18 +56,17 @@ export class Follower {
       feed,
       glossary,
       measured,
-      words,
+      language,
     }: {
       feed: Feed
       glossary: Glossary
       measured: Measured
-      /** what a run tells, in the language of the board */
-      words: Words
+      language: Language
     },
   ) {
     this.#run = run
     this.#feed = feed
-    this.#words = words
+    this.#translator = new Translator(language, glossary)
     this.#lasts = run.lasts
     this.#glossary = glossary
     this.#end = run.lasts ? undefined : new RunEnd(run.runDir, glossary, {})
@@ -159,14 +160,17 @@ export class Follower {
   #tellEnd(): void {
     if (!this.#end) return
     this.#endIsTold = true
+    for (const { history } of this.#end.reruns) this.#translator.learn(this.#run.runDir, history)
+    this.#translator.learnScenarios(this.#end.run.scenarios)
     const t = this.#story.t
     this.#send([
       ...this.#end.run.made.map(({ lost, ...counts }) => ({ t, of: 'made' as const, ...counts, lost: lost?.length })),
-      { t, ...this.#end.change(this.#words) },
+      { t, ...this.#end.change(wordsOf(this.#translator)) },
     ])
   }
 
   #tell(events: HistoryEvent[]): void {
+    this.#translator.learn(this.#run.runDir, events)
     this.#send(this.#story.take(events))
   }
 
@@ -176,7 +180,7 @@ export class Follower {
       changes.map(change =>
         inWords(
           eachText(change, text => oneLine(this.#clean(text))),
-          this.#words,
+          this.#translator,
         ),
       ),
     )

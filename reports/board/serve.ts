@@ -4,16 +4,17 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Server } from 'node:http'
+import { createRequire } from 'node:module'
 import { isIPv6, type AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { extname, join } from 'node:path'
+import { dirname, extname, join } from 'node:path'
 import { serve, type HttpBindings } from '@hono/node-server'
 import { Hono, type Context } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import { secureHeaders } from 'hono/secure-headers'
 import { streamSSE } from 'hono/streaming'
 import { hashOf } from '../html/markup.ts'
-import { telling, translation, type Language } from '../language/language.ts'
+import { catalogueOf, type Language } from '../language/language.ts'
 import type { Glossary } from '../glossary.ts'
 import { Feed } from './feed.ts'
 import { Follower, type ShownRun } from './follow.ts'
@@ -71,17 +72,15 @@ export async function serveBoard({
   let shown: Follower | undefined
   let viewers = 0
   const page = pageFiles()
-  const [, inlineScript = ''] = /<script>([^]*?)<\/script>/.exec(page.get('index.html') ?? '') ?? []
-  const say = translation(language)
-  const hello = { language, words: Object.fromEntries(phrases.map(phrase => [phrase, say(phrase)])) }
-  const words = telling(language)
+  const inlineScripts = [...(page.get('index.html') ?? '').matchAll(/<script(?: type="importmap")?>([^]*?)<\/script>/g)]
+  const hello = { language, words: templatesIn(language) }
 
   const app = new Hono<Env>()
   app.use(
     secureHeaders({
       contentSecurityPolicy: {
         defaultSrc: ["'none'"],
-        scriptSrc: ["'self'", `'${hashOf(inlineScript)}'`],
+        scriptSrc: ["'self'", ...inlineScripts.map(([, script = '']) => `'${hashOf(script)}'`)],
         styleSrc: ["'self'"],
         connectSrc: ["'self'"],
         imgSrc: ["'self'", 'blob:'],
@@ -189,7 +188,7 @@ export async function serveBoard({
     viewers: at + secrets.viewer,
     show(run) {
       const before = shown
-      shown = new Follower(run, { feed, glossary, measured, words: { t: say, ...words } })
+      shown = new Follower(run, { feed, glossary, measured, language })
       void before?.close()
       return shown
     },
@@ -226,7 +225,26 @@ const types: Record<string, string> = {
 
 function pageFiles(): Map<string, string> {
   const folder = join(import.meta.dirname, 'page')
-  return new Map(readdirSync(folder).map(name => [name, readFileSync(join(folder, name), 'utf8')]))
+  // Despite its name, this file of the library is a self-contained ES module.
+  const library = join(
+    dirname(createRequire(import.meta.url).resolve('intl-messageformat')),
+    'intl-messageformat.iife.js',
+  )
+  return new Map([
+    ...readdirSync(folder).map((name): [string, string] => [name, readFileSync(join(folder, name), 'utf8')]),
+    ['intl-messageformat.js', readFileSync(library, 'utf8')],
+  ])
+}
+
+/** The page fills in the values itself. */
+function templatesIn(language: Language): Record<string, string> {
+  const catalogue = catalogueOf(language)
+  return Object.fromEntries(
+    Object.entries(phrases.english).map(([key, english]) => [
+      key,
+      catalogue.get(`${phrases.prefix}.${key}`) ?? english,
+    ]),
+  )
 }
 
 /** Where others find one who listens at every address of this machine. */

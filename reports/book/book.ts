@@ -1,5 +1,5 @@
 // All that a book is made of, and the few signs that every part of it uses.
-import type { Telling, Translate } from '../language/language.ts'
+import type { Translate, Translator } from '../language/translator.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { icon, type Tone } from '../html/words.ts'
 import { oneLine } from '../redact.ts'
@@ -8,7 +8,7 @@ import type { CheckReport } from '../model.ts'
 import type { Details } from './details.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import type { Listed } from './evidence-list.ts'
-import type { Phrase } from './phrases.ts'
+import { phrases, type Phrase } from './phrases.ts'
 import type { BookRun, Tested } from './runs.ts'
 import type { Reservation, Shortfall, Verdict } from './verdict.ts'
 
@@ -19,6 +19,7 @@ export interface Book {
   document: string
   paper: Paper
   language: string
+  words: Words
   madeAt: string
   haywire: string
   details: Details
@@ -42,9 +43,14 @@ export interface SourceDocument {
   rows: { id: string; statement: string; source: string }[]
 }
 
-export interface Words extends Telling {
-  /** the book's own words */
+export interface Words extends Pick<Translator, 'translate' | 'translateReason' | 'messageOf'> {
+  /** the report's own phrases */
   t: Translate<Phrase>
+}
+
+export function wordsOf(translator: Translator): Words {
+  const { translate, translateReason, messageOf } = translator
+  return { t: translator.phrases(phrases), translate, translateReason, messageOf }
 }
 
 /** What people know, or an empty line for it. */
@@ -82,24 +88,30 @@ export function cut(text: string, most = 220): string {
 const mostPromises = 3
 
 /** What a scenario could not show, in the words of those who sign: the beginning of each promise. */
-export function sayShortfall({ causes = [], promises, reason }: Shortfall, { t, told, found }: Words): string {
+export function sayShortfall(
+  { causes = [], promises, reason }: Shortfall,
+  { t, translate, translateReason }: Words,
+): string {
   const more = promises.length - mostPromises
   return [
-    ...causes.map(cause => `${cut(found(cause))}.`),
-    ...promises.slice(0, mostPromises).map(promise => firstSentence(told(promise))),
-    ...(more > 0 ? [t('And {number} more.', { number: more })] : []),
+    ...causes.map(cause => `${cut(translateReason(cause))}.`),
+    ...promises.slice(0, mostPromises).map(promise => firstSentence(translate(promise))),
+    ...(more > 0 ? [t('and-more', { number: more })] : []),
     ...(reason ? [t(reason)] : []),
   ].join(' ')
 }
 
 const undecidedWords = {
-  'ended early': 'Until the scenario ended early:',
-  'late host': 'Not counted, as the host of the tests was late:',
+  'ended early': 'until-scenario-ended-early',
+  'late host': 'not-counted-as-host-of-tests',
 } as const
 
 /** What was seen, of a check that did not hold. */
-export function notHeld({ verdict, told: why, short, undecided }: CheckReport, { t, found }: Words): Markup | false {
-  const own = found(withoutPatterns(undecided ? why : (short ?? why)))
+export function notHeld(
+  { verdict, told: why, short, undecided }: CheckReport,
+  { t, translateReason }: Words,
+): Markup | false {
+  const own = translateReason(withoutPatterns(undecided ? why : (short ?? why)))
   const seen = undecided ? `${t(undecidedWords[undecided])} ${own}` : own
   return verdict !== 'pass' && html`<small>${cut(seen, 600)}</small>`
 }

@@ -17,15 +17,15 @@ type Bar = Pick<Stretch, 'from' | 'to' | 'style'>
 export function timeline(
   { from, to, faults, outages }: ScenarioReport,
   run: BookRun,
-  { t, told }: Words,
+  { t, translate }: Words,
 ): Markup | false {
   const rows = onePerThing(run.report.rows)
     .slice(0, mostLanes)
-    .map(row => ({ name: row.about === 'cluster' ? told(row.name) : row.name, bars: barsOf(row) }))
+    .map(row => ({ name: row.about === 'cluster' ? translate(row.name) : row.name, bars: barsOf(row) }))
   if (rows.length === 0) return false
   // An endpoint may answer while writes stall, so the outages of the table have a bar of their own.
   const outageBars = outages.flatMap(({ ms, from = 0, to = 0 }): Bar[] => (ms > 0 ? [{ from, to, style: 'bad' }] : []))
-  if (outageBars.length > 0) rows.unshift({ name: t('Without service'), bars: outageBars })
+  if (outageBars.length > 0) rows.unshift({ name: t('without-service'), bars: outageBars })
   const x = (at: number): number =>
     left + ((Math.min(to, Math.max(from, at)) - from) / (to - from)) * (width - left - 4)
   const brackets = bracketsOf(
@@ -42,17 +42,21 @@ export function timeline(
     for (const { style } of shown) used.add(style)
     return html`<text x="0" y="${top + index * lane + 10}">${row.name.slice(0, 24)}</text>${shown.map(bar => html`<rect class="${bar.style}" x="${x(bar.from).toFixed(1)}" y="${top + index * lane + 2}" width="${Math.max(0.6, x(bar.to) - x(bar.from)).toFixed(1)}" height="10"/>`)}`
   })
+  const legendOf = (style: Stretch['style']): string => {
+    const own = run.report.presentation.legend[style]
+    return own === undefined ? t(style) : translate(own)
+  }
   const seconds = stepFor((to - from) / 1000)
   // On the run's clock, like every other time in the book.
   const [first, last] = [Math.ceil(from / 1000 / seconds), Math.floor(to / 1000 / seconds)]
   const marks = Array.from({ length: last - first + 1 }, (_, index) => (first + index) * seconds)
-  return html`<figure class="timeline"><svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="${t('What happened when')}">
+  return html`<figure class="timeline"><svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="${t('what-happened-when')}">
 ${patterns}${brackets.map(({ begin, end, level }, index) => {
     const y = 10 + level * fault
     return html`<path class="fault" d="M${begin.toFixed(1)} ${bottom}V${y}H${end.toFixed(1)}V${bottom}"/><text class="small" x="${(begin + 2).toFixed(1)}" y="${y - 2}">${index + 1}</text>`
   })}
 ${bars}${marks.map(mark => html`<path class="tick" d="M${x(mark * 1000).toFixed(1)} ${bottom}v3"/><text class="small" text-anchor="middle" x="${Math.min(width - 12, x(mark * 1000)).toFixed(1)}" y="${bottom + 11}">${mark} s</text>`)}
-</svg><figcaption>${[...used].map(style => html`<span><svg class="key" viewBox="0 0 24 10"><rect class="${style}" x="1" y="1" width="22" height="8"/></svg> ${told(run.report.presentation.legend[style] ?? style)}</span> `)}</figcaption></figure>`
+</svg><figcaption>${[...used].map(style => html`<span><svg class="key" viewBox="0 0 24 10"><rect class="${style}" x="1" y="1" width="22" height="8"/></svg> ${legendOf(style)}</span> `)}</figcaption></figure>`
 }
 
 const patterns = new Markup(

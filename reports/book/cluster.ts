@@ -8,22 +8,22 @@ import { exhibits } from './exhibits.ts'
 import type { BookRun } from './runs.ts'
 
 export function purpose({ details }: Book, { t }: Words): Markup {
-  return html`<dl class="wide">${fact(t('Purpose'), known(details.purpose))}${fact(t('Scope'), known(details.scope))}${fact(t('Not in scope'), known(details.outOfScope))}${fact(t('References'), list(details.references))}</dl>`
+  return html`<dl class="wide">${fact(t('purpose'), known(details.purpose))}${fact(t('scope'), known(details.scope))}${fact(t('not-in-scope'), known(details.outOfScope))}${fact(t('references'), list(details.references))}</dl>`
 }
 
 export function system({ runs, details }: Book, words: Words): Markup {
   const { t } = words
   const clusters = [...new Map(runs.map(({ report }) => [JSON.stringify(report.target), report])).values()]
   return html`${clusters.map(
-    ({ target }) => html`<h3>${target.name} (${target.twin ? t('a twin in containers') : t('a real cluster')})</h3>
-${target.doors.length > 0 && html`<p>${t('Clients come in at:')} ${target.doors.map(({ name, address }, index) => html`${index > 0 && ', '}${name} <span class="mono">${address}</span>`)}</p>`}
+    ({ target }) => html`<h3>${target.name} (${target.twin ? t('twin-in-containers') : t('real-cluster')})</h3>
+${target.doors.length > 0 && html`<p>${t('clients-come')} ${target.doors.map(({ name, address }, index) => html`${index > 0 && ', '}${name} <span class="mono">${address}</span>`)}</p>`}
 ${table(
   'plain',
   [
-    [t('Node'), 20],
-    [t('Addresses'), 42],
-    [t('Serial number'), 19],
-    [t('Place'), 19],
+    [t('node'), 20],
+    [t('addresses'), 42],
+    [t('serial-number'), 19],
+    [t('place'), 19],
   ],
   target.nodes.map(
     ({ name, addresses }) =>
@@ -35,29 +35,29 @@ ${configurations(runs, words)}
 ${table(
   'plain',
   [
-    [t('Run'), 7],
-    [t('Begun'), 15],
-    [t('Length'), 12],
-    [t('Versions'), 50],
-    [t('Seed'), 16],
+    [t('run'), 7],
+    [t('begun'), 15],
+    [t('length'), 12],
+    [t('versions'), 50],
+    [t('seed'), 16],
   ],
   runs.map(
     ({ label, report, retake }) =>
-      html`<tr><td>${label}${retake && html`<small>${t('retake')}</small>`}</td><td>${sayDate(report.startedAt)}</td><td>${sayLength(report.lengthMs)}</td><td>${Object.entries(
+      html`<tr><td>${label}${retake && html`<small>${t('rerun')}</small>`}</td><td>${sayDate(report.startedAt)}</td><td>${sayLength(report.lengthMs)}</td><td>${Object.entries(
         report.versions,
       )
         .map(([name, version]) => `${name} ${version}`)
         .join(', ')}</td><td class="mono">${String(report.seed)}</td></tr>`,
   ),
 )}
-<p>${t('Times are in UTC. Each measured time without service has its own error: the gaps between two attempts of a client, and how late the probe was.')}</p>`
+<p>${t('times-in-utc-each-measured-time')}</p>`
 }
 
 /** As the product itself had it before the first fault, once for each cluster. */
 function configurations(runs: BookRun[], words: Words): Markup[] {
   const clusters = new Map(runs.toReversed().map(run => [run.report.target.name, run]))
   return [...clusters].flatMap(([name, { exhibits: files }]) => {
-    const title = `${words.t('The product’s own configuration before the first fault')}: ${name}`
+    const title = `${words.t('product-own-configuration-before-first-fault')}: ${name}`
     return files.resolve('configuration.txt') === undefined
       ? []
       : exhibits([files.read({ title, path: 'configuration.txt', contentType: 'text/plain' })], words)
@@ -65,7 +65,7 @@ function configurations(runs: BookRun[], words: Words): Markup[] {
 }
 
 export function entryCriteria({ runs, details }: Book, words: Words): Markup {
-  const { t, told } = words
+  const { t, translate } = words
   const steady = runs.flatMap(run =>
     run.report.scenarios.flatMap(({ stages }) => {
       const [first] = stages
@@ -75,23 +75,23 @@ export function entryCriteria({ runs, details }: Book, words: Words): Markup {
   const asked = steady.flatMap(({ run, step: { title, outcome } }) => (outcome ? { run, title, outcome } : []))
   const groups = [...Map.groupBy(asked, ({ title }) => title)]
   const saved = runs.filter(({ exhibits }) => exhibits.resolve('configuration.txt') !== undefined)
-  return html`<dl class="wide">${fact(t('Backup'), known(details.backup))}${fact(t('Agreed time'), known(details.window))}${fact(t('Way back'), known(details.rollback))}</dl>
+  return html`<dl class="wide">${fact(t('backup'), known(details.backup))}${fact(t('agreed-time'), known(details.window))}${fact(t('way-back'), known(details.rollback))}</dl>
 ${table(
   'plain',
   [
-    [t('Before the first fault'), 62],
-    [t('Result'), 26],
-    [t('Run'), 12],
+    [t('before-first-fault'), 62],
+    [t('result'), 26],
+    [t('run'), 12],
   ],
   [
     ...runs.flatMap(run => steadyRow(run, words)),
     ...groups.map(([title, those]) => {
       const outcome = worst(those.map(one => one.outcome))
-      return html`<tr><td>${told(title)}</td><td>${sign(outcome, told(checkWords[outcome]))}</td><td>${labels(those.map(({ run }) => run))}</td></tr>`
+      return html`<tr><td>${translate(title)}</td><td>${sign(outcome, translate(checkWords[outcome]))}</td><td>${labels(those.map(({ run }) => run))}</td></tr>`
     }),
     ...(saved.length > 0
       ? [
-          html`<tr><td>${t('The product’s configuration is written down')}</td><td>${sign('pass', t('yes'))}</td><td>${labels(saved)}</td></tr>`,
+          html`<tr><td>${t('product-configuration-written-down')}</td><td>${sign('pass', t('yes'))}</td><td>${labels(saved)}</td></tr>`,
         ]
       : []),
   ],
@@ -99,13 +99,13 @@ ${table(
 }
 
 /** A scenario begins only once the cluster has looked healthy. */
-function steadyRow({ history, label }: BookRun, { t, told }: Words): Markup[] {
+function steadyRow({ history, label }: BookRun, { t, translate }: Words): Markup[] {
   const took = history.flatMap(event =>
     event.type === 'scenario' && event.steadyMs !== undefined ? event.steadyMs : [],
   )
   if (took.length === 0) return []
   return [
-    html`<tr><td>${t('The cluster is healthy before each scenario')}</td><td>${sign('pass', told(checkWords.pass))}<small>${t('seen at the latest after {time}', { time: precise(Math.max(...took)) })}</small></td><td>${label}</td></tr>`,
+    html`<tr><td>${t('cluster-healthy-before-each-scenario')}</td><td>${sign('pass', translate(checkWords.pass))}<small>${t('seen-at-latest-after', { time: precise(Math.max(...took)) })}</small></td><td>${label}</td></tr>`,
   ]
 }
 
@@ -122,7 +122,7 @@ const afterwards = [
 ]
 
 export function leftBehind({ runs }: Book, words: Words): Markup {
-  const { t, told } = words
+  const { t, translate } = words
   const checks = runs.flatMap(({ label, report }) =>
     report.scenarios.flatMap(scenario =>
       scenario.checks.filter(({ name }) => afterwards.includes(name)).map(check => ({ label, check })),
@@ -135,26 +135,26 @@ export function leftBehind({ runs }: Book, words: Words): Markup {
     report.scenarios.flatMap(({ faults }) =>
       faults
         .filter(({ phases }) => phases.requested && !phases['proven-healed'])
-        .map(({ title }) => `${label}: ${told(title)}`),
+        .map(({ title }) => `${label}: ${translate(title)}`),
     ),
   )
-  return html`${open.length > 0 && html`<p><b>${t('Not proven to be undone:')}</b></p><ul>${open.map(title => html`<li>${title}</li>`)}</ul>`}
+  return html`${open.length > 0 && html`<p><b>${t('not-healed-list')}</b></p><ul>${open.map(title => html`<li>${title}</li>`)}</ul>`}
 ${
   groups.length > 0
     ? table(
         'plain',
         [
-          [t('After the last fault'), 70],
-          [t('Result'), 18],
-          [t('Run'), 12],
+          [t('after-last-fault'), 70],
+          [t('result'), 18],
+          [t('run'), 12],
         ],
         groups.flatMap(those => {
           const check = those[0]?.check
           return check
-            ? html`<tr><td>${told(check.statement || check.name)}${notHeld(check, words)}</td><td>${sign(check.verdict, told(checkWords[check.verdict]))}</td><td>${labels(those)}</td></tr>`
+            ? html`<tr><td>${translate(check.statement || check.name)}${notHeld(check, words)}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td><td>${labels(those)}</td></tr>`
             : []
         }),
       )
-    : html`<p>${t('The runs do not say what was left on the cluster.')}</p>`
+    : html`<p>${t('runs-do-not-say-what')}</p>`
 }`
 }

@@ -17,14 +17,14 @@ export function exhibits(all: Exhibit[], { t }: Words, { logs = false } = {}): M
     [texts[index], pictures[index]].filter(one => one !== undefined),
   )
   return html`${pairs.map(pair => html`<div class="exhibits ${pair.length === 2 && 'pair'}">${pair.map(one => exhibit(one, { t }))}</div>`)}
-${named.length > 0 && html`<p class="named">${t('Files:')} ${named.map(({ path }, index) => html`${index > 0 && ', '}<span class="mono">${path}</span>`)}</p>`}`
+${named.length > 0 && html`<p class="named">${t('files')} ${named.map(({ path }, index) => html`${index > 0 && ', '}<span class="mono">${path}</span>`)}</p>`}`
 }
 
 function exhibit(one: Shown, { t }: Pick<Words, 't'>): Markup {
   return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
     one.kind === 'picture'
-      ? html`<img alt="${t('Screenshot: {title}', { title: one.title })}" src="${new Markup(one.dataUri)}">`
-      : html`<pre>${excerpt(one, t('… shortened here; the file has all of it …'))}</pre>`
+      ? html`<img alt="${t('screenshot', { title: one.title })}" src="${new Markup(one.dataUri)}">`
+      : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
   }</figure>`
 }
 

@@ -1,21 +1,21 @@
 // Says why a cluster is not simply accepted: on the first page, in the terminal and on the dashboard.
 import { html, type Markup } from '../html/markup.ts'
 import { cut, sayShortfall, type Book, type Words } from './book.ts'
-import type { Phrase } from './phrases.ts'
+import { severityPhrase, type Phrase } from './phrases.ts'
 import type { Finding } from './verdict.ts'
 
 const kinds: Record<Finding['kind'], Phrase> = {
-  broken: 'Broken promise',
-  'not healed': 'Not healed',
-  incomplete: 'Incomplete run',
-  'not proven': 'Not proven',
-  planted: 'Defect planted on purpose',
-  'taken out': 'Check taken out on purpose',
-  reservation: 'Reservation',
-  'not tested': 'Not tested',
-  'not checked': 'Not checked',
-  'no limit': 'Not compared with a limit',
-  'tested again': 'Did not pass at first, and was tested again',
+  broken: 'broken-check',
+  'not healed': 'not-healed',
+  incomplete: 'incomplete-run',
+  'not proven': 'not-proven',
+  planted: 'defect-planted-on-purpose',
+  'taken out': 'check-taken-out-on-purpose',
+  reservation: 'reservation',
+  'not tested': 'not-tested',
+  'not checked': 'not-checked',
+  'no limit': 'not-compared-with-limit',
+  'tested again': 'did-not-pass-at-first',
 }
 const shownFindings = 6
 
@@ -32,7 +32,7 @@ export function findingList({ verdict: { findings } }: Book, words: Words): Mark
     const { label, text, scenario } = partsOf(finding, words)
     return html`<li><b>${label}:</b> ${text}${scenario && html`<small>${scenario}</small>`}</li>`
   })
-  const rest = more > 0 && html`<li>${words.t('and {number} more, in the sections below', { number: more })}</li>`
+  const rest = more > 0 && html`<li>${words.t('more-in-sections-below', { number: more })}</li>`
   return findings.length > 0 && html`<ul class="findings">${items}${rest}</ul>`
 }
 
@@ -40,9 +40,9 @@ function partsOf(
   { kind, about, why, shortfall, severity }: Finding,
   words: Words,
 ): { label: string; text: string; scenario?: string } {
-  const { t, told } = words
-  const label = severity ? `${t(kinds[kind])} (${t(severity)})` : t(kinds[kind])
+  const { t, translate } = words
+  const label = severity ? `${t(kinds[kind])} (${t(severityPhrase[severity])})` : t(kinds[kind])
   const open = shortfall && sayShortfall(shortfall, words)
-  if (open) return { label, text: open, scenario: told(about) }
-  return { label, text: [cut(told(about)), cut(why, 400)].filter(Boolean).join(' – ') }
+  if (open) return { label, text: open, scenario: translate(about) }
+  return { label, text: [cut(translate(about)), cut(why, 400)].filter(Boolean).join(' – ') }
 }

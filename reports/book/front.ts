@@ -13,20 +13,20 @@ import { rowsIn } from './matrix.ts'
 import type { Decision } from './verdict.ts'
 
 const decisions: Record<Decision, { word: Phrase; onTwin: Phrase; tone: 'pass' | 'unknown' | 'fail' }> = {
-  accepted: { word: 'Accepted', onTwin: 'Accepted on a twin of {product}', tone: 'pass' },
+  accepted: { word: 'accepted', onTwin: 'accepted-on-twin', tone: 'pass' },
   'accepted with reservations': {
-    word: 'Accepted with reservations',
-    onTwin: 'Accepted with reservations on a twin of {product}',
+    word: 'accepted-with-reservations',
+    onTwin: 'accepted-with-reservations-on-twin',
     tone: 'unknown',
   },
-  refused: { word: 'Refused', onTwin: 'Refused on a twin of {product}', tone: 'fail' },
+  refused: { word: 'refused', onTwin: 'refused-on-twin', tone: 'fail' },
 }
 
 export function decisionWords(book: Book, { t }: Words): string {
   const { decision, twin } = book.verdict
   const { word, onTwin } = decisions[decision]
   if (twin === 'all') return t(onTwin, { product: productOf(book) })
-  return twin === 'none' ? t(word) : t('{decision}, in part on twins', { decision: t(word) })
+  return twin === 'none' ? t(word) : t('in-part-on-twins', { decision: t(word) })
 }
 
 /** As the contract has it, or as the runs do. */
@@ -46,12 +46,10 @@ function ranOn({ runs }: Book, twin: boolean): string {
 function notice(book: Book, { t }: Words): Markup | false {
   const { twin } = book.verdict
   if (twin === 'none') return false
-  const whatTwinsShow = t(
-    'The tests ran on a twin: the same kind of software in containers. What they show of the delivered machines has to be tested there.',
-  )
+  const whatTwinsShow = t('tests-ran-on-twin-same-kind')
   return twin === 'all'
-    ? html`<p class="notice"><b>${t('This is no acceptance of the customer’s cluster.')}</b> ${whatTwinsShow}</p>`
-    : html`<p class="notice"><b>${t('Only a part of the tests ran on the customer’s cluster.')}</b> ${t('Real clusters: {runs}.', { runs: ranOn(book, false) })} ${t('Twins, which are the same kind of software in containers: {runs}. What these show of the delivered machines has to be tested there.', { runs: ranOn(book, true) })}</p>`
+    ? html`<p class="notice"><b>${t('this-no-acceptance-of-customer-cluster')}</b> ${whatTwinsShow}</p>`
+    : html`<p class="notice"><b>${t('only-part-of-tests-ran')}</b> ${t('real-clusters', { runs: ranOn(book, false) })} ${t('twins-which-same-kind-of-software', { runs: ranOn(book, true) })}</p>`
 }
 
 export function cover(book: Book, words: Words): Markup {
@@ -61,20 +59,20 @@ export function cover(book: Book, words: Words): Markup {
   const days = [...new Set(runs.map(({ report }) => report.startedAt.slice(0, 10)))]
   const targets = [...new Set(runs.map(({ report }) => report.target.name))]
   return html`<section class="cover">
-<p class="brand">${details.title ?? t('Acceptance test of a high-availability cluster')}</p>
-<h1>${details.project ?? t('Acceptance book')}</h1>
+<p class="brand">${details.title ?? t('acceptance-test-of-high-availability-cluster')}</p>
+<h1>${details.project ?? t('acceptance-report')}</h1>
 <dl class="facts">
-${fact(t('Document'), known(book.document))}${fact(t('Revision, status'), known([details.revision, details.status].filter(Boolean).join(', ')))}
-${fact(t('Customer'), known(details.customer))}${fact(t('Supplier'), known(details.supplier))}
-${fact(t('Contract'), known(details.contract))}${fact(t('Site'), known(details.site))}
-${fact(t('Product'), known(details.product ?? runs[0]?.report.versions.product))}${fact(t('Cluster tested'), targets.join(', '))}
-${fact(t('Tested on'), days.length > 2 ? `${days[0]} – ${days.at(-1)}` : days.join(', '))}${fact(t('Classification'), known(details.classification))}
+${fact(t('document'), known(book.document))}${fact(t('revision-status'), known([details.revision, details.status].filter(Boolean).join(', ')))}
+${fact(t('customer'), known(details.customer))}${fact(t('supplier'), known(details.supplier))}
+${fact(t('contract'), known(details.contract))}${fact(t('site'), known(details.site))}
+${fact(t('product'), known(details.product ?? runs[0]?.report.versions.product))}${fact(t('cluster-tested'), targets.join(', '))}
+${fact(t('tested'), days.length > 2 ? `${days[0]} – ${days.at(-1)}` : days.join(', '))}${fact(t('classification'), known(details.classification))}
 </dl>
 <div class="verdict ${tone}">${icon(tone)}<div><h2>${decisionWords(book, words)}</h2><p>${leadOf(book, words)}</p></div></div>
 ${notice(book, words)}
 ${findingList(book, words)}
 ${figures(book, words)}
-${book.documents.length > 0 && html`<p style="margin-top:2mm"><small>${t('Requirements are those of: {documents}.', { documents: book.documents.map(({ title }) => title).join('; ') })}</small></p>`}
+${book.documents.length > 0 && html`<p style="margin-top:2mm"><small>${t('requirements-those', { documents: book.documents.map(({ title }) => title).join('; ') })}</small></p>`}
 </section>`
 }
 
@@ -83,8 +81,8 @@ function leadOf({ tested, verdict }: Book, { t }: Words): string {
   const kinds = new Set(verdict.findings.map(({ kind }) => kind))
   const { passed: checks, failed, undecided, notChecked } = verdict.scope
   const counted = [
-    t('{passed} of {all} scenarios passed.', { passed, all: tested.length }),
-    t('Checks: {checks} passed, {failed} failed, {undecided} undecided, {notChecked} not checked.', {
+    t('scenarios-passed', { passed, all: tested.length }),
+    t('checks-passed-failed-undecided-not-checked', {
       checks,
       failed,
       undecided,
@@ -92,17 +90,15 @@ function leadOf({ tested, verdict }: Book, { t }: Words): string {
     }),
   ].join(' ')
   if (verdict.decision !== 'refused') return counted
-  if (kinds.has('not healed')) return `${t('Not everything that was done to the cluster could be undone.')} ${counted}`
-  if (kinds.has('broken')) return `${t('The cluster broke a promise.')} ${counted}`
-  if (kinds.has('incomplete')) return `${t('The record of a run is incomplete, so it proves nothing.')} ${counted}`
-  if (kinds.has('planted') || kinds.has('taken out'))
-    return `${t('The tests were changed on purpose, so they accept nothing.')} ${counted}`
-  if (kinds.has('not proven') || passed === 0)
-    return `${t('Nothing was seen to break, but not everything was proven, and only what is proven is accepted.')} ${counted}`
-  return `${t('A blocking reservation is open.')} ${counted}`
+  if (kinds.has('not healed')) return `${t('not-everything-that-was-done')} ${counted}`
+  if (kinds.has('broken')) return `${t('cluster-broke-check')} ${counted}`
+  if (kinds.has('incomplete')) return `${t('record-of-run-incomplete')} ${counted}`
+  if (kinds.has('planted') || kinds.has('taken out')) return `${t('tests-were-changed-on-purpose')} ${counted}`
+  if (kinds.has('not proven') || passed === 0) return `${t('nothing-was-seen-to-break-but')} ${counted}`
+  return `${t('blocking-reservation-open')} ${counted}`
 }
 
-function figures(book: Book, { t, told }: Words): Markup {
+function figures(book: Book, { t, translate }: Words): Markup {
   const counting = countingIn(book.tested).map(({ scenario }) => scenario)
   const outages = counting.flatMap(({ outages }) => outages)
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]
@@ -112,56 +108,56 @@ function figures(book: Book, { t, told }: Words): Markup {
   const figure = (name: string, value: string, more = ''): Markup =>
     html`<div><dt>${name}</dt><dd>${value}${more && html`<small>${more}</small>`}</dd></div>`
   return html`<dl class="figures">
-${longest && figure(t('Longest time without service'), longest.ms === 0 ? t('none seen') : precise(longest.ms), `± ${precise(longest.errorMs)}; ${longest.boundMs === undefined ? t('no limit is stated') : t('{limit} allowed', { limit: sayMs(longest.boundMs) })}${longest.breakdown && `; ${longest.breakdown}`}`)}
-${together(counting.flatMap(({ made }) => made)).map(({ thing, lost, acknowledged }) => figure(t('Acknowledged and lost: {things}', { things: told(`${thing}s`) }), lost === null ? t('not read back') : t('{number} of {all}', { number: lost.length, all: acknowledged })))}
-${faults.length > 0 && figure(t('Faults undone'), t('{number} of {all}', { number: healed, all: faults.length }))}
-${rows.length > 0 && figure(t('Statements of the documents proven'), t('{number} of {all}', { number: rows.filter(({ outcome }) => outcome === 'pass').length, all: rows.length }), t('{number} not tested', { number: rows.filter(({ outcome }) => outcome === undefined).length }))}
+${longest && figure(t('longest-time-without-service'), longest.ms === 0 ? t('none-seen') : precise(longest.ms), `± ${precise(longest.errorMs)}; ${longest.boundMs === undefined ? t('no-limit-stated') : t('limit-allowed', { limit: sayMs(longest.boundMs) })}${longest.breakdown && `; ${longest.breakdown}`}`)}
+${together(counting.flatMap(({ made }) => made)).map(({ thing, lost, acknowledged }) => figure(t('acknowledged-and-lost', { things: translate(`${thing}s`) }), lost === null ? t('not-read-back') : t('number-of-all', { number: lost.length, all: acknowledged })))}
+${faults.length > 0 && figure(t('faults-undone'), t('number-of-all', { number: healed, all: faults.length }))}
+${rows.length > 0 && figure(t('statements-of-documents-proven'), t('number-of-all', { number: rows.filter(({ outcome }) => outcome === 'pass').length, all: rows.length }), t('number-not-tested', { number: rows.filter(({ outcome }) => outcome === undefined).length }))}
 </dl>`
 }
 
 export function signatures(book: Book, words: Words): Markup {
   const { t } = words
   const { details, verdict, fingerprint } = book
-  const people = details.people ?? [{ role: t('Customer') }, { role: t('Supplier') }, { role: t('Witness') }]
+  const people = details.people ?? [{ role: t('customer') }, { role: t('supplier') }, { role: t('witness') }]
   const { tone } = decisions[verdict.decision]
-  return html`<section class="signatures" id="signatures"><div class="together"><h2>${t('Signatures')}</h2>
-<p>${t('By the rules of this book, what the tests have shown is:')} ${sign(tone, decisionWords(book, words))}</p>
-<p>${t('Those who sign have decided:')}</p>
-<p class="boxes">${(['Accepted', 'Accepted with reservations', 'Refused'] as const).map(choice => html`<span><i class="box"></i>${t(choice)}</span>`)}</p>
+  return html`<section class="signatures" id="signatures"><div class="together"><h2>${t('signatures')}</h2>
+<p>${t('by-rules-of-this-report-what')} ${sign(tone, decisionWords(book, words))}</p>
+<p>${t('those-who-sign-have-decided')}</p>
+<p class="boxes">${(['accepted', 'accepted-with-reservations', 'refused'] as const).map(choice => html`<span><i class="box"></i>${t(choice)}</span>`)}</p>
 ${table(
   'signing',
   [
-    [t('Role'), 18],
-    [t('Name, company'), 30],
-    [t('Date'), 16],
-    [t('Signature'), 36],
+    [t('role'), 18],
+    [t('name-company'), 30],
+    [t('date'), 16],
+    [t('signature'), 36],
   ],
   people.map(
     ({ role, ...person }) =>
       html`<tr><th>${role}</th><td>${'name' in person && person.name}${'company' in person && person.company && html`<small>${person.company}</small>`}</td><td></td><td></td></tr>`,
   ),
 )}
-<h3>${t('What is signed')}</h3>
-<p>${t('This seal is the SHA-256 hash of the record of this book: of its text and of every file of evidence. Its first characters stand on every page.')}</p>
+<h3>${t('what-signed')}</h3>
+<p>${t('this-seal-sha-256-hash')}</p>
 <p class="seal">${new Markup(places.whole)}</p>
-<p>${fingerprint === undefined ? t('No key has signed this book. Whoever changes book and evidence together can make a new seal, but not the one on this signed page.') : html`${t('Signed with the Ed25519 key whose public half has this SHA-256 fingerprint:')} <span class="mono">${fingerprint}</span>`}</p>
-<p>${t('Checked by:')} <code>haywire verify BOOK --seal SEAL${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('The seal covers book.html and the evidence. Only a key’s signature covers the PDF file.')}</p></div>
-<div class="beside"><div><h3>${t('Distribution')}</h3>${details.distribution ? html`<ul>${details.distribution.map(who => html`<li>${who}</li>`)}</ul>` : html`${known(undefined)}${known(undefined)}`}</div>
-<div><h3>${t('Changes')}</h3>${
+<p>${fingerprint === undefined ? t('no-key-has-signed-this-report') : html`${t('signed-with-ed25519-key-whose-public')} <span class="mono">${fingerprint}</span>`}</p>
+<p>${t('checked')} <code>haywire verify BOOK --seal SEAL${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('seal-covers-report-html-and-evidence')}</p></div>
+<div class="beside"><div><h3>${t('distribution')}</h3>${details.distribution ? html`<ul>${details.distribution.map(who => html`<li>${who}</li>`)}</ul>` : html`${known(undefined)}${known(undefined)}`}</div>
+<div><h3>${t('changes')}</h3>${
     details.changes
       ? table(
           'plain',
           [
-            [t('Revision'), 18],
-            [t('Date'), 32],
-            [t('Change'), 50],
+            [t('revision'), 18],
+            [t('date'), 32],
+            [t('change'), 50],
           ],
           details.changes.map(
             ({ revision, date, what, by }) =>
               html`<tr><td>${revision}</td><td>${date}</td><td>${what}${by && `, ${by}`}</td></tr>`,
           ),
         )
-      : html`<p>${t('Made on {date}', { date: sayDate(book.madeAt) })}</p>`
+      : html`<p>${t('made', { date: sayDate(book.madeAt) })}</p>`
   }</div></div>
 </section>`
 }

@@ -1,8 +1,9 @@
 // Puts a book together: what the runs and the people say, its pages, and the record that proves both.
 import type { KeyObject } from 'node:crypto'
 import type { Glossary } from '../model.ts'
-import { telling, translation, type Language } from '../language/language.ts'
-import type { Book, Paper, SourceDocument } from './book.ts'
+import type { Language } from '../language/language.ts'
+import { Translator } from '../language/translator.ts'
+import { wordsOf, type Book, type Paper, type SourceDocument } from './book.ts'
 import type { Details } from './details.ts'
 import { filesIn, listed, sha256 } from './evidence-list.ts'
 import { findingLine } from './findings.ts'
@@ -35,6 +36,11 @@ export async function bookOf(
   )
   const tested = testedIn(runs, details.retests)
   const reservations = reservationsIn(runs, details)
+  const translator = new Translator(language, glossary)
+  for (const { path, history, report } of runs) {
+    translator.learn(path, history)
+    translator.learnScenarios(report.scenarios)
+  }
   const evidence: Book['evidence'] = []
   for (const [path, folder] of folders) {
     const { files, others } = filesIn(folder)
@@ -48,6 +54,7 @@ export async function bookOf(
     document: details.document ?? `HW-${runs[0]?.report.run ?? ''}`.slice(0, 60),
     paper,
     language,
+    words: wordsOf(translator),
     madeAt: new Date().toISOString(),
     haywire,
     details,
@@ -69,7 +76,7 @@ function requireRuns({ retests = [] }: Details, paths: string[]): void {
 
 export function writtenBook(
   book: Book,
-  { language, key }: Asked,
+  { key }: Asked,
 ): {
   html: string
   /** the same for a printer, with the pages of the contents */
@@ -80,7 +87,7 @@ export function writtenBook(
   reasons: string[]
   sealed: (pdf: Buffer | undefined) => { seal: string; content: string }
 } {
-  const words = { t: translation(language), ...telling(language) }
+  const { words } = book
   const page = bookPage(book, words)
   const record: Record = {
     format: 1,

@@ -34,9 +34,9 @@ export function rowsIn({ tested, documents }: Book): MatrixRow[] {
     .toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
 }
 
-export function matrix(book: Book, { t, told }: Words): Markup {
+export function matrix(book: Book, { t, translate }: Words): Markup {
   const rows = rowsIn(book)
-  if (rows.length === 0) return html`<p>${t('The scenarios of this book name no statements of the documents.')}</p>`
+  if (rows.length === 0) return html`<p>${t('scenarios-of-this-report-name-no')}</p>`
   const sources = book.documents.map(
     ({ title, parts = {} }) =>
       html`<li>${title}${Object.entries(parts).map(([part, what]) => html`<small>${part}: ${what}</small>`)}</li>`,
@@ -44,15 +44,15 @@ export function matrix(book: Book, { t, told }: Words): Markup {
   const stated = table(
     'matrix',
     [
-      [t('Row'), 12],
-      [t('Statement and its source'), 58],
-      [t('State'), 18],
-      [t('Scenario'), 12],
+      [t('row'), 12],
+      [t('statement-and-its-source'), 58],
+      [t('state'), 18],
+      [t('scenario'), 12],
     ],
     rows.map(
       ({ id, statement, source, outcome, shownBy }) =>
-        html`<tr><td class="mono">${id}</td><td>${told(statement)}${source && html`<small>${source}</small>`}</td><td>${sign(outcome ?? 'none', told(rowWords[outcome ?? 'none']))}</td><td>${shownBy.map((number, index) => html`${index > 0 && ', '}<a href="#scenario-${number + 1}">${scenarioLabel(number)}</a>`)}</td></tr>`,
+        html`<tr><td class="mono">${id}</td><td>${translate(statement)}${source && html`<small>${source}</small>`}</td><td>${sign(outcome ?? 'none', translate(rowWords[outcome ?? 'none']))}</td><td>${shownBy.map((number, index) => html`${index > 0 && ', '}<a href="#scenario-${number + 1}">${scenarioLabel(number)}</a>`)}</td></tr>`,
     ),
   )
-  return html`${sources.length > 0 && html`<p>${t('The sources below refer to:')}</p><ul>${sources}</ul>`}${stated}`
+  return html`${sources.length > 0 && html`<p>${t('sources-below-refer')}</p><ul>${sources}</ul>`}${stated}`
 }

@@ -17,27 +17,27 @@ import { deviations, evidence, reservations, results } from './tables.ts'
 const style = readFileSync(join(import.meta.dirname, 'book.css'), 'utf8')
 
 const sections: { id: string; title: Phrase; body: (book: Book, words: Words) => Markup }[] = [
-  { id: 'purpose', title: 'Purpose and scope', body: purpose },
-  { id: 'system', title: 'System under test', body: system },
-  { id: 'entry', title: 'Entry criteria', body: entryCriteria },
-  { id: 'attempts', title: 'Results, with every attempt', body: results },
+  { id: 'purpose', title: 'purpose-and-scope', body: purpose },
+  { id: 'system', title: 'system-under-test', body: system },
+  { id: 'entry', title: 'entry-criteria', body: entryCriteria },
+  { id: 'attempts', title: 'results-with-every-attempt', body: results },
   {
     id: 'scenarios',
-    title: 'Records of the scenarios',
+    title: 'records-of-scenarios',
     body: (book, words) => html`${book.tested.map(one => scenarioRecord(book, one, words))}`,
   },
-  { id: 'matrix', title: 'Matrix of the documents’ statements', body: matrix },
-  { id: 'deviations', title: 'Deviations', body: deviations },
-  { id: 'reservations', title: 'Reservations', body: reservations },
-  { id: 'left', title: 'What was left on the cluster', body: leftBehind },
+  { id: 'matrix', title: 'matrix-of-documents-statements', body: matrix },
+  { id: 'deviations', title: 'deviations', body: deviations },
+  { id: 'reservations', title: 'reservations', body: reservations },
+  { id: 'left', title: 'what-was-left-on-cluster', body: leftBehind },
   {
     id: 'conditions',
-    title: 'Conditions of use, and what was handed over',
+    title: 'conditions-of-use-and-what',
     body: ({ details }, { t }) =>
-      html`<dl class="wide">${fact(t('Conditions'), list(details.conditions))}${fact(t('Handed over'), list(details.handedOver))}</dl>`,
+      html`<dl class="wide">${fact(t('conditions'), list(details.conditions))}${fact(t('handed-over'), list(details.handedOver))}</dl>`,
   },
-  { id: 'evidence', title: 'List of evidence', body: evidence },
-  { id: 'reading', title: 'How to read this book', body: howToRead },
+  { id: 'evidence', title: 'list-of-evidence', body: evidence },
+  { id: 'reading', title: 'how-to-read-this-report', body: howToRead },
 ]
 
 /** Every heading that the contents list, by its anchor. */
@@ -47,7 +47,7 @@ export function anchorsIn({ tested }: Book): string[] {
 
 /** `pages`: where a printer has put each anchor; only a book on paper knows that. */
 export function bookPage(book: Book, words: Words, pages: ReadonlyMap<string, number> = new Map()): string {
-  const { t, told } = words
+  const { t, translate } = words
   const line = (id: string, number: string, title: string): Markup =>
     html`<li><a href="#${id}"><span>${number}</span><span>${title}</span><span>${pages.get(id)}</span></a></li>`
   return `<!doctype html>\n${String(html`<html lang="${book.language}">
@@ -62,28 +62,28 @@ export function bookPage(book: Book, words: Words, pages: ReadonlyMap<string, nu
 <body>
 ${icons}
 ${cover(book, words)}
-<nav class="contents"><h2>${t('Contents')}</h2><ol>${line('signatures', '', t('Signatures'))}${sections.map(({ id, title }, index) => html`${line(id, `${index + 1}`, t(title))}${id === 'scenarios' && book.tested.map((one, at) => line(`scenario-${at + 1}`, scenarioLabel(at), told(one.title)))}`)}</ol></nav>
+<nav class="contents"><h2>${t('contents')}</h2><ol>${line('signatures', '', t('signatures'))}${sections.map(({ id, title }, index) => html`${line(id, `${index + 1}`, t(title))}${id === 'scenarios' && book.tested.map((one, at) => line(`scenario-${at + 1}`, scenarioLabel(at), translate(one.title)))}`)}</ol></nav>
 ${signatures(book, words)}
 ${sections.map(({ id, title, body }, index) => html`<section id="${id}"><h2><span class="number">${index + 1}</span> ${t(title)}</h2>${body(book, words)}</section>`)}
 </body>
 </html>`)}\n`
 }
 
-function howToRead({ tested }: Book, { t, told }: Words): Markup {
+function howToRead({ tested }: Book, { t, translate }: Words): Markup {
   const kinds = new Map(
     tested
       .flatMap(({ decisive }) => decisive.scenario.faults)
       .flatMap(({ fault, what }) => (what === '' ? [] : [[fault, what]])),
   )
   return html`<dl class="glossary">
-${fact(t('Accepted'), t('Every scenario passed with all its checks, and no reservation is open. With reservations: one is open, a scenario or check could not run here, or an outage had no limit. Refused: a check failed, something was not proven or not undone, the record of a run is incomplete, a blocking reservation is open, or the tests were changed on purpose.'))}
-${fact(t('Held, broken, not known'), t('A promise is judged by all that was recorded. “Not known” means that the evidence does not decide it; it never counts as held.'))}
-${fact(t('Fault'), t('It counts only once something independent has shown that it took hold, and that it was undone.'))}
-${fact(t('Time without service'), t('From the first attempt of a client that got no answer to the first answer after it. The figure after ± says how far off it can be.'))}
-${fact(t('Several attempts'), t('The worst counts, unless a later one was made in its place: after only the host of the tests had spoiled it, or as those who sign have agreed.'))}
+${fact(t('accepted'), t('every-scenario-passed-with-all-its'))}
+${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
+${fact(t('fault'), t('it-counts-only-once-something-independent'))}
+${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
+${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
 ${[...kinds].map(([kind, what]) => {
   const first = firstSentence(what)
-  return fact(kind, [first, what.slice(first.length + 1)].map(told).join(' '))
+  return fact(kind, [first, what.slice(first.length + 1)].map(translate).join(' '))
 })}
 </dl>`
 }
@@ -96,7 +96,7 @@ function pageRule({ document, paper }: Book, { t }: Words): string {
     ['{page}', 'counter(page)'],
     ['{pages}', 'counter(pages)'],
   ])
-  const number = t('Page {page} of {pages}')
+  const number = t('page', { page: '{page}', pages: '{pages}' })
     .split(/(\{pages?\})/)
     .map(part => counters.get(part) ?? quoted(part))
   return `@page{size:${paper === 'a4' ? 'A4' : 'letter'};@bottom-left{content:${quoted(oneLine(document))}}@bottom-center{content:"${places.short}"}@bottom-right{content:${number.join(' ')}}}`

@@ -1,4 +1,5 @@
 // The procedure of a scenario as it was done: each step with what was expected and seen, and its evidence below.
+import { observedAfter } from '../../harness/story.ts'
 import { html, Markup } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
 import type { ScenarioReport, StepReport } from '../model.ts'
@@ -17,29 +18,29 @@ export function stepTable({ stages }: ScenarioReport, run: BookRun, words: Words
   return table(
     'steps',
     [
-      [t('Time'), 9],
-      [t('Step'), 22],
-      [t('Expected'), 35],
-      [t('Seen'), 21],
-      [t('Result'), 13],
+      [t('time'), 9],
+      [t('step'), 22],
+      [t('expected'), 35],
+      [t('seen'), 21],
+      [t('result'), 13],
     ],
     stages.flatMap(({ steps }) => steps.map(step => stepRows(step, run, words))),
   )
 }
 
 function stepRows(step: StepReport, run: BookRun, words: Words): Markup {
-  const { t, told, found } = words
+  const { t, translate, translateReason } = words
   const { title, stage, from, to, outcome, evidence } = step
   const result = outcome ?? (to === undefined ? 'unknown' : undefined)
-  const expected = expectedWords(step.expected ?? '', t('as documented'))
-  const observed = unquoted(withoutPatterns(step.observed ?? ''))
+  const expected = expectedWords(step.expected ?? '', t('as-documented'))
+  const observed = readable(step.observed ?? '')
   // What was kept for experts is named, and not told.
   const kept = stage === 'judge' && evidence.length > 0
   const asserted = !kept && (expected !== '' || observed !== '')
-  return html`<tr class="step ${evidence.length > 0 && expected.length < longText && 'shown'}"><td>${momentIn(run, from)}</td><td${new Markup(asserted ? '' : ' colspan="3"')}>${told(title)}</td>${
+  return html`<tr class="step ${evidence.length > 0 && expected.length < longText && 'shown'}"><td>${momentIn(run, from)}</td><td${new Markup(asserted ? '' : ' colspan="3"')}>${translate(title)}</td>${
     asserted &&
-    html`<td>${cut(found(expected), shownCharacters)}</td><td>${cut(found(outcome === 'pass' ? shortSeen(expected, observed, t('as expected')) : observed), shownCharacters)}</td>`
-  }<td>${result && sign(result, told(checkWords[result]))}</td></tr>
+    html`<td>${cut(translateReason(expected), shownCharacters)}</td><td>${cut(outcome === 'pass' ? seenInPass(step, expected, words) : translateReason(observed), shownCharacters)}</td>`
+  }<td>${result && sign(result, translate(checkWords[result]))}</td></tr>
 ${
   evidence.length > 0 &&
   html`<tr class="evidence"><td colspan="${columns}">${exhibits(
@@ -48,6 +49,19 @@ ${
     { logs: kept },
   )}</td></tr>`
 }`
+}
+
+/** Shortens what was observed, and keeps how long the wait took. */
+function seenInPass({ observed = '' }: StepReport, expected: string, { t, translate, messageOf }: Words): string {
+  const shortened = (text: string): string => shortSeen(expected, readable(text), t('as-expected'))
+  const { id, values: { seen, number } = {} } = messageOf(observed, 'reason') ?? {}
+  if (id !== 'reason.observed-after' || typeof seen !== 'object') return shortened(observed)
+  const short = shortened(seen.text)
+  return translate(observedAfter(short === seen.text ? seen : { text: short }, Number(number)))
+}
+
+function readable(observed: string): string {
+  return unquoted(withoutPatterns(observed))
 }
 
 /** Of what was seen as expected only that is told again which the expectation left open. */

@@ -7,6 +7,7 @@ import { precise } from '../say.ts'
 import { spreadsOf } from '../spread.ts'
 import { sayNoLimit } from '../verdict/scope.ts'
 import { bytes, known, momentIn, sayShortfall, scenarioLabel, sign, table, type Book, type Words } from './book.ts'
+import { severityPhrase } from './phrases.ts'
 import { countingIn, type Attempt } from './runs.ts'
 import { shortfallOf } from './verdict.ts'
 
@@ -15,55 +16,58 @@ export function results(book: Book, words: Words): Markup {
   return html`${attempts(book, words)}${spread(book, words)}`
 }
 
-function spread({ runs }: Book, { t, told }: Words): Markup | false {
+function spread({ runs }: Book, { t, translate }: Words): Markup | false {
   const repeated = spreadsOf(runs.flatMap(({ concluded }) => concluded ?? [])).filter(({ runs }) => runs > 1)
   return (
     repeated.length > 0 &&
-    html`<h3>${t('Time without service over several runs')}</h3>${table(
+    html`<h3>${t('time-without-service-over-several-runs')}</h3>${table(
       'plain',
       [
-        [t('Fault'), 46],
-        [t('Runs'), 9],
-        [t('Shortest'), 15],
-        [t('Median'), 15],
-        [t('Longest'), 15],
+        [t('fault'), 46],
+        [t('runs'), 9],
+        [t('shortest'), 15],
+        [t('median'), 15],
+        [t('longest'), 15],
       ],
       repeated.map(
         ({ title, runs, minMs, medianMs, maxMs, errorMs }) =>
-          html`<tr><td>${told(title)}</td><td>${runs}</td><td>${precise(minMs)}</td><td>${precise(medianMs)}</td><td>${precise(maxMs)}<small>± ${precise(errorMs)}</small></td></tr>`,
+          html`<tr><td>${translate(title)}</td><td>${runs}</td><td>${precise(minMs)}</td><td>${precise(medianMs)}</td><td>${precise(maxMs)}<small>± ${precise(errorMs)}</small></td></tr>`,
       ),
     )}`
   )
 }
 
 function attempts({ tested }: Book, words: Words): Markup {
-  const { t, told } = words
+  const { t, translate } = words
   const line = ({ run, scenario, replaced }: Attempt): Markup => {
     const longest = scenario.outages.toSorted((a, b) => b.ms - a.ms)[0]
     const shortfall = scenario.ending === 'pass' ? '' : sayShortfall(shortfallOf(scenario), words)
     return html`<td>${run.label}<small>${sayDate(new Date(Date.parse(run.report.startedAt) + scenario.from).toISOString())}</small></td>
-<td>${sign(scenario.ending, told(endingWords[scenario.ending]))}${replaced && html`<small>${t('{run} counts in its place:', { run: replaced.by })} ${replaced.reason ?? t('only the host had spoiled it')}</small>`}${shortfall && html`<small>${shortfall}</small>`}</td>
-<td>${longest ? html`${longest.ms === 0 ? t('none seen') : precise(longest.ms)} ± ${precise(longest.errorMs)}${longest.boundMs !== undefined && html`<small>${t('{limit} allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
+<td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}${replaced && html`<small>${t('counts-in-its-place', { run: replaced.by })} ${replaced.reason ?? t('only-host-had-spoiled')}</small>`}${shortfall && html`<small>${shortfall}</small>`}</td>
+<td>${longest ? html`${longest.ms === 0 ? t('none-seen') : precise(longest.ms)} ± ${precise(longest.errorMs)}${longest.boundMs !== undefined && html`<small>${t('limit-allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
   }
   return table(
     'attempts',
     [
       ['', 5],
-      [t('Scenario'), 36],
-      [t('Run'), 14],
-      [t('Result'), 28],
-      [t('Longest time without service'), 17],
+      [t('scenario'), 36],
+      [t('run'), 14],
+      [t('result'), 28],
+      [t('longest-time-without-service'), 17],
     ],
     tested.flatMap(({ id, title, attempts }, index) =>
       attempts.map(
         (attempt, at) =>
-          html`<tr class="${at > 0 && 'again'}"><td>${at === 0 && html`<a href="#scenario-${index + 1}">${scenarioLabel(index)}</a>`}</td><td>${at === 0 && html`${told(title)}<small class="mono">${id}</small>`}</td>${line(attempt)}</tr>`,
+          html`<tr class="${at > 0 && 'again'}"><td>${at === 0 && html`<a href="#scenario-${index + 1}">${scenarioLabel(index)}</a>`}</td><td>${at === 0 && html`${translate(title)}<small class="mono">${id}</small>`}</td>${line(attempt)}</tr>`,
       ),
     ),
   )
 }
 
-export function deviations({ details, tested, runs, verdict: { scope } }: Book, { t, told, found }: Words): Markup {
+export function deviations(
+  { details, tested, runs, verdict: { scope } }: Book,
+  { t, translate, translateReason }: Words,
+): Markup {
   const skipped = tested.filter(({ decisive }) => decisive.scenario.ending === 'skipped')
   const leftOut = [...new Map(runs.flatMap(({ report }) => report.leftOut).map(one => [one.id, one])).values()].filter(
     ({ id }) => !tested.some(one => one.id === id),
@@ -77,35 +81,36 @@ export function deviations({ details, tested, runs, verdict: { scope } }: Book, 
     ...runs.flatMap(({ label, report }) => [
       ...report.planted.map(
         ({ name, what }) =>
-          html`<tr><td>${t('Defect planted on purpose')}: ${name} (${label})</td><td>${what}</td><td></td></tr>`,
+          html`<tr><td>${t('defect-planted-on-purpose')}: ${name} (${label})</td><td>${what}</td><td></td></tr>`,
       ),
       ...report.without.map(
-        check => html`<tr><td>${t('Check taken out on purpose')}: ${check} (${label})</td><td></td><td></td></tr>`,
+        check => html`<tr><td>${t('check-taken-out-on-purpose')}: ${check} (${label})</td><td></td><td></td></tr>`,
       ),
     ]),
     ...skipped.map(
       ({ title, decisive: { scenario } }) =>
-        html`<tr><td>${t('Not tested')}: ${told(title)}</td><td>${found(scenario.why)}</td><td>${known(undefined)}</td></tr>`,
+        html`<tr><td>${t('not-tested')}: ${translate(title)}</td><td>${translateReason(scenario.why)}</td><td>${known(undefined)}</td></tr>`,
     ),
     ...[...new Map(unseen.map(one => [one.statement, one])).values()].map(
       ({ statement, why }) =>
-        html`<tr><td>${t('Not checked')}: ${told(statement)}</td><td>${found(why)}</td><td>${known(undefined)}</td></tr>`,
+        html`<tr><td>${t('not-checked')}: ${translate(statement)}</td><td>${translateReason(why)}</td><td>${known(undefined)}</td></tr>`,
     ),
     ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(
-      caveat => html`<tr><td>${t('Weaker evidence')}</td><td>${found(caveat)}</td><td>${known(undefined)}</td></tr>`,
+      caveat =>
+        html`<tr><td>${t('weaker-evidence')}</td><td>${translateReason(caveat)}</td><td>${known(undefined)}</td></tr>`,
     ),
     ...[...Map.groupBy(leftOut, ({ why }) => why)].map(
       ([why, those]) =>
-        html`<tr><td>${t('Not part of these runs')}: ${those.map(({ id }) => id).join(', ')}</td><td>${found(why)}</td><td>${known(undefined)}</td></tr>`,
+        html`<tr><td>${t('not-part-of-these-runs')}: ${those.map(({ id }) => id).join(', ')}</td><td>${translateReason(why)}</td><td>${known(undefined)}</td></tr>`,
     ),
   ]
-  if (rows.length === 0) return html`<p>${t('None is known.')}</p>${known(undefined)}`
+  if (rows.length === 0) return html`<p>${t('none-known')}</p>${known(undefined)}`
   return table(
     'plain',
     [
-      [t('Deviation'), 45],
-      [t('Reason'), 35],
-      [t('Agreed by'), 20],
+      [t('deviation'), 45],
+      [t('reason'), 35],
+      [t('agreed'), 20],
     ],
     rows,
   )
@@ -120,30 +125,30 @@ export function reservations({ reservations, runs }: Book, { t }: Words): Markup
     'reservations',
     [
       ['', 4],
-      [t('Reservation'), 45],
-      [t('Severity'), 15],
-      [t('Mended by'), 19],
-      [t('Until'), 17],
+      [t('reservation'), 45],
+      [t('severity'), 15],
+      [t('fixed'), 19],
+      [t('until'), 17],
     ],
     [
       ...sorted.map(({ text, who, run, t: at, severity, owner, due, closed }, index) => {
         const of = runs.find(({ label }) => label === run)
-        return html`<tr><td>${index + 1}</td><td class="told">${text}<small>${[who, ...(of ? [`${of.label} ${momentIn(of, at ?? 0)}`] : [])].filter(Boolean).join(', ')}</small>${closed && html`<small>${sign('pass', t('Closed:'))} ${closed}</small>`}</td><td>${t(severity)}</td><td>${known(owner)}</td><td>${known(due)}</td></tr>`
+        return html`<tr><td>${index + 1}</td><td class="told">${text}<small>${[who, ...(of ? [`${of.label} ${momentIn(of, at ?? 0)}`] : [])].filter(Boolean).join(', ')}</small>${closed && html`<small>${sign('pass', t('closed'))} ${closed}</small>`}</td><td>${t(severityPhrase[severity])}</td><td>${known(owner)}</td><td>${known(due)}</td></tr>`
       }),
       ...Array.from({ length: emptyRows }, () => empty),
     ],
-  )}<p>${t('Blocking: to be mended before the cluster is accepted. Before go-live: before customers use it. Minor: some day.')}</p>`
+  )}<p>${t('blocking-to-be-fixed-before-cluster')}</p>`
 }
 
 export function evidence({ evidence }: Book, { t }: Words): Markup {
-  return html`<p>${t('Every file of the runs, below the folder of its run. Allure reports are left out, since they are made anew from these files.')}</p>
+  return html`<p>${t('every-file-of-runs-below-folder')}</p>
 ${evidence.map(
   ({ path, files }) =>
     html`<h3 class="mono">${path}</h3>${table(
       'files',
       [
-        [t('File'), 40],
-        [t('Size'), 11],
+        [t('file'), 40],
+        [t('size'), 11],
         ['SHA-256', 49],
       ],
       files.map(file => html`<tr><td>${file.path}</td><td>${bytes(file.bytes)}</td><td>${file.sha256}</td></tr>`),

@@ -117,13 +117,13 @@ const kindOf = {
 } as const
 
 const reasons: Partial<Record<ScenarioReport['ending'], Phrase>> = {
-  interrupted: 'It was stopped before its end.',
-  unfit: 'It could not begin: the cluster was not healthy, or could not be reached.',
-  skipped: 'This cluster lacks something that it needs.',
+  interrupted: 'it-was-stopped-before-its-end',
+  unfit: 'it-could-not-begin-cluster',
+  skipped: 'this-cluster-lacks-something',
 }
 
 export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioReport): Shortfall {
-  const early = endedEarly === undefined ? undefined : 'It ended early.'
+  const early = endedEarly === undefined ? undefined : 'it-ended-early'
   const reason = reasons[ending] ?? (ending === 'inconclusive' ? early : undefined)
   if (reason) return { causes, promises: [], reason }
   // A failed heal must not hide the checks that failed beside it.
@@ -131,7 +131,7 @@ export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioRepo
   const open = checks.filter(({ verdict, undecided }) => verdict === wanted && undecided === undefined)
   if (open.length > 0) return { causes, promises: open.map(({ name, statement }) => statement || name), reason: early }
   const isLate = checks.some(({ undecided }) => undecided === 'late host')
-  return { causes, promises: [], ...(isLate && { reason: 'The host of the tests was too busy to measure.' }) }
+  return { causes, promises: [], ...(isLate && { reason: 'host-of-tests-was-too-busy' }) }
 }
 
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */

@@ -1,5 +1,6 @@
 // The report's own words and signs: an outcome is told by a word and a shape, colour only repeats it.
 import type { Outcome } from '../../harness/history.ts'
+import { message } from '../../harness/message.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import type { Reason } from '../model.ts'
 import type { Ending } from '../run-file.ts'
@@ -9,25 +10,25 @@ import { html, type Markup } from './markup.ts'
 export type Tone = Ending | Outcome | 'none'
 
 export const endingWords: Record<Ending, string> = {
-  pass: 'Passed',
-  fail: 'Failed',
-  inconclusive: 'Inconclusive',
-  skipped: 'Skipped',
-  unfit: 'Not started',
-  unhealed: 'Not healed',
-  interrupted: 'Interrupted',
+  pass: message('result.passed', 'Passed'),
+  fail: message('result.failed', 'Failed'),
+  inconclusive: message('result.inconclusive', 'Inconclusive'),
+  skipped: message('result.skipped', 'Skipped'),
+  unfit: message('result.not-started', 'Not started'),
+  unhealed: message('result.not-healed', 'Not healed'),
+  interrupted: message('result.interrupted', 'Interrupted'),
 }
 export const checkWords: Record<Outcome | 'none', string> = {
-  pass: 'Held',
-  fail: 'Broken',
-  unknown: 'Not known',
-  none: 'Not run',
+  pass: message('result.held', 'Held'),
+  fail: message('result.broken', 'Broken'),
+  unknown: message('result.not-known', 'Not known'),
+  none: message('result.not-run', 'Not run'),
 }
 export const rowWords: Record<Outcome | 'none', string> = {
-  pass: 'Proven',
-  fail: 'Failed',
-  unknown: 'Inconclusive',
-  none: 'Not run',
+  pass: message('result.proven', 'Proven'),
+  fail: message('result.failed', 'Failed'),
+  unknown: message('result.inconclusive', 'Inconclusive'),
+  none: message('result.not-run', 'Not run'),
 }
 
 export const icons = html`<svg width="0" height="0" class="icons" aria-hidden="true"><defs>

@@ -130,9 +130,11 @@ test('only those with the address are let in, and only the presenter may change 
   expect(await post('stop', { ...bearing(board.presenter), Origin: 'https://proxy.example' })).toBe(204)
   expect(stop).toHaveBeenCalledOnce()
   const page = await fetch(at)
-  const [, inline] = /<script>([^]*?)<\/script>/.exec(await page.text()) ?? []
+  const html = await page.text()
+  const [, inline] = /<script>([^]*?)<\/script>/.exec(html) ?? []
+  const [, importMap] = /<script type="importmap">([^]*?)<\/script>/.exec(html) ?? []
   expect(page.headers.get('content-security-policy')).toContain(
-    `default-src 'none'; script-src 'self' '${hashOf(inline ?? '')}';`,
+    `default-src 'none'; script-src 'self' '${hashOf(inline ?? '')}' '${hashOf(importMap ?? '')}';`,
   )
   expect(page.headers.get('referrer-policy')).toBe('no-referrer')
 })
@@ -221,5 +223,5 @@ test('every phrase that is there to be translated is said', () => {
   const page = ['board', 'cluster', 'controls', 'dialogs', 'evidence', 'figures', 'notes', 'result', 'story']
     .map(name => readFileSync(join(folder, `${name}.js`), 'utf8'))
     .join('')
-  expect(phrases.filter(phrase => !page.includes(phrase))).toEqual([])
+  expect(Object.keys(phrases.english).filter(key => !page.includes(`'${key}'`))).toEqual([])
 })

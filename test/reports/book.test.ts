@@ -4,14 +4,13 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { acceptanceRows, acceptedSystems, requirementsOf } from '../../app/catalogue/coverage.ts'
-import { severities, type HistoryEvent, type Outcome } from '../../harness/history.ts'
+import type { HistoryEvent, Outcome } from '../../harness/history.ts'
 import type { Style } from '../../harness/presentation.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
 import { bookOf, writtenBook, type Asked } from '../../reports/book/index.ts'
 import { detailsSchema, exampleDetails, type Details } from '../../reports/book/details.ts'
-import { phrases } from '../../reports/book/phrases.ts'
+import { phrases, severityPhrase } from '../../reports/book/phrases.ts'
 import type { Glossary } from '../../reports/glossary.ts'
-import { checkWords, endingWords, rowWords } from '../../reports/html/words.ts'
 import type { Ending, RunFile } from '../../reports/run-file.ts'
 import { begin, ended, fault, glossary, run, steps, temporaryFolder, verdict } from './literal.ts'
 
@@ -265,16 +264,13 @@ test('the example has every key, and is valid', () => {
 })
 
 test('the words to translate are those that the book has', () => {
-  const words = [endingWords, checkWords, rowWords].flatMap(words => Object.values(words))
-  expect(words.filter(word => !(phrases as readonly string[]).includes(word))).toEqual([])
   const folder = join(import.meta.dirname, '../../reports/book')
   const sources = globSync('*.ts', { cwd: folder })
     .filter(file => file !== 'phrases.ts')
     .map(file => readFileSync(join(folder, file), 'utf8'))
     .join('')
-  const said = new Set<string>([...words, ...severities, ...styles])
-  expect(phrases.filter(phrase => !said.has(phrase) && !sources.includes(`'${phrase}'`))).toEqual([])
-  expect(new Set(phrases).size).toBe(phrases.length)
+  const said = new Set<string>([...Object.values(severityPhrase), ...styles])
+  expect(Object.keys(phrases.english).filter(key => !said.has(key) && !sources.includes(`'${key}'`))).toEqual([])
 })
 
 const styles: Style[] = ['active', 'standby', 'down', 'good', 'warning', 'bad']

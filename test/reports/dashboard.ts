@@ -6,7 +6,6 @@ import { Feed } from '../../reports/board/feed.ts'
 import { Follower } from '../../reports/board/follow.ts'
 import { Tape } from '../../reports/board/page/tape.js'
 import type { Glossary } from '../../reports/glossary.ts'
-import { telling, translation } from '../../reports/language/language.ts'
 
 /** `remarks` are put on record after the run has been shown to its end. */
 export async function replayed(runDir: string, glossary: Glossary, remarks: NewEvent[] = []): Promise<Tape> {
@@ -17,7 +16,7 @@ export async function replayed(runDir: string, glossary: Glossary, remarks: NewE
       feed,
       glossary,
       measured: { outages: () => [], made: () => [] },
-      words: { t: translation('en'), ...telling('en') },
+      language: 'en',
     },
   )
   await follower.close()

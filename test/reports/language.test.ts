@@ -1,157 +1,134 @@
-// Every catalogue has all that board and book say, and nothing that nobody says any more.
-import { globSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
+// Messages are translated by id, whatever their English says. Wrong translations fail here; missing ones do not.
 import { describe, expect, test } from 'vitest'
-import { catalogue as scenarios } from '../../app/catalogue/catalogue.ts'
-import { acceptanceRows } from '../../app/catalogue/coverage.ts'
-import { rehearse } from '../../app/catalogue/rehearse.ts'
-import { twins } from '../../app/targets/twins.ts'
-import { faultKinds, systems } from '../../harness/systems/index.ts'
-import { checkWords, endingWords, rowWords } from '../../reports/html/words.ts'
-import { catalogueOf, languages, telling, toldByRuns, translation } from '../../reports/language/language.ts'
+import type { HistoryEvent } from '../../harness/history.ts'
+import type { Message } from '../../harness/message.ts'
+import { catalogueOf, languages } from '../../reports/language/language.ts'
+import { oldTexts } from '../../reports/language/old-texts.ts'
+import { Translator } from '../../reports/language/translator.ts'
+import { catalogueProblems, messagesIn, sourceMessages, sourceProblems } from '../../scripts/source-messages.ts'
+import { glossary } from './literal.ts'
 
-const root = resolve(import.meta.dirname, '../..')
+const source = await sourceMessages()
 
-async function ownWords(): Promise<string[]> {
-  const files = globSync('reports/*/phrases.ts', { cwd: root })
-  const lists = await Promise.all(
-    files.map(file => import(pathToFileURL(join(root, file)).href) as Promise<{ phrases: readonly string[] }>),
-  )
-  return lists.flatMap(({ phrases }) => phrases)
-}
-
-const shown = new Set([
-  ...(await scenarios()).map(({ title }) => title),
-  ...Object.keys(systems).flatMap(system => acceptanceRows(system).map(({ statement }) => statement)),
-  ...Object.values(systems).flatMap(({ checks }) => checks.map(({ statement }) => statement)),
-  ...Object.values(faultKinds).flatMap(({ what, details }) => [what, ...(details ? [details] : [])]),
-  ...Object.values(systems).flatMap(({ allWrites, legend }) => [
-    ...allWrites.map(({ thing }) => `${thing}s`),
-    ...Object.values(legend),
-  ]),
-  ...[endingWords, checkWords, rowWords].flatMap(words => Object.values(words)),
-  ...(await ownWords()),
-])
-
-/** Titles of all steps and faults, with the names that the twins have; and what is expected. */
-const told = new Set<string>()
-const expected = new Set<string>()
-for (const scenario of await scenarios()) {
-  const twin = Object.values(twins).find(({ system }) => system === scenario.system)
-  if (!twin) continue
-  await rehearse(twin.described(), scenario, rehearsed => {
-    if ('title' in rehearsed) told.add(rehearsed.title)
-    if (rehearsed.does === 'fault') told.add(rehearsed.fault.title)
-    if (rehearsed.does === 'expect') expected.add(rehearsed.expected)
-  })
-}
-
-/** Pages of the products, which they call so in every language. */
-const ownNames = [
-  'Network',
-  'Security, Certificates',
-  'Smart Licensing, Licenses',
-  'Smart Licensing, Product Instances',
-  'Synchronization',
-  'Synchronization, Schedules',
-  'System Health',
-]
-
-/** What no rehearsal has: it depends on the cluster. */
-const seldom = [
-  'a record asked for now is acknowledged',
-  'answers from {node}',
-  '{Nodes} stay away for {time}',
-  '{Step} (not watched)',
-]
-
-const sources = globSync('{app,harness,scenarios}/**/*.ts', { cwd: root })
-  .map(file => readFileSync(join(root, file), 'utf8'))
-  .join('\n')
-
-/** Whether some title has these words around its names, or the code does. */
-function isTold(text: string): boolean {
-  if (seldom.includes(text)) return true
-  const parts = text.split(/\{\w+\}/)
-  const pattern = new RegExp(parts.map(part => RegExp.escape(part)).join('.+'))
-  return [...told, ...expected].some(title => pattern.test(title)) || parts.every(part => sources.includes(part))
-}
-
-/** Words that are the same in both languages. */
-const sameAsEnglish: Record<string, string[]> = {
-  zh: [],
-  fr: [
-    'Classification',
-    'Conditions',
-    'Date',
-    'Document',
-    'Signature',
-    'Signatures',
-    'Site',
-    'Versions',
-    'clients',
-    'pause',
-    'service',
-    'verdict',
-    'zones',
-  ],
-  it: ['Backup', 'File', 'Scenario', 'standby', '{what}: {more}'],
-}
-
-const placeholders = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g))].sort()
+test('every message is valid ICU, and every id has one English text', () => {
+  expect(sourceProblems(source)).toEqual([])
+})
 
 describe.each(languages.filter(language => language !== 'en'))('the catalogue %s', language => {
-  const catalogue = catalogueOf(language)
-  const entries = Object.entries(catalogue)
-
-  test('lacks nothing', () => {
-    expect([...shown].filter(text => !catalogue[text])).toEqual([])
+  test('is valid ICU, and uses only the values of its messages', () => {
+    expect(catalogueProblems(catalogueOf(language), source)).toEqual([])
   })
 
-  test('has the titles of all steps and faults', () => {
-    const { told: tell } = telling(language)
-    expect([...told].filter(title => tell(title) === title).toSorted()).toEqual(ownNames)
-  })
-
-  test('has nothing that is shown nowhere', () => {
-    const ofRuns = catalogueOf(language, toldByRuns)
-    expect(Object.keys(catalogue).filter(text => !shown.has(text) && !(text in ofRuns && isTold(text)))).toEqual([])
-  })
-
-  test('keeps the places of values', () => {
-    expect(entries.filter(([text, own]) => `${placeholders(text)}` !== `${placeholders(own)}`)).toEqual([])
-  })
-
-  test('is no English', () => {
-    const same = entries.filter(([text, own]) => text === own).map(([text]) => text)
-    expect(same.filter(text => !sameAsEnglish[language]?.includes(text))).toEqual([])
-  })
-
-  test('has each text once, one a line, sorted by the English', () => {
-    const files = globSync(`reports/language/${language}/*.json`, { cwd: root })
-    const texts = files.flatMap(file => {
-      const text = readFileSync(join(root, file), 'utf8')
-      const own = Object.entries(JSON.parse(text) as Record<string, string>)
-      const sorted = Object.fromEntries(own.toSorted(([a], [b]) => (a < b ? -1 : 1)))
-      expect(text, file).toBe(`${JSON.stringify(sorted, null, 2)}\n`)
-      return own
-    })
-    expect(texts.length).toBe(entries.length)
+  test('keeps what old histories need', () => {
+    const catalogue = catalogueOf(language)
+    expect([...oldTexts.values()].filter(id => !catalogue.has(id))).toEqual([])
   })
 })
 
-test('what no catalogue has is shown in English, with its values', () => {
-  expect(translation('fr')('{who} wrote constructor', { who: 'Ann' })).toBe('Ann wrote constructor')
-  expect(translation('it')('constructor')).toBe('constructor')
-  expect(translation('en')('Passed')).toBe('Passed')
+describe('mistakes are found', () => {
+  const stop = { id: 'step.stop', english: 'stop {node}' }
+
+  test('in the source', () => {
+    expect(sourceProblems([stop, stop, { ...stop, english: 'halt {node}' }, { id: 'step.go', english: '{' }])).toEqual([
+      'step.stop has several English texts: "stop {node}", "halt {node}"',
+      'step.go is not valid ICU: EXPECT_ARGUMENT_CLOSING_BRACE',
+    ])
+  })
+
+  test.each([
+    ['arrêter {node}', []],
+    ['arrêter', []],
+    ['arrêter {node', ['step.stop is not valid ICU: EXPECT_ARGUMENT_CLOSING_BRACE']],
+    ['arrêter {noeud}', ['step.stop has no value for {noeud}']],
+    ['{node, select, other {arrêter {name}}}', ['step.stop has no value for {name}']],
+  ])('in the translation "%s"', (template, problems) => {
+    expect(catalogueProblems(new Map([[stop.id, template]]), [stop])).toEqual(problems)
+  })
+
+  test('in a call that cannot be extracted', () => {
+    expect(messagesIn(`message(\n  'step.link',\n  "{node}'s link",\n  { node })`)).toEqual([
+      { id: 'step.link', english: "{node}'s link" },
+    ])
+    expect(() => messagesIn("message('step.stop', `stop ${node}`)")).toThrow('needs its id and its English as string')
+  })
 })
 
-test('names and figures keep their places, and what has several words is told as well', () => {
-  const { told: tell } = telling('fr')
-  expect(tell('power off {node}')).toBe('couper l’alimentation de {node}')
-  expect(tell('accounts are acknowledged by the other server')).toBe('les comptes sont confirmés par l’autre serveur')
-  // A node may be called as something else is.
-  expect(tell('power off primary')).toBe('couper l’alimentation de primary')
-  expect(tell('nobody has ever told this')).toBe('nobody has ever told this')
+const step = (...messages: Message[]): HistoryEvent => ({
+  t: 1,
+  type: 'step',
+  step: 'a#1',
+  phase: 'begin',
+  title: '',
+  ...(messages.length > 0 && { messages }),
+})
+
+describe('a history with ids', () => {
+  const catalogue = new Map([
+    ['fault.power-off', 'éteindre {node}'],
+    ['reason.failed', '{count, plural, one {# échec} other {# échecs}} : {why}'],
+    ['reason.silent', 'pas de réponse'],
+    ['scenario.any/loss', 'Perte du primaire'],
+  ])
+  const knowing = (...events: HistoryEvent[]): Translator => {
+    const translator = new Translator('fr', glossary, catalogue)
+    translator.learn('run', events)
+    return translator
+  }
+  const failed = (why: { id?: string; text: string }): Message => ({
+    id: 'reason.failed',
+    text: `2 failed: ${why.text}`,
+    values: { count: 2, why },
+  })
+
+  test('is translated whatever its English was, and values stay data', () => {
+    const { translate } = knowing(
+      step({ id: 'fault.power-off', text: "pull the plug of {a}'<b>", values: { node: "{a}'<b>" } }),
+      { t: 0, type: 'scenario', scenario: 'any/loss', phase: 'begin', title: 'An older title' },
+    )
+    expect(translate("pull the plug of {a}'<b>")).toBe("éteindre {a}'<b>")
+    expect(translate('An older title')).toBe('Perte du primaire')
+  })
+
+  test('is never matched against the old patterns', () => {
+    expect(knowing(step({ id: 'step.other', text: 'other' })).translate('power off db-9')).toBe('power off db-9')
+  })
+
+  test.each([
+    [{ id: 'reason.silent', text: 'nobody answered' }, '2 échecs : pas de réponse'],
+    [{ text: 'ECONNRESET' }, '2 échecs : ECONNRESET'],
+    [{ text: 'the disk is full' }, '2 failed: the disk is full'],
+    [{ id: 'reason.untranslated', text: 'late' }, '2 failed: late'],
+  ])('has a reason translated whole or not at all: %o', (why, shown) => {
+    expect(knowing(step(failed(why))).translateReason(failed(why).text)).toBe(shown)
+  })
+
+  test('stays English if it lacks a value that the translation needs', () => {
+    const older = { id: 'fault.power-off', text: 'switch off db-1', values: { host: 'db-1' } }
+    expect(knowing(step(older)).translate(older.text)).toBe(older.text)
+  })
+
+  test("a report's phrase without a translation is English", () => {
+    const t = knowing().phrases({ prefix: 'report', english: { wrote: '{who} wrote' } })
+    expect(t('wrote', { who: 'Ann' })).toBe('Ann wrote')
+  })
+})
+
+describe('a history without ids', () => {
+  const translator = new Translator('fr', glossary)
+  translator.learn('run', [step()])
+
+  test.each([
+    ['power off db-9', 'couper l’alimentation de db-9'],
+    ['power off primary', 'couper l’alimentation de primary'],
+    ['accounts are acknowledged by the other server', 'les comptes sont confirmés par l’autre serveur'],
+    ['nobody has ever said this', 'nobody has ever said this'],
+    ['constructor', 'constructor'],
+  ])('has the title "%s" recognized by its old English', (text, shown) => {
+    expect(translator.translate(text)).toBe(shown)
+  })
+
+  test('has a reason translated whole or not at all', () => {
+    expect(translator.translateReason('all of it is there (after 12 ms)')).toMatch(/^tout .*\(après 12\sms\)$/)
+    expect(translator.translateReason('some other words (after 12 ms)')).toBe('some other words (after 12 ms)')
+  })
 })

@@ -42,7 +42,7 @@ void follow(
     if (state === 'lost' && page.clock.lasts) page.clock.hear({ t: page.clock.nowT, lasts: false })
     write(
       byId('link'),
-      state === 'connected' || page.tape.at(Infinity).end ? '' : state === 'lost' ? say('no connection') : (why ?? ''),
+      state === 'connected' || page.tape.at(Infinity).end ? '' : state === 'lost' ? say('no-connection') : (why ?? ''),
     )
   },
 )
@@ -59,7 +59,7 @@ function draw() {
   const moment = tape.at(clock.t)
   const { run, scenario } = moment
   write(byId('target'), run?.name ?? '')
-  write(byId('twin'), run === undefined ? '' : run.twin ? say('a twin in containers') : say('the real cluster'))
+  write(byId('twin'), run === undefined ? '' : run.twin ? say('twin-in-containers') : say('real-cluster'))
   write(byId('scenario'), scenario?.title ?? '')
   write(byId('date'), run ? sayDate(run.startedAt) : '')
   write(byId('clock'), sayClock(moment.nowT))

@@ -108,16 +108,16 @@ const middle = (index, count) => (count === 0 || index < 0 ? 50 : ((index + 0.5)
 
 /** What a fault made of its node, for people. */
 const effectWords = /** @type {const} */ ({
-  off: 'no power',
+  off: 'no-power',
   frozen: 'frozen',
-  'cut-off': 'cut off',
-  'cut-apart': 'cut off from the others',
-  blips: 'cut off for moments',
+  'cut-off': 'cut-off',
+  'cut-apart': 'cut-off-from-others',
+  blips: 'cut-off-for-moments',
   stopped: 'stopped',
-  upgraded: 'is being upgraded',
-  restarted: 'broken, restarts',
+  upgraded: 'being-upgraded',
+  restarted: 'broken-restarts',
   hurt: 'hurt',
-  unharmed: 'at work on it',
+  unharmed: 'at-work',
 })
 
 /** With these a node can do something, and its own word says what. */
@@ -152,7 +152,7 @@ function doorCard({ name, silent, stalled, excused, text }) {
     svg('path', { class: 'flat' }),
   )
   pulse.dataset.door = name
-  const state = silent ? say('no answer') : stalled ? say('writes stall') : text
+  const state = silent ? say('no-answer') : stalled ? say('writes-stall') : text
   const card = element('article.door', element('h3', name), pulse, element('p.state', state))
   card.classList.add(silent ? (excused ? 'excused' : 'silent') : stalled ? 'stalled' : 'answers')
   return card

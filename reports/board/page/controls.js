@@ -95,10 +95,10 @@ export function drawControls({ clock, tape, presents }) {
   write(byId('speed'), live ? say('live') : `×${clock.speed}`)
   for (const id of ['slower', 'faster']) byId(id).hidden = live
   byId('live').hidden = !lasts || live
-  write(byId('live'), say('back to now'))
+  write(byId('live'), say('back-to-now'))
   write(byId('remark'), say('remark'))
-  write(byId('go-on'), say('go on'))
-  write(byId('stop'), say('stop the run'))
+  write(byId('go-on'), say('go'))
+  write(byId('stop'), say('stop-run'))
   byId('go-on').hidden = !presents || !lasts || !live || moment.pause === undefined
   byId('stop').hidden = !presents || !lasts
   const scale = Math.round(nowT / 1000)

@@ -23,15 +23,15 @@ function button(text, act) {
 
 export function showHelp() {
   const keys = [
-    [say('space'), say('play or hold')],
-    ['← →', say('5 s back or on')],
-    ['↑ ↓', say('quicker or slower')],
-    ['N  P', say('next or previous fault')],
-    ['End', say('to the end, or to now')],
-    ['F', say('whole screen')],
-    ['L', say('for a light or a dark room')],
-    ['R', say('a remark for the record')],
-    ['G', say('go on after a pause')],
+    [say('space'), say('play-or-hold')],
+    ['← →', say('5-s-back')],
+    ['↑ ↓', say('quicker-or-slower')],
+    ['N  P', say('next-or-previous-fault')],
+    ['End', say('to-end-or-to-now')],
+    ['F', say('full-screen')],
+    ['L', say('for-light-or-dark-room')],
+    ['R', say('remark-for-record')],
+    ['G', say('go-on-after-pause')],
   ]
   open(
     say('keys'),
@@ -41,14 +41,8 @@ export function showHelp() {
 
 export function askToStop() {
   const wrong = complaint()
-  const window = open(
-    say('stop the run'),
-    element('p', say('What was done to the cluster is undone first. The run then proves nothing.')),
-    wrong,
-  )
-  window
-    .querySelector('.buttons')
-    ?.prepend(button(say('stop the run'), () => closeAfter(post('run/stop'), window, wrong)))
+  const window = open(say('stop-run'), element('p', say('what-was-done-to-cluster-undone')), wrong)
+  window.querySelector('.buttons')?.prepend(button(say('stop-run'), () => closeAfter(post('run/stop'), window, wrong)))
 }
 
 function complaint() {
@@ -67,29 +61,29 @@ function closeAfter(sent, window, wrong) {
 
 /** @param {number} t the moment that its author looks at */
 export function writeRemark(t) {
-  const who = field('input', say('your name'), { maxLength: 80, value: sessionStorage.getItem('haywire-name') ?? '' })
-  const text = field('textarea', say('what you saw, or what has to be mended'), { maxLength: 1000, rows: 4 })
+  const who = field('input', say('your-name'), { maxLength: 80, value: sessionStorage.getItem('haywire-name') ?? '' })
+  const text = field('textarea', say('what-you-saw-or-what'), { maxLength: 1000, rows: 4 })
   const severity = /** @type {HTMLSelectElement} */ (
     element(
       'select',
       ...[
-        ['', say('seen, without reservation')],
-        ['blocking', say('reservation: before the cluster is accepted')],
-        ['before go-live', say('reservation: before it goes live')],
-        ['minor', say('reservation: some day')],
+        ['', say('seen-without-reservation')],
+        ['blocking', say('reservation-before-cluster-accepted')],
+        ['before go-live', say('reservation-before-it-goes-live')],
+        ['minor', say('reservation-some-day')],
       ].map(([value = '', words = '']) => new Option(words, value)),
     )
   )
   const wrong = complaint()
   const window = open(
-    say('a remark for the record'),
+    say('remark-for-record'),
     who.label,
-    element('label', say('it is'), severity),
+    element('label', say('severity'), severity),
     text.label,
     wrong,
   )
   window.querySelector('.buttons')?.prepend(
-    button(say('put it on record'), () => {
+    button(say('put-it-on-record'), () => {
       sessionStorage.setItem('haywire-name', who.input.value)
       const remark = {
         t,

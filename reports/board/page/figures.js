@@ -29,11 +29,11 @@ export function outageNow({ nowT: t, outages, faults, silentDoors, silenceCounts
 }
 
 const names = /** @type {const} */ ({
-  lasts: 'no service for',
-  stalled: 'no write acknowledged for',
-  uncounted: 'no answer for',
-  past: 'last time without service',
-  longest: 'longest time without service',
+  lasts: 'no-service',
+  stalled: 'no-write-acknowledged',
+  uncounted: 'no-answer-for',
+  past: 'last-time-without-service',
+  longest: 'longest-time-without-service',
   none: 'service',
 })
 
@@ -48,12 +48,12 @@ export function drawOutage(moment) {
   write(
     byId('outage-limit'),
     state === 'uncounted'
-      ? say('this does not count: no service is promised now')
+      ? say('this-does-not-count-no-service')
       : limitMs === undefined
         ? ''
-        : say(over ? 'longer than the {limit} allowed' : '{limit} allowed', { limit: sayMs(limitMs, 0) }),
+        : say(over ? 'longer-than-allowed' : 'allowed', { limit: sayMs(limitMs, 0) }),
   )
-  write(byId('outage-from'), countedFrom === undefined ? '' : say('counted from when {what}', { what: countedFrom }))
+  write(byId('outage-from'), countedFrom === undefined ? '' : say('counted-from-when', { what: countedFrom }))
   const bar = byId('outage-bar')
   bar.hidden = limitMs === undefined
   fillBar(bar, ms, limitMs ?? 1)
@@ -65,12 +65,12 @@ export function drawMade({ made }) {
     [...made.values()].map(({ thing, acknowledged, refused, unknown, lost }) =>
       element(
         'div.tally',
-        element('h2', say('{what}: {more}', { what: say('made by clients'), more: thing })),
+        element('h2', say('label-and-value', { what: say('made-by-clients'), more: thing })),
         element(
           'dl',
           counted('acknowledged', acknowledged),
           counted('refused', refused),
-          counted('no answer', unknown),
+          counted('no-answer', unknown),
           lost === undefined ? undefined : counted('lost', lost),
         ),
       ),
@@ -78,7 +78,7 @@ export function drawMade({ made }) {
   )
 }
 
-/** @param {'acknowledged' | 'refused' | 'no answer' | 'lost'} what @param {number} count */
+/** @param {'acknowledged' | 'refused' | 'no-answer' | 'lost'} what @param {number} count */
 function counted(what, count) {
   const pair = element('div', element('dt', say(what)), element('dd', sayCount(count)))
   if (what === 'lost') pair.className = count > 0 ? 'lost' : 'kept'

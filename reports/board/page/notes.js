@@ -14,7 +14,8 @@ export function drawNotes(place, moment) {
         t: note.t,
         kind: 'remark',
         text: `${note.who}: ${note.text}`,
-        figure: note.severity === undefined ? '' : say(note.severity),
+        figure:
+          note.severity === undefined ? '' : say(note.severity === 'before go-live' ? 'before-go-live' : note.severity),
       }
     if (note.of === 'step')
       return {
@@ -35,12 +36,12 @@ export function drawNotes(place, moment) {
       text: [...new Set(note.faults.map(({ title }) => title))].join(', '),
       ms: known,
       limitMs: moment.outages.get(note.faults[measured.indexOf(longest)]?.id ?? '')?.limitMs,
-      figure: known === undefined ? '' : known === 0 ? say('no interruption') : sayMs(known),
+      figure: known === undefined ? '' : known === 0 ? say('no-interruption') : sayMs(known),
     }
   })
   redraw(place, lines, () =>
     lines.length === 0
-      ? [element('li.none', say('Nothing was broken yet'))]
+      ? [element('li.none', say('nothing-was-broken-yet'))]
       : lines.map(({ t, kind, text, figure, ms, limitMs }) => {
           const item = element(
             `li.${kind}`,

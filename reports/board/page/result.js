@@ -48,7 +48,7 @@ function promises(verdicts) {
     ...(open.length === 0
       ? []
       : [
-          element('h2', say('Not decided, as the scenario ended early or this computer was too busy')),
+          element('h2', say('not-decided-as-scenario-ended-early')),
           list(open.map(({ statement }) => line('unknown', statement))),
         ]),
   ]

@@ -7,16 +7,16 @@ import { say, sayClock, sayMs } from './words.js'
 
 /** The arc of every scenario: the word on the page, and the question that it answers. */
 const arc = /** @type {const} */ ({
-  steady: ['before', 'Is the cluster healthy before we begin?'],
-  fault: ['fault', 'Now we break something'],
-  observe: ['service', 'Does the service go on?'],
-  heal: ['repair', 'We undo what we did'],
-  settle: ['after', 'Is the cluster whole again?'],
-  judge: ['verdict', 'Were all promises kept?'],
+  steady: ['before', 'cluster-healthy-before-we-begin'],
+  fault: ['fault', 'now-we-break-something'],
+  observe: ['service', 'does-service-go'],
+  heal: ['repair', 'we-undo-what-we-did'],
+  settle: ['after', 'cluster-healthy-again'],
+  judge: ['verdict', 'were-all-checks-kept'],
 })
 const stages = /** @type {(keyof typeof arc)[]} */ (Object.keys(arc))
-const begins = /** @type {const} */ ({ requested: 'it begins', proven: 'in effect, and proven' })
-const ends = /** @type {const} */ ({ healed: 'Undoing: {fault}', 'proven-healed': 'Undone, and proven: {fault}' })
+const begins = /** @type {const} */ ({ requested: 'it-begins', proven: 'in-effect-and-proven' })
+const ends = /** @type {const} */ ({ healed: 'undoing', 'proven-healed': 'undone-and-proven' })
 
 /**
  * @typedef {object} Telling
@@ -63,9 +63,9 @@ function tell(moment, question) {
   const { last, scenario, end, pause, steps, nowT } = moment
   if (pause) return tellPause(pause, moment)
   if (end) return tellRun(end, moment)
-  if (!scenario) return { question: say('The run begins'), sentence: say('We wait until the cluster is healthy') }
-  if (scenario.phase === 'end') return { question: say('Were all promises kept?'), ...tellEnd(moment) }
-  if (!last) return { question: say('What we are about to show'), sentence: scenario.title }
+  if (!scenario) return { question: say('run-begins'), sentence: say('we-wait-until-cluster-healthy') }
+  if (scenario.phase === 'end') return { question: say('were-all-checks-kept'), ...tellEnd(moment) }
+  if (!last) return { question: say('what-we-about-to-show'), sentence: scenario.title }
   if (last.of === 'fault') return { question, ...tellFault(last, moment), mood: 'fault' }
   const [step = last] = steps.values()
   const lastsMs = nowT - step.t
@@ -73,13 +73,13 @@ function tell(moment, question) {
     return {
       question,
       // What ought to be true is not yet so while it is looked for.
-      sentence: step.check === undefined ? step.title : say('Checking: {step}', { step: step.title }),
+      sentence: step.check === undefined ? step.title : say('checking', { step: step.title }),
       detail: [
         sayMore(steps.size - 1),
         lastsMs < 1000
           ? ''
           : step.limitMs
-            ? say('{time} so far; we look for up to {limit}', { time: sayMs(lastsMs), limit: sayMs(step.limitMs, 0) })
+            ? say('so-far-we-look-for-up', { time: sayMs(lastsMs), limit: sayMs(step.limitMs, 0) })
             : sayMs(lastsMs),
       ]
         .filter(Boolean)
@@ -91,9 +91,9 @@ function tell(moment, question) {
     sentence: step.title,
     detail:
       outcome === 'pass'
-        ? say('as expected')
+        ? say('as-expected')
         : outcome
-          ? `${say(outcome === 'fail' ? 'not as expected' : 'could not be seen')}: ${observed}`
+          ? `${say(outcome === 'fail' ? 'not-as-expected' : 'could-not-be-seen')}: ${observed}`
           : say('done'),
     mood: outcome,
   }
@@ -111,7 +111,7 @@ function tellFault({ id, phase, title, blow }, { faults }) {
 
 /** @param {number} count */
 function sayMore(count) {
-  return count > 0 ? say('and {count} more at the same time', { count }) : ''
+  return count > 0 ? say('more-at-same-time', { count }) : ''
 }
 
 /** More than that nobody reads from his seat. */
@@ -121,12 +121,12 @@ const mostPromises = 2
 function tellPause({ at, title = '', undoes = '', promised = [], t, limitMs }, { faults, nowT }) {
   const undone = faults.get(undoes)
   return {
-    question: at === 'fault' ? say('The run waits. Next:') : say('The run waits. You have just seen:'),
+    question: at === 'fault' ? say('run-waits-next') : say('run-waits-you-have-just-seen'),
     sentence: title,
     detail: [
-      undone ? say('Next, this is undone: {fault}', { fault: undone.title }) : '',
-      ...promised.slice(0, mostPromises).map(promise => `${say('Promised:')} ${promise}`),
-      limitMs === undefined ? '' : say('it goes on by itself in {time}', { time: sayClock(t + limitMs - nowT) }),
+      undone ? say('next-this-undone', { fault: undone.title }) : '',
+      ...promised.slice(0, mostPromises).map(promise => `${say('requirement')} ${promise}`),
+      limitMs === undefined ? '' : say('it-goes-on-by-itself', { time: sayClock(t + limitMs - nowT) }),
     ]
       .filter(Boolean)
       .join('\n'),
@@ -136,32 +136,32 @@ function tellPause({ at, title = '', undoes = '', promised = [], t, limitMs }, {
 
 /** How it ended, for those who have to decide by it. */
 export const endings = /** @type {const} */ ({
-  pass: '✓ Passed',
-  fail: '✗ Failed',
-  inconclusive: '? Not decided',
-  unfit: '? Could not begin',
-  skipped: '? Skipped',
-  unhealed: '✗ Not everything was undone',
-  interrupted: '? Stopped before its end',
+  pass: 'passed',
+  fail: 'failed',
+  inconclusive: 'ending-inconclusive',
+  unfit: 'could-not-begin',
+  skipped: 'ending-skipped',
+  unhealed: 'not-everything-was-undone',
+  interrupted: 'stopped-before-its-end',
 })
 
 const decisions = /** @type {const} */ ({
-  accepted: { word: '✓ Accepted', mood: 'pass' },
-  'accepted with reservations': { word: 'Accepted with reservations', mood: 'unknown' },
-  refused: { word: '✗ Refused', mood: 'fail' },
+  accepted: { word: 'accepted', mood: 'pass' },
+  'accepted with reservations': { word: 'accepted-with-reservations', mood: 'unknown' },
+  refused: { word: 'decision-refused', mood: 'fail' },
 })
 
 /** The acceptance report's verdict, and what it means for going live. @param {import('../change.ts').EndChange} end @param {Moment} moment */
 export function sayGoLive(end, { run }) {
-  return say('{what}: {more}', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.twin)) })
+  return say('label-and-value', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.twin)) })
 }
 
 /** @param {import('../change.ts').EndChange} end @param {boolean | undefined} twin */
 function meaningOf({ ending, decision, vetoed }, twin) {
-  if (ending === 'fail' || ending === 'unhealed' || vetoed) return 'not ready to go live'
-  if (decision === 'refused') return 'whether it may go live is still open'
-  if (twin) return 'on a twin; the real cluster has yet to show it'
-  return decision === 'accepted' ? 'nothing shown here speaks against going live' : 'review them before going live'
+  if (ending === 'fail' || ending === 'unhealed' || vetoed) return 'not-ready-to-go-live'
+  if (decision === 'refused') return 'whether-it-may-go-live-still'
+  if (twin) return 'twin-real-cluster-has-yet'
+  return decision === 'accepted' ? 'nothing-shown-here-speaks-against-going' : 'review-them-before-going-live'
 }
 
 /** @param {import('../change.ts').EndChange} end @param {Moment} moment @returns {Telling} */
@@ -169,11 +169,11 @@ function tellRun(end, moment) {
   const { ending, decision, scenarios, checks, reasons } = end
   const passed = scenarios.filter(one => one.ending === 'pass').length
   const counts = [
-    scenarios.length === 1 ? '' : say('{count} of {all} scenarios passed', { count: passed, all: scenarios.length }),
+    scenarios.length === 1 ? '' : say('scenarios-passed', { count: passed, all: scenarios.length }),
     sayCounts(checks),
   ]
   return {
-    question: say('{what}: {more}', { what: say('The run is over'), more: say(endings[ending]) }),
+    question: say('label-and-value', { what: say('run-over'), more: say(endings[ending]) }),
     sentence: sayGoLive(end, moment),
     detail: [counts.filter(Boolean).join(' · '), ...reasons.slice(0, mostReasons)].join('\n'),
     mood: decisions[decision].mood,
@@ -185,10 +185,10 @@ const mostReasons = 2
 /** @param {import('../change.ts').EndChange['checks']} checks */
 function sayCounts({ passed, failed, undecided, notChecked }) {
   return [
-    say('{count} promises kept', { count: passed }),
-    failed > 0 ? say('{count} broken', { count: failed }) : '',
-    undecided > 0 ? say('{count} not decided', { count: undecided }) : '',
-    notChecked > 0 ? say('{count} could not be watched here', { count: notChecked }) : '',
+    say('count-passed', { count: passed }),
+    failed > 0 ? say('count-failed', { count: failed }) : '',
+    undecided > 0 ? say('count-undecided', { count: undecided }) : '',
+    notChecked > 0 ? say('count-not-checked', { count: notChecked }) : '',
   ]
     .filter(Boolean)
     .join(' · ')
@@ -196,7 +196,7 @@ function sayCounts({ passed, failed, undecided, notChecked }) {
 
 /** By the checks alone. @param {Moment} moment @returns {Pick<Telling, 'sentence' | 'detail' | 'mood'>} */
 function tellEnd({ verdicts, scenario }) {
-  if (verdicts.length === 0) return { sentence: say('The record is being judged'), detail: scenario?.title }
+  if (verdicts.length === 0) return { sentence: say('record-being-judged'), detail: scenario?.title }
   const count = (/** @type {string} */ outcome) => verdicts.filter(({ verdict }) => verdict === outcome).length
   const ending =
     count('fail') > 0 ? 'fail' : count('unknown') > 0 || scenario?.error !== undefined ? 'inconclusive' : 'pass'

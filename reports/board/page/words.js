@@ -1,22 +1,28 @@
 // @ts-check
 // The page's own words come from the server, in the language of the board. What the run tells comes in it already.
 
+import { IntlMessageFormat } from 'intl-messageformat'
+
 /** @import { Say } from '../phrases.ts' */
 
-/** @type {Record<string, string>} */
-let words = {}
+/** @type {Map<string, IntlMessageFormat>} */
+let formats = new Map()
 let language = 'en'
 
 /** @param {{ words: Record<string, string>, language: string }} sent */
 export function speak(sent) {
-  words = sent.words
   language = sent.language
+  formats = new Map(
+    Object.entries(sent.words).map(([key, template]) => [
+      key,
+      new IntlMessageFormat(template, language, undefined, { ignoreTag: true }),
+    ]),
+  )
   document.documentElement.lang = language
 }
 
-/** @type {Say} */
-export const say = (phrase, values = {}) =>
-  (words[phrase] ?? phrase).replaceAll(/\{(\w+)\}/g, (whole, name) => String(values[name] ?? whole))
+/** Until the server has sent the phrases, the key has to do. @type {Say} */
+export const say = (phrase, values) => String(formats.get(phrase)?.format(values) ?? phrase.replaceAll('-', ' '))
 
 /** A limit is a round number; a measured time keeps its digits. @param {number} ms @param {number} [digits] */
 export function sayMs(ms, digits = 1) {
