@@ -7,7 +7,7 @@ const unitMs = { ms: 1, s: 1000, min: 60_000 } as const
 
 /** Longest that anybody may ask for, in ms: 24 days. Node's timers know 24.8, and end at once what is longer. */
 export const longestMs = 24 * 24 * 60 * 60_000
-export const tooLong = `must be at most ${longestMs}: 24 days, in ms`
+export const tooLong = 'must be at most 24 days'
 
 /** Milliseconds of `'250ms'`, `'1.5s'` or `'2min'`; throws a RangeError for anything else. */
 export function milliseconds(duration: string): number {

@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { knownChecks } from '../../harness/systems/checks.ts'
 import type { Target } from '../../harness/target.ts'
 import { catalogue } from './catalogue.ts'
+import { defectAliases } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { nearName } from '../input/near.ts'
 import { readAs } from '../input/read.ts'
@@ -47,6 +48,7 @@ export function readDefect(folder: string): Defect {
   const descriptor = join(dir, 'defect.json')
   const read = readAs(parseSource(readLimited(descriptor), descriptor), {
     schema,
+    aliases: defectAliases,
     kindOf: ([key]) => (key === 'what' ? 'prose' : 'name'),
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${descriptor}:\n${read.mistakes}`)

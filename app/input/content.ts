@@ -1,7 +1,11 @@
-// Reads parsed YAML as its schema expects it: keys in any letter case, `yes` for true, aliases and `<<` resolved.
+// Converts parsed YAML to what its schema expects: it resolves renamed keys, units, letter case, anchors and `<<`.
 import { isAlias, isMap, isNode, isScalar, isSeq, visit, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml'
 import { z } from 'zod'
+import { parseAmount, type Unit } from '../../harness/units.ts'
+import type { FileAliases } from '../aliases.ts'
+import { readAmount, separatorAdvice } from './amounts.ts'
 import { misreadingOf, type TextKind } from './misreadings.ts'
+import { currentKey, renamedKeysAt, renamedValuesAt, type RenamedKey } from './renamed.ts'
 import { plain } from './repair-syntax.ts'
 import { quotingAdvice, type Source } from './source.ts'
 
@@ -9,18 +13,22 @@ export type JsonSchema = z.core.JSONSchema.BaseSchema
 
 export interface Format<T = unknown> {
   schema: z.ZodType<T>
+  /** The schema, and every path in this folder, uses the old names. */
+  aliases: FileAliases
   /** What the string at this path is for. `constrained`: the schema restricts it to a pattern or to keywords. */
   kindOf(path: readonly string[], constrained: boolean): TextKind
-  /** For a top-level map whose keys the schema does not list: the keys that it may have. */
+  /** The valid keys of each top-level map whose keys the schema does not list. */
   keysOf?: Record<string, string[]>
 }
 
 export interface Content {
   value: unknown
-  /** Values that may not be what was meant. */
+  /** Values that may not be what the author meant. */
   doubts: Mistake[]
   /** The line of this key, or of the nearest key above it that exists. */
   lineOf(path: readonly string[]): number | undefined
+  /** The path with each key as the file has it, or with its current name if the file lacks it. */
+  typedPath(path: readonly string[]): string[]
 }
 
 export interface Mistake {
@@ -45,6 +53,7 @@ class Reader {
   readonly #format: Format
   readonly #doubts: Mistake[] = []
   readonly #lines = new Map<string, number>()
+  readonly #typedKeys = new Map<string, string>()
   readonly #anchored = new Map<unknown, Node>()
   readonly #aliased: Set<Node>
   #values = 0
@@ -67,8 +76,14 @@ class Reader {
     const value = this.#read(this.#source.document.contents, [], [jsonSchemaOf(this.#format.schema)])
     const lineOf = (path: readonly string[]): number | undefined =>
       this.#lines.get(path.join('\n')) ?? (path.length > 1 ? lineOf(path.slice(0, -1)) : undefined)
+    const typedPath = (path: readonly string[]): string[] =>
+      path.map(
+        (key, index) =>
+          this.#typedKeys.get(path.slice(0, index + 1).join('\n')) ??
+          currentKey(key, path.slice(0, index), this.#format.aliases),
+      )
     const endless = { path: [], what: 'it has too many values, or aliases that never end' }
-    return { value, lineOf, doubts: this.#values > limits.values ? [endless] : this.#doubts }
+    return { value, lineOf, typedPath, doubts: this.#values > limits.values ? [endless] : this.#doubts }
   }
 
   #read(written: unknown, path: string[], schemas: JsonSchema[]): unknown {
@@ -102,45 +117,71 @@ class Reader {
 
   #map(map: YAMLMap, path: string[], options: JsonSchema[]): Record<string, unknown> {
     const known = options.flatMap(({ properties = {} }) => Object.entries(properties))
-    const names = [...known.map(([name]) => name), ...(this.#format.keysOf?.[path.join('.')] ?? [])]
     const others = options.flatMap(option => schemasIn(option.additionalProperties))
-    const pairs = this.#pairsOf(map, path, 0)
-    const typed = new Set(pairs.map(keyOf))
+    const renamed = renamedKeysAt(path, this.#format.aliases).filter(
+      ({ old }) => others.length > 0 || known.some(([key]) => key === old),
+    )
+    const names = [...known.map(([name]) => name), ...renamed.flatMap(({ old, name }) => [old, name])]
+    const schemaKey = (typed: string): string => {
+      const meant = matching(typed, names) ?? typed
+      return renamed.find(({ name }) => name === meant)?.old ?? meant
+    }
+    const pairs = this.#pairsOf(map, path, 0, schemaKey)
     const entries = new Map<string, unknown>()
     for (const [index, pair] of pairs.entries()) {
+      const typed = keyOf(pair)
       // As in Compose files, top-level `x-` keys only hold anchors.
-      if (path.length === 0 && keyOf(pair).startsWith('x-')) continue
-      const meant = matching(keyOf(pair), names)
-      const name = meant !== undefined && !typed.has(meant) && !entries.has(meant) ? meant : keyOf(pair)
+      if (path.length === 0 && typed.startsWith('x-')) continue
       const before = pairs[index - 1]
-      if (map.flow && pair.value === null && meant === undefined && before) {
-        const advice = /^\d{3}$/.test(name) ? 'write a number without separators, and a text in quotes' : quotingAdvice
-        this.#doubt(pair.key, [...path, keyOf(before)], `inside { } it ends at the comma before "${name}"; ${advice}`)
+      if (map.flow && pair.value === null && matching(typed, names) === undefined && before) {
+        const advice = /^(?:\d{3}|\d+\s?[a-z/]+)$/i.test(typed) ? numberAdvice : quotingAdvice
+        const what = `inside { } the value ends at the comma before "${typed}"; ${advice}`
+        this.#doubt(pair.key, [...path, schemaKey(keyOf(before))], what)
         continue
       }
-      if (entries.has(name)) this.#doubt(pair.key, [...path, name], 'this key is there twice; remove one')
-      this.#noteLine(pair.key, [...path, name])
-      const own = known.flatMap(([key, schema]) => (key === name ? schemasIn(schema) : []))
-      entries.set(name, this.#read(pair.value, [...path, name], own.length > 0 ? own : others))
+      const key = schemaKey(typed)
+      const at = [...path, key]
+      const alias = renamed.find(({ old }) => old === key)
+      if (entries.has(key)) this.#doubt(pair.key, at, duplicate(this.#typedKeys.get(at.join('\n')), typed, alias))
+      this.#typedKeys.set(at.join('\n'), typed)
+      this.#noteLine(pair.key, at)
+      const own = known.flatMap(([name, schema]) => (name === key ? schemasIn(schema) : []))
+      if (alias?.unit !== undefined && matching(typed, [alias.name]) !== undefined) {
+        entries.set(key, this.#amount(pair, at, alias.unit))
+        continue
+      }
+      const value = this.#read(pair.value, at, own.length > 0 ? own : others)
+      if (alias?.unit !== undefined && typeof value === 'string' && parseAmount(value, alias.unit) !== undefined)
+        this.#doubt(pair.key, at, `this old key takes no unit; write \`${alias.name}: ${value}\``)
+      entries.set(key, value)
     }
     return Object.fromEntries(entries)
   }
 
-  /** With those that `<<` merges in. A map's own keys win, then those of the first map that it merges. */
-  #pairsOf(map: YAMLMap, path: string[], depth: number): Pair[] {
+  /** Includes the pairs that `<<` merges in. A map's own keys win, then those of the first map that it merges. */
+  #pairsOf(map: YAMLMap, path: string[], depth: number, schemaKey: (typed: string) => string): Pair[] {
+    const nameOf = (pair: Pair): string => schemaKey(keyOf(pair)).toLowerCase()
     const pairs = map.items.filter(pair => keyOf(pair) !== '<<')
-    const taken = new Set(pairs.map(pair => keyOf(pair).toLowerCase()))
+    const taken = new Set(pairs.map(nameOf))
     const merged = map.items
       .filter(pair => keyOf(pair) === '<<')
       .map(({ value }) => this.#resolve(value, path, depth))
       .flatMap(node => (isSeq(node) ? node.items.map(item => this.#resolve(item, path, depth)) : [node]))
     this.#values += pairs.length
-    for (const pair of merged.flatMap(node => (isMap(node) ? this.#pairsOf(node, path, depth + 1) : []))) {
-      const name = keyOf(pair).toLowerCase()
-      if (!taken.has(name)) pairs.push(pair)
-      taken.add(name)
+    for (const node of merged.filter(isMap)) {
+      const added = this.#pairsOf(node, path, depth + 1, schemaKey).filter(pair => !taken.has(nameOf(pair)))
+      pairs.push(...added)
+      for (const pair of added) taken.add(nameOf(pair))
     }
     return pairs
+  }
+
+  #amount({ key, value }: Pair, path: string[], unit: Unit): number | undefined {
+    const node = this.#resolve(value, path, path.length)
+    const read = readAmount(isScalar(node) ? plain(node.source ?? '').trim() : '', unit)
+    if ('amount' in read) return read.amount
+    this.#doubt(key, path, read.mistake)
+    return undefined
   }
 
   #scalar(scalar: Scalar, path: string[], options: JsonSchema[]): unknown {
@@ -156,12 +197,12 @@ class Reader {
     const text = plain(typed)
     const keywords = options.flatMap(option => [...(option.enum ?? []), option.const ?? []].flat().map(String))
     if (strings.length > 0 && !(types.has('boolean') && typeof scalar.value === 'boolean'))
-      return matching(text, keywords) ?? text
+      return renamedValuesAt(path, this.#format.aliases).get(text.toLowerCase()) ?? matching(text, keywords) ?? text
     if (types.has('boolean') && /^(?:yes|on|true|no|off|false)$/i.test(text)) return /^(?:yes|on|true)$/i.test(text)
     if (!types.has('number') && !types.has('integer')) return typeof scalar.value === 'string' ? text : scalar.value
     const thousands = /^[1-9]\d{0,2}\.\d{3}$/.test(text) ? Number(text.replace('.', '')) : undefined
     if (thousands !== undefined && options.some(({ maximum = Infinity }) => thousands <= maximum))
-      this.#doubt(scalar, path, `${text} may mean ${thousands} or ${Number(text)}; write it without a separator`)
+      this.#doubt(scalar, path, separatorAdvice(text))
     return /^\d+(?:\.\d+)?$/.test(text) ? Number(text) : scalar.value
   }
 
@@ -187,11 +228,19 @@ class Reader {
   }
 }
 
+const numberAdvice = 'write a number without commas, and put text in quotes'
+
+function duplicate(first: string | undefined, second: string, alias: RenamedKey | undefined): string {
+  return alias && first?.toLowerCase() !== second.toLowerCase()
+    ? `both \`${alias.name}\` and its old name \`${alias.old}\` are set; keep only \`${alias.name}\``
+    : 'duplicate key; remove one'
+}
+
 function keyOf({ key }: Pair): string {
   return isScalar(key) ? plain(key.source ?? '') : String(key)
 }
 
-/** The word that was meant, in whatever letter case. */
+/** The word that was typed, ignoring letter case. */
 function matching(typed: string, words: string[]): string | undefined {
   return words.find(word => word === typed) ?? words.find(word => word.toLowerCase() === typed.toLowerCase())
 }

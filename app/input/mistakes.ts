@@ -2,17 +2,18 @@
 import type { z } from 'zod'
 import { alternatives, jsonSchemaOf, type Content, type Format, type JsonSchema, type Mistake } from './content.ts'
 import { slipsBetween } from './near.ts'
+import { currentKey, currentValue } from './renamed.ts'
 import { quotingAdvice } from './source.ts'
 
-/** More than this would hide the first, which often causes the others. */
+/** A longer list would hide the first mistake, which often causes the others. */
 const mostShown = 20
 
 export function describeMistakes(mistakes: Mistake[], content: Content): string {
   const lines = mistakes.map(({ path, what, line = content.lineOf(path) }) => {
-    const key = path.join('.').slice(0, 100) || 'the file'
+    const key = content.typedPath(path).join('.').slice(0, 100) || 'the file'
     return `  ${line ? `line ${line}: ` : ''}${key}: ${what}`.replaceAll(/\p{Cc}/gu, ' ')
   })
-  // A count may be wrong in two ways at once.
+  // Two rules of a schema may report the same mistake.
   const distinct = [...new Set(lines)]
   return [...distinct.slice(0, mostShown), ...(distinct.length > mostShown ? ['  and more'] : [])].join('\n')
 }
@@ -26,14 +27,14 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
     if (issue.code === 'unrecognized_keys')
       return issue.keys.slice(0, 2 * mostShown).map(key => ({
         path: [...path, key],
-        what: `there is no such key here; ${nearOr(key, keysOf(schemas, value))}`,
+        what: `unknown key; ${suggestion(key, keysOf(schemas, value), path, format)}`,
       }))
     if (issue.code === 'invalid_key') {
       const rule = issue.issues[0]?.message ?? issue.message
       const known = format.keysOf?.[path.slice(0, -1).join('.')]
-      return { path, what: known ? `${rule}; ${nearOr(path.at(-1) ?? '', known)}` : rule }
+      return { path, what: known ? `${rule}; ${suggestion(path.at(-1) ?? '', known, path.slice(0, -1), format)}` : rule }
     }
-    const wanted = wantedAt(schemas, issue)
+    const wanted = wantedAt(schemas, issue, format)
     if (path.length > 0 && value === undefined) return { path, what: `is missing; it ${wanted.split(';')[0]}` }
     // `[ -f x ]` and `a: b` are a list and a map to YAML.
     const isCollection = typeof value === 'object' && value !== null
@@ -43,23 +44,24 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
   })
 }
 
-function wantedAt(schemas: JsonSchema[], issue: z.core.$ZodIssue): string {
+function wantedAt(schemas: JsonSchema[], issue: z.core.$ZodIssue, { aliases }: Format): string {
+  const path = issue.path.map(String)
   const words: unknown = 'values' in issue ? issue.values : 'options' in issue ? issue.options : undefined
   if (Array.isArray(words) && issue.message.startsWith('Invalid'))
-    return `must be ${words.map(word => JSON.stringify(word)).join(' or ')}`
+    return `must be ${words.map(word => JSON.stringify(currentValue(word, path, aliases))).join(' or ')}`
   if (issue.code !== 'invalid_type' || !issue.message.startsWith('Invalid input')) return issue.message
-  const required = schemas.flatMap(schema => schema.required ?? [])
+  const required = schemas.flatMap(schema => schema.required ?? []).map(key => currentKey(key, path, aliases))
   if (issue.expected === 'object' && required.length > 0) return `must have the keys ${required.join(', ')}`
   const called: Record<string, string> = {
     array: 'a list',
     object: 'keys with values',
-    string: 'a text',
+    string: 'text',
     int: 'a number',
   }
   return `must be ${called[issue.expected] ?? `a ${issue.expected}`}`
 }
 
-/** What the schema has at that place, of alternatives those that the content chooses. */
+/** The schemas at that path. Of a union, only the alternatives that fit the content. */
 function schemasAt(schemas: JsonSchema[], [key, ...rest]: string[], content: unknown): JsonSchema[] {
   const options = chosen(schemas, content)
   if (key === undefined) return options
@@ -80,7 +82,7 @@ function chosen(schemas: JsonSchema[], content: unknown): JsonSchema[] {
   return fitting.length > 0 ? fitting : options
 }
 
-/** Those that are not there already come first: one of them is meant. */
+/** Keys that the content lacks come first, because a misspelt key is probably one of them. */
 function keysOf(schemas: JsonSchema[], content: unknown): string[] {
   const keys = [...new Set(schemas.flatMap(({ properties = {} }) => Object.keys(properties)))]
   return keys.toSorted(
@@ -92,10 +94,14 @@ function valueAt(content: unknown, path: string[]): unknown {
   return path.reduce<unknown>((part, key) => (part as Record<string, unknown> | null | undefined)?.[key], content)
 }
 
-function nearOr(typed: string, known: string[]): string {
-  const [near] = known
-    .map(word => ({ word, slips: slipsBetween(typed.slice(0, 100), word) }))
+/** A misspelt old name is recognized too, but only current names are suggested. */
+function suggestion(typed: string, keys: string[], path: string[], { aliases }: Format): string {
+  const named = keys.map(key => ({ key, name: currentKey(key, path, aliases) }))
+  const [near] = named
+    .flatMap(({ key, name }) => [name, key].map(word => ({ name, word })))
+    .map(({ name, word }) => ({ name, word, slips: slipsBetween(typed.slice(0, 100), word) }))
     .filter(({ word, slips }) => slips <= Math.max(1, word.length / 3))
     .toSorted((a, b) => a.slips - b.slips)
-  return near ? `is ${near.word} meant?` : `there are: ${known.toSorted().join(', ')}`
+  const names = named.map(({ name }) => name).toSorted()
+  return near ? `did you mean ${near.name}?` : `valid keys: ${names.join(', ')}`
 }

@@ -1,6 +1,6 @@
-// The name that a mistyped one was meant to be.
+// Finds the name that a typo was meant to be.
 
-/** Of those known the one that differs in the fewest letters; undefined where none is much like it. */
+/** The known name that differs in the fewest letters, or undefined if none is close. */
 export function nearName(typed: string, known: readonly string[]): string | undefined {
   const most = Math.max(2, Math.floor(typed.length / 4))
   const [nearest] = known
@@ -11,8 +11,7 @@ export function nearName(typed: string, known: readonly string[]): string | unde
 }
 
 /**
- * How many letters have to be added, left out or changed to make one of the other (Levenshtein), in whatever case; the
- * same ones in another order are one slip.
+ * The Levenshtein distance, ignoring letter case. The same letters in another order count as one edit.
  */
 export function slipsBetween(typed: string, meant: string): number {
   const [one, other] = [typed.toLowerCase(), meant.toLowerCase()]

@@ -1,11 +1,11 @@
-// The one way in which a file that people write becomes a checked value: as it was meant, or refused with line and fix.
+// Validates a hand-written file against its schema, and returns its value or its mistakes with line numbers.
 import { contentOf, type Format } from './content.ts'
 import { describeMistakes, mistakesOf } from './mistakes.ts'
 import type { Source } from './source.ts'
 
 export type Read<T> = { value: T } | { mistakes: string }
 
-/** `complete` adds what the file need not say itself, before the schema is applied. */
+/** `complete` adds values that the file may omit, before the schema is applied. */
 export function readAs<T>(
   source: Source,
   format: Format<T>,

@@ -1,76 +1,82 @@
-// Reads a target file (YAML) and says exactly what is wrong with it, and where.
+// Reads and writes target files (YAML). A file with mistakes is refused, with the line and key of each.
 import { existsSync, statSync } from 'node:fs'
 import { stringify } from 'yaml'
 import { z } from 'zod'
 import { allTwins } from '../../containers/index.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
+import { targetAliases } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { contentOf } from '../input/content.ts'
-import { readAs } from '../input/read.ts'
+import { contentOf, type Format } from '../input/content.ts'
+import { readAs, type Read } from '../input/read.ts'
+import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { kindOf } from './text-kinds.ts'
 
-/** Throws ExitError 2 with file, line and what was expected. */
+/** Throws ExitError 2 with the file, the line and what was expected. */
 export function readTargetFile(path: string): Target {
   const twins = allTwins.map(({ name }) => name)
   if (!existsSync(path))
     throw new ExitError(
       exitCodes.usage,
-      `no target is called ${path}, and no such file is there; twins: ${twins.join(', ')}; clusters in containers: ${exampleClusters.join(', ')}. \`haywire lab up ${twins[0]}\` writes a target file for a twin, \`haywire target new\` one for a cluster of your own.`,
+      `${path} is neither a file nor a built-in target. ` +
+        `Twins: ${twins.join(', ')}. Example clusters: ${exampleClusters.join(', ')}. ` +
+        'Run `haywire target new` to write a target file for your own cluster, ' +
+        `or \`haywire lab up ${twins[0]}\` to get one for a twin.`,
     )
   if (statSync(path).isDirectory())
     throw new ExitError(
       exitCodes.usage,
-      `${path} is a folder, and no target file: \`haywire lab up ${path}\` starts such a cluster, and writes one`,
+      `${path} is a folder, not a target file. ` +
+        `Run \`haywire lab up ${path}\` to start that cluster and write its target file.`,
     )
   return readTargetText(readLimited(path), path)
 }
 
-/**
- * The same of a text that is not in that file yet, or not a whole target file: `completed` adds what is to be there
- * beside it.
- */
+/** Reads the text of a target file. `path` names it in errors; `completed` adds the keys that the text may omit. */
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  const { value: outline } = contentOf(source, { schema: unknownSystem, kindOf })
-  const read = readAs(source, { schema: schemaFor(outline), kindOf, keysOf: { bounds: boundsIn(outline) } }, completed)
-  if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a target file:\n${read.mistakes}`)
-  requireKnownWords(read.value, path)
+  const { value: outline } = contentOf(source, outlineFormat)
+  const read = readAs(source, formatFor(outline), completed)
+  if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   return read.value
 }
 
-/**
- * A misspelt word would change nothing, and nobody would know. What is not watched may stay in the file when the target has
- * no such reading any more, as without a root shell.
- */
-function requireKnownWords(target: Target, path: string): void {
-  const known = Object.keys(systemOf(target).words ?? {})
-  const unknown = Object.keys(target.words ?? {}).find(name => !known.includes(name))
-  if (unknown !== undefined)
-    throw new ExitError(
-      exitCodes.usage,
-      `${path} is not a target file:\n  words.${unknown}: there is no such name for ${target.system}; there are: ${known.join(', ') || 'none'}`,
-    )
+/** Validates the content of a target file that is not written yet. */
+export function readTargetContent(content: unknown): Read<Target> {
+  return readAs(parseSource(Buffer.from(stringify(content)), 'the target file'), formatFor(content))
 }
 
-const unknownSystem = z.looseObject({ system: z.enum(Object.keys(systems)) })
-
-/** That of the system which the file names; one that names none is told which there are. */
-function schemaFor(content: unknown): z.ZodType<Target> {
-  const named = unknownSystem.safeParse(content)
-  return named.success ? systemOf(named.data).targetSchema : (unknownSystem as unknown as z.ZodType<Target>)
-}
-
-/** By which the checks of that system judge. */
-function boundsIn(content: unknown): string[] {
-  const named = unknownSystem.safeParse(content)
-  return named.success ? [...new Set(systemOf(named.data).checks.flatMap(({ bounds }) => bounds))] : []
-}
-
-/** What every run finds out on the nodes themselves has no key in the file. */
+/** Omits what each run detects on the nodes: the file has no keys for that. */
 export function targetFileText({ python: _p, quotas: _q, ownMemory: _o, netem: _n, ...target }: Target): string {
-  return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${stringify(target, { lineWidth: 0 })}`
+  const yaml = stringify(withCurrentNames(target, targetAliases), { lineWidth: 0 })
+  return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
+}
+
+/** Only requires a known `system`, which decides the schema of the other keys. */
+const outlineFormat = {
+  schema: z.looseObject({ system: z.enum(Object.keys(systems)) }),
+  aliases: { keys: [], values: [] },
+  kindOf,
+} satisfies Format
+
+function formatFor(content: unknown): Format<Target> {
+  const outline = outlineFormat.schema.safeParse(content)
+  if (!outline.success) return outlineFormat as unknown as Format<Target>
+  const { name, targetSchema, checks, words = {} } = systemOf(outline.data)
+  const labels = Object.keys(words)
+  // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
+  // have lost that reading, for example together with its root shell.
+  const schema = targetSchema.superRefine((target, context) => {
+    for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
+      context.addIssue({
+        code: 'custom',
+        path: ['words', label],
+        message: `${name} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
+      })
+  })
+  const limits = [...new Set(checks.flatMap(({ bounds }) => bounds))]
+  return { schema, aliases: targetAliases, kindOf, keysOf: { bounds: limits } }
 }

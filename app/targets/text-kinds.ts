@@ -1,4 +1,4 @@
-// What each string of a target file is for. A string that is not known to be a name is kept exactly as typed.
+// Classifies each string of a target file. A string that is not known to be a name is kept exactly as typed.
 import type { TextKind } from '../input/misreadings.ts'
 
 const commandKeys = new Set(
@@ -11,12 +11,13 @@ const nameKeys = new Set(
   'host user username uri domain domains system units services businessVms network fqdn'.split(' '),
 )
 
+/** `path` has the old names of keys, whichever names the file uses. */
 export function kindOf(path: readonly string[], constrained: boolean): TextKind {
   const [part] = path
   const key = path.findLast(step => !/^\d+$/.test(step)) ?? ''
   if (part === 'words' || part === 'unwatched') return 'prose'
-  const endpointKey = part === 'endpoints' || part === 'doors' ? path[2] : undefined
-  // What is sent may hold any character, also as an escape.
+  const endpointKey = part === 'doors' ? path[2] : undefined
+  // A request may contain any character, including escapes.
   if (endpointKey === 'send' || endpointKey === 'body') return 'prose'
   if (endpointKey === 'expect' || endpointKey === 'headers') return 'pattern'
   if (constrained || nameKeys.has(key) || path.at(-2) === 'domains') return 'name'

@@ -181,7 +181,7 @@ const common = {
   // Which bounds there are, the scenarios know.
   bounds: z
     .record(
-      z.string().regex(/(Ms|PerSecond|Mb)$/, 'a bound is named with its unit: outageMs, loadPerSecond'),
+      z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'),
       z.number().nonnegative().max(longestMs, tooLong),
     )
     .default({}),

@@ -73,7 +73,7 @@ references:
 
 # By the names that the nodes have in the runs.
 nodes:
-  node-1: { serial: CZ1234567, place: rack 4 }
+  node-1: { serial: CZ1234567, location: rack 4 }
 
 # Agreed before the first test.
 backup: Full backup of 18 December, restored once on a spare machine
@@ -87,10 +87,10 @@ deviations:
 
 # Severity: blocking (before it is accepted), before go-live, or minor. A reservation that was put on record during a run
 # is in the book by itself; with the same text here it gets an owner and a date. "closed" gives the date of the fix.
-reservations:
+openIssues:
   - text: The alarm is not yet forwarded to the operations centre
     severity: before go-live
-    who: A. Rossi
+    raisedBy: A. Rossi
     owner: Example Systems
     due: 15 January 2027
     # closed: 12 January 2027, seen by A. Rossi
@@ -103,7 +103,7 @@ reservations:
 
 conditions:
   - Both power supplies of a server stay connected to different circuits
-handedOver:
+deliverables:
   - This book, and the folders of its runs, on a USB stick; kept for ten years
 
 # Who signs, in this order.
@@ -115,5 +115,5 @@ distribution:
   - A. Rossi
   - B. Chen
 changes:
-  - { revision: "1", date: 21 December 2026, what: First edition, by: B. Chen }
+  - { revision: "1", date: 21 December 2026, description: First edition, by: B. Chen }
 `

@@ -1,5 +1,6 @@
 // Reads details.yaml, in whatever way it was saved, and says in which line something is wrong.
 import { detailsSchema, type Details } from '../../../reports/book/details.ts'
+import { detailsAliases } from '../../aliases.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { Format } from '../../input/content.ts'
 import { readAs, type Read } from '../../input/read.ts'
@@ -7,6 +8,7 @@ import { parseAsTyped, parseSource, readLimited, type Source } from '../../input
 
 const format: Format<Details> = {
   schema: detailsSchema,
+  aliases: detailsAliases,
   kindOf: (_path, constrained) => (constrained ? 'name' : 'prose'),
 }
 

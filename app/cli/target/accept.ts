@@ -1,7 +1,10 @@
 // What `haywire target check` found to be otherwise on this cluster, and how its file would say so: under which other name
 // something is read, or that it is not watched.
 import { writeFileSync } from 'node:fs'
+import { isMap } from 'yaml'
 import { unwatchedBy, type ReadingFound } from '../../scenario/readings.ts'
+import { targetAliases } from '../../aliases.ts'
+import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
 import type { Target } from '../../../harness/target.ts'
 
@@ -28,18 +31,22 @@ export async function proposalsFor(
   return { words: Object.fromEntries(Object.entries(words).filter(([key]) => !useless.includes(key))), unwatched }
 }
 
-/** Keeps what else the file says, comments included. */
+/** Keeps the rest of the file, including its comments and any old key names. */
 export function writeAccepted(file: string, accepted: Accepted): void {
   const { document } = parseSource(readLimited(file), file)
-  for (const [part, entries] of Object.entries(accepted))
+  const present = isMap(document.contents) ? document.contents.items.map(({ key }) => String(key)) : []
+  for (const [old, entries] of Object.entries(accepted)) {
+    const name = currentKey(old, [], targetAliases)
+    const part = present.find(key => [old.toLowerCase(), name.toLowerCase()].includes(key.toLowerCase())) ?? name
     for (const [key, value] of Object.entries(entries)) document.setIn([part, key], value)
+  }
   writeFileSync(file, document.toString({ lineWidth: 0 }))
 }
 
-/** One line for each thing that the file would say. */
+/** One line for each entry that `--accept` would write. */
 export function describeAccepted({ words, unwatched }: Accepted): string[] {
   return [
-    ...Object.entries(words).map(([key, word]) => `words.${key}: ${word}`),
-    ...Object.entries(unwatched).map(([name, why]) => `unwatched.${name}: ${why}`),
+    ...Object.entries(words).map(([key, word]) => `labels.${key}: ${word}`),
+    ...Object.entries(unwatched).map(([name, why]) => `notChecked.${name}: ${why}`),
   ]
 }

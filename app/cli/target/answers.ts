@@ -1,4 +1,6 @@
 // What is known of a target file that is being made: from flags, from a person, or from what is usual.
+import { targetAliases } from '../../aliases.ts'
+import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { Question } from '../../../harness/systems/setup.ts'
 import type { Asker } from './ask.ts'
@@ -19,10 +21,7 @@ export class Answers {
   constructor(given: string[], asker: Asker | undefined) {
     this.asker = asker
     this.#given = new Map(
-      given.map(text => {
-        const at = text.indexOf('=')
-        return [text.slice(0, at), text.slice(at + 1)]
-      }),
+      given.map(settingOf),
     )
     for (const [key, value] of this.#given) this.set(key, value)
   }
@@ -74,4 +73,21 @@ export class Answers {
         `nobody is there to be asked, so this has to be said:\n${this.missing.map(flag => `  ${flag}`).join('\n')}`,
       )
   }
+}
+
+/** Splits KEY=VALUE, and replaces old names: `bounds.outageMs=40000` becomes `limits.outage` and `40s`. */
+function settingOf(text: string): [key: string, value: string] {
+  const at = text.indexOf('=')
+  const nested = text
+    .slice(0, at)
+    .split('.')
+    .reduceRight<unknown>((value, key) => ({ [key]: value }), text.slice(at + 1))
+  const path: string[] = []
+  let part = withCurrentNames(nested, targetAliases)
+  while (typeof part !== 'string') {
+    const [key = '', value = ''] = Object.entries(part as Content)[0] ?? []
+    path.push(key)
+    part = value
+  }
+  return [path.join('.'), part]
 }

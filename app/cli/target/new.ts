@@ -3,10 +3,10 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { basename, extname, resolve } from 'node:path'
 import { Command } from 'commander'
 import { stringify } from 'yaml'
-import { milliseconds } from '../../../harness/duration.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { readAmount } from '../../input/amounts.ts'
 import { lookAt } from '../../targets/look.ts'
-import { readTargetText } from '../../targets/target-file.ts'
+import { readTargetContent, readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import type { System } from '../../../harness/systems/system.ts'
 import { collect } from '../options.ts'
@@ -71,13 +71,13 @@ export async function newTarget(
   const name = options.name ?? (await answers.text('Its name, which each run asks for', '--name', usual))
   const path = file ?? `${name}.yaml`
   await requireRoom(path, options, asker)
-  for (const [key, value] of Object.entries({ name, system: system.name, mayLose: 'one node' }))
+  for (const [key, value] of Object.entries({ name, system: system.name, blastRadius: 'single-node' }))
     if (answers.get(key) === undefined) answers.set(key, value)
   const askOwn = async (told: Record<string, string> = {}): Promise<void> => {
     for (const question of system.setup.asks) {
       if (question.after !== undefined && answers.get(question.after) === undefined) continue
       await answers.ask(question, told[question.key])
-      await tryOut(system, question, answers, say)
+      await tryOut(question, answers, say)
     }
   }
   // A script is told at once all that it has to say.
@@ -87,10 +87,10 @@ export async function newTarget(
   await findRoot(answers, options.root, say)
   await trustPages(system, answers, path.slice(0, -extname(path).length || undefined), say)
   await askPower(answers)
-  await askLimit(answers)
+  await askLimit(answers, say)
   const { thing = 'thing' } = system.allWrites[0] ?? {}
   const workload = { prefix: 'hw', perSecond: 5, cleanUp: 'remove' }
-  const mayAsk = asker && system.targetSchema.safeParse({ ...answers.content, workload }).success
+  const mayAsk = asker && 'value' in readTargetContent({ ...answers.content, workload })
   if (
     options.workload ??
     (mayAsk &&
@@ -100,7 +100,7 @@ export async function newTarget(
   answers.requireAll()
 
   const { nodes, ...rest } = answers.content
-  const content = { name, system: system.name, mayLose: 'one node', nodes, ...rest }
+  const content = { name, system: system.name, blastRadius: 'single-node', nodes, ...rest }
   const yaml = stringify(content, { lineWidth: 0 })
   const variables = new Set([...answers.variables, ...yaml.matchAll(/: env:(\w+)$/gm).map(([, name]) => name)])
   const secrets = variables.size === 0 ? '' : ` Secrets are in the environment: ${[...variables].join(' ')}`
@@ -119,18 +119,16 @@ export async function newTarget(
   )
 }
 
-/** The products' documents mostly give none; a contract may. */
-async function askLimit(answers: Answers): Promise<void> {
-  if (!answers.asker || answers.get('bounds.outageMs') !== undefined) return
-  const nobody = 'nobody says'
+/** Vendors rarely state an outage limit, but the user's contract may. */
+async function askLimit(answers: Answers, say: (line: string) => void): Promise<void> {
+  if (!answers.asker || answers.get('limits.outage') !== undefined) return
+  const noLimit = 'no limit'
   for (;;) {
-    const answer = await answers.asker.ask(
-      'How long may clients be without the service after a failure, by your contract (30s, 5min)',
-      nobody,
-    )
-    if (answer === nobody || answer === '') return
-    const limit = /^(\d+(?:\.\d+)?) *(ms|s|min)$/.exec(answer)
-    if (limit) return answers.set('bounds.outageMs', milliseconds(`${limit[1]}${limit[2]}`))
+    const answer = await answers.asker.ask('Longest acceptable outage after a failure (30s, 5min)', noLimit)
+    if (answer === noLimit || answer === '') return
+    const read = readAmount(answer, 'ms')
+    if ('amount' in read) return answers.set('limits.outage', answer)
+    say(`  ${read.mistake}`)
   }
 }
 

@@ -2,8 +2,8 @@
 import { textOf } from '../../../harness/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { Question } from '../../../harness/systems/setup.ts'
-import type { System } from '../../../harness/systems/system.ts'
 import { limited } from '../../../harness/time/limit.ts'
+import { readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 
 /** Longest that the cluster may take to answer, in ms. */
@@ -11,7 +11,6 @@ const limitMs = 30_000
 
 /** Only where somebody is there: a script is told in the end, by a look at all of it. */
 export async function tryOut(
-  system: System,
   { key, asks, tried }: Question,
   answers: Answers,
   say: (line: string) => void,
@@ -31,9 +30,10 @@ export async function tryOut(
   }
 
   async function ask(): Promise<string | undefined> {
-    const { data, error } = system.targetSchema.safeParse({ ...answers.content, system: system.name })
-    if (!data) throw new Error(error.issues.map(({ message }) => message).join('; '))
-    const access = accessTo(data)
+    const read = readTargetContent(answers.content)
+    // The line numbers belong to a file that does not exist yet.
+    if ('mistakes' in read) throw new Error(read.mistakes.replaceAll(/^ *line \d+: /gm, ''))
+    const access = accessTo(read.value)
     using limit = limited(limitMs)
     try {
       return await tried?.(access, limit.signal)

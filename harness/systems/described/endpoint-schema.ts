@@ -8,6 +8,8 @@ import { command, pattern } from './field-schemas.ts'
 
 const mustBeUrl = 'must be a URL of http or https, or tcp://HOST:PORT, or udp://HOST:PORT'
 
+const needsEndpoint = 'needs at least one endpoint: `web: http://192.0.2.10/`'
+
 const url = z
   .string({ error: mustBeUrl })
   .regex(/^(?:https?:\/\/[^\s/]+|(?:tcp|udp):\/\/[^\s/]+:\d+$)/, { error: mustBeUrl, abort: true })
@@ -49,7 +51,7 @@ const keys = z.strictObject(
     send: payload.optional(),
     lookup: hostName.optional(),
     keepAlive: z.boolean().optional(),
-    clientTimeoutMs: z.number().min(1000, 'must be at least 1000').max(longestMs, tooLong).optional(),
+    clientTimeoutMs: z.number().min(1000, 'must be at least 1s').max(longestMs, tooLong).optional(),
   },
   { error: ({ code }) => (code === 'invalid_type' ? `${mustBeUrl}; or have a \`url\` or a \`command\`` : undefined) },
 )
@@ -68,23 +70,8 @@ export const endpointsSchema = z.record(
       })
       .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
   ),
-)
-
-interface Named {
-  doors?: Record<string, DescribedEndpoint>
-  endpoints?: Record<string, DescribedEndpoint>
-}
-
-/** `endpoints` and its older name `doors` become one key, `doors`. */
-export function mergeEndpoints<T extends Named>({ endpoints, ...target }: T, context: z.RefinementCtx): T {
-  const doors = { ...target.doors, ...endpoints }
-  const wrong = (path: string[], message: string): void => context.addIssue({ code: 'custom', path, message })
-  if (Object.keys(doors).length === 0)
-    wrong([target.doors ? 'doors' : 'endpoints'], 'needs at least one endpoint: `web: http://192.0.2.10/`')
-  for (const name of Object.keys(endpoints ?? {}))
-    if (Object.hasOwn(target.doors ?? {}, name)) wrong(['endpoints', name], 'is also under `doors`: keep one of them')
-  return { ...target, doors } as T
-}
+  { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },
+).refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)
 
 const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
 /** Older target files may have these on any URL. */
@@ -131,7 +118,7 @@ function udpMistakes({ url = '', send, lookup, expect }: Keys): Mistake[] {
 
 function httpMistakes({ headers = {}, method, expect, answeredBy }: Keys): Mistake[] {
   if (method === 'HEAD' && (expect ?? answeredBy) !== undefined)
-    return [[['method'], 'an answer to HEAD has no text for `expect` or `answeredBy`: use GET']]
+    return [[['method'], 'an answer to HEAD has no text for `expect` or `instancePattern`: use GET']]
   return Object.entries(headers).flatMap(([name, value]): Mistake[] => {
     const path = ['headers', name]
     if (!token.test(name)) return [[path, 'is not the name of an HTTP header']]

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, nodes, targetSchema } from '../target-schema.ts'
-import { endpointsSchema, mergeEndpoints } from './endpoint-schema.ts'
+import { endpointsSchema } from './endpoint-schema.ts'
 import { command, pattern } from './field-schemas.ts'
 import { ownPromises, removesOne, type DescribedTarget } from './target.ts'
 
@@ -17,7 +17,7 @@ const services = z
   )
   .min(1, 'needs at least one name')
 
-/** Keys of `onThisHost`, each with the key without which it would do nothing. */
+/** Keys of `clientCommands`, each with the key without which it would do nothing. */
 const dependentKeys = [
   ['readContent', 'read'],
   ['longestContent', 'readContent'],
@@ -27,7 +27,7 @@ const dependentKeys = [
   ['loginEnded', 'logIn'],
 ] as const
 
-const asWritten = targetSchema<DescribedTarget>([], {
+export const describedTargetSchema = targetSchema<DescribedTarget>([], {
   system: z.literal('described'),
   nodes: nodes({
     count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
@@ -36,8 +36,7 @@ const asWritten = targetSchema<DescribedTarget>([], {
     // A login of root's is a root shell.
     all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),
   ),
-  endpoints: endpointsSchema.optional(),
-  doors: endpointsSchema.optional(),
+  doors: endpointsSchema,
   onNodes: z
     .strictObject({
       holds: command.optional(),
@@ -81,22 +80,20 @@ const asWritten = targetSchema<DescribedTarget>([], {
   if (remove !== undefined && read === undefined && removesOne(remove))
     wrong(
       ['onThisHost', 'remove'],
-      'removes one record after the other, and nothing lists them: give `onThisHost.read`, or remove all by HAYWIRE_PREFIX',
+      'removes one record after the other, and nothing lists them: give `clientCommands.read`, or remove all by HAYWIRE_PREFIX',
     )
   for (const [key, needed] of dependentKeys)
     if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
-      wrong(['onThisHost', key], `needs \`onThisHost.${needed}\``)
+      wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
   if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
-    wrong(['onNodes', 'readContent'], 'needs `onThisHost.readContent`')
-  if (workload && write === undefined) wrong(['workload'], 'nothing writes records: `onThisHost.write` is missing')
+    wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
+  if (workload && write === undefined) wrong(['workload'], 'nothing writes records: `clientCommands.write` is missing')
   else if (workload?.cleanUp === 'remove' && remove === undefined)
     wrong(
       ['workload', 'cleanUp'],
-      'nothing removes records: give `onThisHost.remove`, or write `cleanUp: keep`, and they stay',
+      'nothing removes records: give `clientCommands.remove`, or write `cleanUp: keep`, and they stay',
     )
 })
-
-export const describedTargetSchema: z.ZodType<DescribedTarget> = asWritten.transform(mergeEndpoints)
 
 function listed(names: string): string[] {
   return names.split(/[\s,]+/).filter(name => name !== '')
