@@ -136,5 +136,5 @@ export function answerIn(
   if (!isServed(answer)) return answer
   if (!body.includes(expect)) return { ...answer, wrong: `${status} without the expected text` }
   const unmatched = server && 'pattern' in server && server.required && !new RegExp(server.pattern).test(body)
-  return unmatched ? { ...answer, wrong: `${status} with text that answeredBy does not match` } : answer
+  return unmatched ? { ...answer, wrong: `${status} with text that instancePattern does not match` } : answer
 }

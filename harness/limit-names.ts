@@ -1,5 +1,5 @@
 // Translates the id of a limit, as histories store it (`outageMs`), to the name that people read and write (`outage`).
-import { formatAmount, type Unit } from './units.ts'
+import type { Unit } from './units.ts'
 
 /** Each limit that a target file can set: its id and its name. */
 export const limitNames: ReadonlyMap<string, string> = new Map([
@@ -38,10 +38,4 @@ export function limitName(id: string): string {
 /** An id ends with its unit. */
 export function limitUnit(id: string): Unit {
   return id.endsWith('PerSecond') ? '/s' : id.endsWith('Mb') ? 'MiB' : 'ms'
-}
-
-/** A line to paste into a target file: `limits: { outage: 40s }`. */
-export function limitsLine(limits: Readonly<Record<string, number>>): string {
-  const entries = Object.entries(limits).map(([id, value]) => `${limitName(id)}: ${formatAmount(value, limitUnit(id))}`)
-  return `limits: { ${entries.join(', ')} }`
 }

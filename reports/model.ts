@@ -13,6 +13,7 @@ import { reasonsOf, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
 import { checkedIn, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
+import { limitName } from '../harness/limit-names.ts'
 
 export { together } from './verdict/figures.ts'
 export type { Glossary, Reason }
@@ -403,9 +404,11 @@ function checksOf(
   })
 }
 
-/** Where a limit comes from is told once: `allowed are 15 s (outageMs: promotion 5 s, and slack)`. */
+/** Where a limit comes from is told once: `allowed are 15 s (outage: promotion 5 s, and slack)`. */
 function withoutSources(text: string, bounds: BoundReport[]): string {
-  return bounds.reduce((left, { name, source }) => left.replaceAll(` (${name}: ${source})`, ''), text)
+  // Verdicts of older runs name a limit by its id.
+  const sources = bounds.flatMap(({ name, source }) => [name, limitName(name)].map(one => ` (${one}: ${source})`))
+  return sources.reduce((left, source) => left.replaceAll(source, ''), text)
 }
 
 function boundsOf(bounds: Bounds, sources: Record<string, string>): BoundReport[] {

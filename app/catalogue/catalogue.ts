@@ -9,6 +9,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { projectRoot } from '../project.ts'
 import './import-hook.ts'
 import { isForAny, perSystem, type Exported } from './per-system.ts'
+import { limitName } from '../../harness/limit-names.ts'
 
 export interface CatalogueEntry extends Scenario {
   /** relative to the project's root; absolute where it is the user's own */
@@ -120,12 +121,13 @@ export async function requireBounds(names: string[], system: string): Promise<vo
         .filter(scenario => scenario.system === system)
         .flatMap(({ bounds }) => Object.keys(bounds)),
     ]),
-  ].sort()
+  ]
   const strange = names.find(name => !known.includes(name))
   if (strange !== undefined)
     throw new ExitError(
       exitCodes.usage,
-      `the target file has a bound ${strange}, which no scenario knows; there are: ${known.join(', ')}`,
+      `the target file sets the limit ${limitName(strange)}, which no ${system} scenario uses; ` +
+        `valid limits: ${known.map(limitName).toSorted().join(', ')}`,
     )
 }
 

@@ -46,7 +46,7 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
 }
 
 async function tooMuchOf(target: Target, scenario: Scenario): Promise<string | undefined> {
-  const allowed = `the target ${target.name} may lose only one node at a time (\`mayLose\` in its file)`
+  const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius\` in its file)`
   if (scenario.destroys) return `${allowed}, and this takes the cluster apart`
   const broken = await rehearse(target, scenario)
   return broken.length > 1 || broken.length === target.nodes.length

@@ -154,7 +154,7 @@ const general: Thing[] = [
     apply: target => ({ ...target, databaseDisk: { path: '/', user: 'root', largestGiB: 1 } }),
   },
   {
-    name: 'leave to lose the service for a while (`mayLose: the service`)',
+    name: 'leave to lose the service for a while (`blastRadius: full-outage`)',
     lacks: ({ mayLose }) => mayLose === 'one node',
     apply: target => ({ ...target, mayLose: 'the service' }),
   },

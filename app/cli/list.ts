@@ -13,6 +13,7 @@ import { catalogue, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { acceptanceRows, coverageOf, type CoverageRow } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
+import { limitName } from '../../harness/limit-names.ts'
 
 export function listCommand(): Command {
   return new Command('list')
@@ -94,7 +95,7 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
   for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
   print('\nChecks')
   for (const { name, bounds, systems } of checks) {
-    print(`  ${name}${bounds.length > 0 ? ` (${bounds.join(', ')})` : ''}`)
+    print(`  ${name}${bounds.length > 0 ? ` (limits: ${bounds.map(limitName).join(', ')})` : ''}`)
     const bySystem = Object.groupBy(Object.entries(systems), ([, statement]) => statement)
     for (const [statement, those = []] of Object.entries(bySystem))
       print(`      ${those.map(([system]) => system).join(', ')}: ${statement}`)

@@ -5,7 +5,7 @@ import { parseAmount, type Unit } from '../../harness/units.ts'
 import type { FileAliases } from '../aliases.ts'
 import { readAmount, separatorAdvice } from './amounts.ts'
 import { misreadingOf, type TextKind } from './misreadings.ts'
-import { currentKey, renamedKeysAt, renamedValuesAt, type RenamedKey } from './renamed.ts'
+import { currentPath, renamedKeysAt, renamedValuesAt, type RenamedKey } from './renamed.ts'
 import { plain } from './repair-syntax.ts'
 import { quotingAdvice, type Source } from './source.ts'
 
@@ -77,10 +77,8 @@ class Reader {
     const lineOf = (path: readonly string[]): number | undefined =>
       this.#lines.get(path.join('\n')) ?? (path.length > 1 ? lineOf(path.slice(0, -1)) : undefined)
     const typedPath = (path: readonly string[]): string[] =>
-      path.map(
-        (key, index) =>
-          this.#typedKeys.get(path.slice(0, index + 1).join('\n')) ??
-          currentKey(key, path.slice(0, index), this.#format.aliases),
+      currentPath(path, this.#format.aliases).map(
+        (name, index) => this.#typedKeys.get(path.slice(0, index + 1).join('\n')) ?? name,
       )
     const endless = { path: [], what: 'it has too many values, or aliases that never end' }
     return { value, lineOf, typedPath, doubts: this.#values > limits.values ? [endless] : this.#doubts }

@@ -27,6 +27,11 @@ export function currentKey(key: string, path: readonly string[], aliases: FileAl
   return renamedKeysAt(path, aliases).find(({ old }) => old === key)?.name ?? key
 }
 
+/** An old path with the current name of each key. */
+export function currentPath(path: readonly string[], aliases: FileAliases): string[] {
+  return path.map((key, index) => currentKey(key, path.slice(0, index), aliases))
+}
+
 /** The current name of a keyword at this old path. Any other value is returned as it is. */
 export function currentValue(value: unknown, path: readonly string[], aliases: FileAliases): unknown {
   return [...renamedValuesAt(path, aliases)].find(([, old]) => old === value)?.[0] ?? value

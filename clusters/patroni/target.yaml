@@ -4,21 +4,21 @@ nodes:
   - { name: pg-1, addresses: { public: 192.0.2.11 } }
   - { name: pg-2, addresses: { public: 192.0.2.12 } }
   - { name: pg-3, addresses: { public: 192.0.2.13 } }
-doors: { sql: 'tcp://NODE:5432' }
+endpoints: { sql: 'tcp://NODE:5432' }
 onNodes:
-  # By PostgreSQL's own word: Patroni may hang beside it.
-  holds: psql -h /run/postgresql -U postgres -Atqc 'select pg_is_in_recovery()' | grep -q f
-  whole: | # all three run, on the same timeline
+  # Ask PostgreSQL itself, because Patroni may hang while the database keeps running.
+  isPrimary: psql -h /run/postgresql -U postgres -Atqc 'select pg_is_in_recovery()' | grep -q f
+  healthCheck: | # all three nodes are running, on the same timeline
     said=$(curl -s http://$HAYWIRE_ADDRESS:8008/cluster)
     test $(echo "$said" | grep -oE '"state":.?"(running|streaming)"' | wc -l) = 3 &&
       test $(echo "$said" | grep -oE '"timeline":.?[0-9]+' | sort -u | wc -l) = 1
   stop: systemctl stop patroni
   start: systemctl start etcd patroni
   services: [/usr/bin/patroni, postgres, etcd]
-  logs: { units: [patroni.service], badNews: PANIC|invalid page|could not read block }
+  logs: { units: [patroni.service], failOn: PANIC|invalid page|could not read block }
   readContent: list-records -h /run/postgresql -U postgres
-onThisHost:
-  once: psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text)'
+clientCommands:
+  setup: psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text)'
   write: | # psql quotes its variables for SQL
     echo "insert into haywire (name, content) values (:'name', :'content')" |
       psql service=demo -q -v ON_ERROR_STOP=1 -v name="$HAYWIRE_NAME" -v content="$HAYWIRE_CONTENT"
@@ -26,8 +26,8 @@ onThisHost:
   read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
   readContent: list-records service=demo
   remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
-promises: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
+guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
-# Writes wait for a synchronous standby that is lost, until Patroni has chosen another.
-bounds: { convergenceMs: 120000, writeStallMs: 90000 }
+# If the synchronous standby is lost, writes stall until Patroni has chosen another.
+limits: { convergence: 2min, writeStall: 90s }

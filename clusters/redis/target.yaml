@@ -4,16 +4,16 @@ nodes:
   - { name: redis-1, addresses: { public: 192.0.2.11 } }
   - { name: redis-2, addresses: { public: 192.0.2.12 } }
   - { name: redis-3, addresses: { public: 192.0.2.13 } }
-doors: { redis: 'tcp://NODE:6379' }
+endpoints: { redis: 'tcp://NODE:6379' }
 onNodes:
-  # a master that takes writes
-  holds: redis-cli info replication | awk -F'[:\r]' '/^role:master/ { m = 1 } /^min_slaves_good_slaves:0/ { m = 0 } END { exit !m }'
-  whole: redis-cli -p 26379 sentinel ckquorum demo | grep -q 'OK 3 usable' && redis-cli info replication | grep -Eq 'connected_slaves:2|master_link_status:up'
+  # True on a master that accepts writes.
+  isPrimary: redis-cli info replication | awk -F'[:\r]' '/^role:master/ { m = 1 } /^min_slaves_good_slaves:0/ { m = 0 } END { exit !m }'
+  healthCheck: redis-cli -p 26379 sentinel ckquorum demo | grep -q 'OK 3 usable' && redis-cli info replication | grep -Eq 'connected_slaves:2|master_link_status:up'
   stop: systemctl stop redis-server
   start: systemctl start redis-server redis-sentinel
   services: [redis-server, redis-sentinel]
   readContent: redis-records redis-cli -e
-onThisHost:
+clientCommands:
   write: redis-write "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
   refused: READONLY|NOREPLICAS|No Sentinel
   read: redis-master --scan --pattern "$HAYWIRE_PREFIX*"
@@ -23,7 +23,7 @@ onThisHost:
   useLogin: user=$(redis-master get "$HAYWIRE_LOGIN") && echo "${user:-no such session}" && test "$user" = haywire
   loginEnded: no such session
   logOut: redis-master del "$HAYWIRE_LOGIN"
-promises: [minority-holds-nothing, no-automatic-failback, login-survives, lost-nodes-are-told]
+guarantees: [minority-holds-nothing, no-automatic-failback, login-survives, lost-nodes-are-told]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 5, cleanUp: remove }
-bounds: { convergenceMs: 120000, toldMs: 20000 }
+limits: { convergence: 2min, failureDetection: 20s }

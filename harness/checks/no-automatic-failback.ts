@@ -25,7 +25,7 @@ const survivedMs = 30_000
 const lateTakeover: Tolerance = {
   name: 'late-takeover',
   allows:
-    'a primary that loses its role up to 30 s (or giveUpMs) after its fault was healed, ' +
+    'a primary that loses its role up to 30 s (or `limits.demotion`) after its fault was healed, ' +
     'or up to 15 s after it had regained the role',
   reason: 'The cluster may have decided on the failover, or on fencing, before the fault was healed.',
 }

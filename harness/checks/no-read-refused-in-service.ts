@@ -27,13 +27,13 @@ const lost = { share: 0.01, always: 3 }
 const oneInterruption: Tolerance = {
   name: 'one-interruption',
   allows: `one interruption when a fault begins and one when it ends, with failed attempts up to ${sayMs(settlesMs)} around each`,
-  reason: 'That is the failover, and the return of the node. `outageMs` and `recoveryGapMs` limit their length.',
+  reason: 'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
 }
 
 const linkFlaps: Tolerance = {
   name: 'link-flaps',
   allows: `any interruption while link flaps are injected, and for ${sayMs(settlesMs)} after them`,
-  reason: 'Each flap drops the packets of clients, too. `readGapMs` or `outageMs` limits each gap.',
+  reason: 'Each flap drops the packets of clients, too. `limits.readGap` or `limits.outage` limits each gap.',
 }
 
 const lostPacket: Tolerance = {

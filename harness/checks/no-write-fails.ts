@@ -12,7 +12,7 @@ import type { Tolerance } from '../tolerance.ts'
 
 const writesMayWait: Tolerance = {
   name: 'writes-may-wait',
-  allows: 'a write that times out while no later one is acknowledged; `writeStallMs` limits that time',
+  allows: 'a write that times out while no later one is acknowledged; `limits.writeStall` limits that time',
   reason: 'A primary with synchronous replication holds all writes until it has given up its lost standby.',
 }
 

@@ -22,6 +22,7 @@ import { outageTolerances } from './reading/outage-tolerances.ts'
 import { refusalIn } from './reading/refusals.ts'
 import { boundOf, fromTo, isStated, listed, margin, noBound } from './reading/say.ts'
 import { gapsIn } from './reading/watch.ts'
+import { limitName } from '../limit-names.ts'
 
 /**
  * A door was silent for longer than that at the end, in ms: no lost packet, and no outage that is known to have been
@@ -131,7 +132,7 @@ export function outageShorterThanBound({
               )} was never silent for ${bound.said}`,
             )
           return finding(
-            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${worst.fault} on ${worst.node}, by ${worst.seenBy}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limit})`}`,
+            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${worst.fault} on ${worst.node}, by ${worst.seenBy}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limitName(limit)})`}`,
             worst.from,
             worst.to,
           )

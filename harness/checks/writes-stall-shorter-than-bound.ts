@@ -11,6 +11,7 @@ import { atTime, boundOf, fromTo, isStated, margin, noBound } from './reading/sa
 import { watchOf, type Watch } from './reading/watch.ts'
 import { stallsOf } from './reading/write-stalls.ts'
 import type { Writes } from '../presentation.ts'
+import { limitName } from '../limit-names.ts'
 
 export interface StallFacts {
   statement: string
@@ -73,7 +74,7 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
         seen: () => {
           const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
           return finding(
-            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ${fromTo(worst.from, worst.to)}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limit})`}`,
+            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ${fromTo(worst.from, worst.to)}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limitName(limit)})`}`,
             worst.from,
             worst.to,
           )

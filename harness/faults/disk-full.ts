@@ -40,7 +40,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     const largest = context.access.target.databaseDisk?.largestGiB ?? 0
     if (found.sizeGiB > largest)
       throw new Error(
-        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, and none larger than ${largest} GiB is filled: databaseDisk.largestGiB in the target file raises that`,
+        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, and none larger than ${largest} GiB is filled: databaseDisk.maxSize in the target file raises that`,
       )
     const end = await tryWrite(found, node, context)
     if (end !== 'written')

@@ -41,7 +41,7 @@ export const formerVersionKind = (untilWhole: (context: FaultContext) => Promise
     context.signal.throwIfAborted()
     if (is === former) return
     await untilWhole(context)
-    await install(node, { called: 'back', command: back, version }, context)
+    await install(node, { called: 'rollback', command: back, version }, context)
   },
 
   async proveHealed({ version, former }, node, context) {

@@ -48,7 +48,7 @@ export const upgradeKind: FaultKind<Upgrade> = {
   },
 
   async inject({ command, version, back, backwards }, node, context) {
-    const [called, wanted] = backwards && back !== undefined ? ['back', back] : ['command', command]
+    const [called, wanted] = backwards && back !== undefined ? ['rollback', back] : ['command', command]
     await install(node, { called, command: wanted, version }, context)
   },
 

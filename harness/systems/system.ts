@@ -148,7 +148,7 @@ const usual = {
   watch: () => [],
   recoveryWatch: ({ bounds: { outageMs = 0 } }: Target) => ({
     limit: Math.max(30_000, outageMs),
-    source: 'most clusters notice a change and act on it within 30 s; a slower one within its outageMs',
+    source: 'most clusters notice a change and act on it within 30 s; a slower one within its `limits.outage`',
   }),
   noted: () => ({}),
   described: ({ nodes }: Target) => `${nodes.length} nodes`,

@@ -135,7 +135,7 @@ function doorOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], known:
 }
 
 const ownCommand = z.union([z.string().min(1), z.strictObject({ here: z.string().min(1), folder })], {
-  error: 'must be a command for the node, or `{ here: … }` with one for this host',
+  error: 'must be a command for the node, or `{ local: … }` with one for this host',
 })
 
 const upgrade = z
@@ -147,7 +147,7 @@ const upgrade = z
   })
   .refine(
     ({ back, forGood }) => (back === undefined) === (forGood === true),
-    'needs `back`, a command that restores the former version; or `forGood: true`, and nodes keep the new one',
+    'needs `rollback`, a command that restores the previous version, or `irreversible: true` to keep the new one',
   )
 
 /** The fields of every target but `system` and `nodes`. */

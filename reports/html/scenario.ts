@@ -21,6 +21,7 @@ import {
   word,
   type Tone,
 } from './words.ts'
+import { limitName } from '../../harness/limit-names.ts'
 
 export function scenarioSection(
   scenario: ScenarioReport,
@@ -134,7 +135,7 @@ function checkPart({ checks, unseen, bounds, endedEarly, to }: ScenarioReport, a
   return html`<h3>What was judged</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>What held until then need not have held in the rest of it, and is not known.</p>`}
 ${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(({ name, statement, why }) => html`<tr class="none"><td>${word('none', 'Not checked')}</td><td>${statement}<small><span class="mono">${name}</span></small></td><td class="muted">${why}</td></tr>`)])}
-${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayBound(name, limit)} <span class="mono">${name}</span></dt><dd>${source || 'The target file says so.'}</dd></div>`)}</dl></details>`}`
+${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayBound(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'The target file says so.'}</dd></div>`)}</dl></details>`}`
 }
 
 function checkTable(rows: Markup[]): Markup {

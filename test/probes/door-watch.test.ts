@@ -47,7 +47,7 @@ test.each<[string, Partial<Door>, (socket: Socket) => void, object]>([
 test.each<[Partial<DoorHttp>, string | undefined]>([
   [{ expect: 'PUT app.example.com' }, undefined],
   [{ expect: 'Sign in' }, '200 without the expected text'],
-  [{ server: { pattern: 'served by (.+)', required: true } }, '200 with text that answeredBy does not match'],
+  [{ server: { pattern: 'served by (.+)', required: true } }, '200 with text that instancePattern does not match'],
 ])('an answer in chunks is held to %j', async (expected, wrong) => {
   const port = await portOf(
     createServer(({ method, headers }, response) => {

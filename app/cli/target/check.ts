@@ -3,10 +3,12 @@
 import { Command } from 'commander'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { count } from '../../../reports/say.ts'
+import { targetAliases } from '../../aliases.ts'
 import { requireBounds } from '../../catalogue/catalogue.ts'
 import { withWholePower } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { currentPath } from '../../input/renamed.ts'
 import { lookAt, type Finding } from '../../targets/look.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
 import { onEach, withPrograms } from '../../targets/root-look.ts'
@@ -117,7 +119,8 @@ function describeReading({ called, node, told, differs, source }: ReadingFound):
 }
 
 function called({ what, node }: Finding): string {
-  return node === undefined ? what : `${what} of ${node}`
+  const name = currentPath(what.split('.'), targetAliases).join('.')
+  return node === undefined ? name : `${name} of ${node}`
 }
 
 export function describeFinding(finding: Finding): string {

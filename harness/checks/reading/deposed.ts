@@ -12,8 +12,8 @@ import type { Watch } from './watch.ts'
 export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
   allows:
-    'a leader that a fault hit and that still calls itself leader for at most stepDownMs after another node took over, ' +
-    'if it acknowledges no write; only if the target file sets stepDownMs',
+    'a leader that a fault hit and that still calls itself leader for at most `limits.leaderOverlap` after another node took over, ' +
+    'if it acknowledges no write; only if the target file sets that limit',
   reason: 'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one.',
 }
 

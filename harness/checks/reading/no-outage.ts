@@ -3,6 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../duration.ts'
 import { noOutage } from '../../scenario.ts'
 import { boundOf, isStated, type Bound } from './say.ts'
+import { limitName } from '../../limit-names.ts'
 
 /**
  * The longest gap that the limit `name` allows. If nobody stated it, older histories hold in its place the 10 minutes
@@ -11,5 +12,5 @@ import { boundOf, isStated, type Bound } from './say.ts'
 export function gapLimitOf(view: ScenarioView, name: 'readGapMs' | 'recoveryGapMs'): Bound | undefined {
   const bound = boundOf(view, name)
   if (!bound || isStated(view, name)) return bound
-  return { limit: noOutage.limit, said: `${sayMs(noOutage.limit)} (${name}: ${noOutage.source})` }
+  return { limit: noOutage.limit, said: `${sayMs(noOutage.limit)} (${limitName(name)}: ${noOutage.source})` }
 }

@@ -40,7 +40,7 @@ export const blockedPings: Tolerance = {
 export const rejoiningNode: Tolerance = {
   name: 'rejoining-node',
   allows:
-    'an interruption at the own endpoint of the node that was hit, while other nodes serve; `convergenceMs` limits it',
+    'an interruption at the own endpoint of the node that was hit, while other nodes serve; `limits.convergence` limits it',
   reason: 'A former primary restarts its service to become a standby.',
 }
 

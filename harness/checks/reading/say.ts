@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../duration.ts'
 import { nobodyStates } from '../../scenario.ts'
+import { limitName } from '../../limit-names.ts'
 
 /** `at 12.34 s`: seconds since the run's start. */
 export function atTime(t: number): string {
@@ -14,7 +15,7 @@ export function fromTo(from: number, to: number): string {
 
 export interface Bound {
   limit: number
-  /** `15 s (outageMs; T2 8 s + promotion)`: the limit, its name and its source */
+  /** `15 s (outage: T2 8 s + promotion)`: the limit, its name and its source */
   said: string
 }
 
@@ -24,7 +25,7 @@ export function boundOf(view: ScenarioView, name: string): Bound | undefined {
   if (typeof limit !== 'number' || !Number.isFinite(limit)) return undefined
   const source = view.begin?.boundSources?.[name] ?? view.run?.boundSources?.[name]
   const amount = name.endsWith('Ms') ? sayMs(limit) : String(limit)
-  return { limit, said: `${amount} (${name}${source ? `: ${source}` : ''})` }
+  return { limit, said: `${amount} (${limitName(name)}${source ? `: ${source}` : ''})` }
 }
 
 /** Whether anybody has promised that limit: a document, or the target's file. */
@@ -33,7 +34,7 @@ export function isStated(view: ScenarioView, name: string): boolean {
 }
 
 export function noBound(name: string): string {
-  return `the history holds no bound ${name}, so there is nothing to judge by`
+  return `the history holds no bound ${limitName(name)}, so there is nothing to judge by`
 }
 
 /** `a`, `a and b`, `a, b and c` */

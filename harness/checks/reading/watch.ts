@@ -68,7 +68,7 @@ const sampleGap: Tolerance = {
   name: 'sample-gap',
   allows:
     "a gap in a node's samples of who is primary: 1 s in a product's flight record, " +
-    '10 s in that of `holds`, and up to 20 s if nodes are asked from outside',
+    '10 s in that of `isPrimary`, and up to 20 s if nodes are asked from outside',
   reason: 'A single sample may be slow, or its command may time out, on a node that is busy with a failover.',
 }
 const silentNode: Tolerance = {

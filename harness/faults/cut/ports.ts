@@ -120,7 +120,7 @@ const byPorts: Pick<FaultKind<Required<ByPorts>>, 'inject' | 'prove' | 'inForce'
   },
 
   undo: ({ ports }: ByPorts, node) =>
-    `here, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${ports?.map(({ network }) => network).join(', then ') ?? 'each that was cut'}: the command \`mend\` that the target file has under \`network\``,
+    `here, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${ports?.map(({ network }) => network).join(', then ') ?? 'each that was cut'}: the command \`reconnect\` that the target file has under \`network\``,
 }
 
 /** All at the same moment; none is left running behind one that has failed. */

@@ -54,7 +54,7 @@ class Look:
             if self.http.get('expect', '') not in body:
                 said['wrong'] = f'{status} without the expected text'
             elif told.get('required') and not re.search(told['pattern'], body):
-                said['wrong'] = f'{status} with text that answeredBy does not match'
+                said['wrong'] = f'{status} with text that instancePattern does not match'
         return said
 
     def request(self, path):

@@ -1,7 +1,7 @@
 // What the target file of any cluster may leave out, and how an owner adds it.
 import type { Capability, Remedy } from '../capability.ts'
 import { byOwnCommands } from '../own-upgrades.ts'
-import { ownPromises, type DescribedTarget, type OwnPromise } from './target.ts'
+import { ownPromises, statusCommandKeys, type DescribedTarget, type OwnPromise } from './target.ts'
 
 type Described = Capability<DescribedTarget>
 
@@ -10,9 +10,9 @@ export const capabilities: Record<string, Described> = {
   whole: onNodes('whole', 'command that tells whether a node finds anything missing'),
   workload: {
     has: ({ workload, onThisHost }) => workload !== undefined && onThisHost.write !== undefined,
-    called: 'clients that write (`onThisHost.write`, and `workload`)',
+    called: 'clients that write (`clientCommands.write`, and `workload`)',
     remedy: {
-      name: 'a command that writes a record (`onThisHost.write`), with leave to use it (`workload`)',
+      name: 'a command that writes a record (`clientCommands.write`), with leave to use it (`workload`)',
       apply: target => ({
         ...target,
         onThisHost: { ...target.onThisHost, write: ':' },
@@ -22,9 +22,9 @@ export const capabilities: Record<string, Described> = {
   },
   'read-back': {
     has: ({ onThisHost }) => onThisHost.read !== undefined,
-    called: 'command that lists records (`onThisHost.read`)',
+    called: 'command that lists records (`clientCommands.read`)',
     remedy: {
-      name: 'a command that lists records (`onThisHost.read`)',
+      name: 'a command that lists records (`clientCommands.read`)',
       apply: target => ({ ...target, onThisHost: { ...target.onThisHost, read: ':' } }),
     },
   },
@@ -60,9 +60,9 @@ export const capabilities: Record<string, Described> = {
   },
   answerer: {
     has: ({ doors }) => Object.values(doors).some(({ answeredBy }) => answeredBy !== undefined),
-    called: 'door whose answers tell who gave them (`answeredBy`)',
+    called: 'door whose answers tell who gave them (`instancePattern`)',
     remedy: {
-      name: 'a pattern for who gave an answer (`answeredBy`, of a door by HTTP)',
+      name: 'a pattern for who gave an answer (`instancePattern`, of a door by HTTP)',
       apply: target => ({
         ...target,
         doors: { ...target.doors, more: { url: 'http://NODE/', serves: [], answeredBy: '.' } },
@@ -77,11 +77,11 @@ export const capabilities: Record<string, Described> = {
     'records are listed in the order in which they were written',
   ),
   'lasting-login': promising('login-survives', 'a login survives a failover'),
-  'cluster-health': promising('lost-nodes-are-told', '`onNodes.whole` fails on the other nodes while one is lost'),
+  'cluster-health': promising('lost-nodes-are-told', '`onNodes.healthCheck` fails on the other nodes while one is lost'),
 }
 
 function onNodes(key: 'holds' | 'whole', what: string): Described {
-  const name = `a ${what} (\`onNodes.${key}\`)`
+  const name = `a ${what} (\`onNodes.${statusCommandKeys[key]}\`)`
   const apply: Remedy<DescribedTarget>['apply'] = target => ({
     ...target,
     onNodes: { ...target.onNodes, [key]: ':' },
@@ -90,7 +90,7 @@ function onNodes(key: 'holds' | 'whole', what: string): Described {
 }
 
 function onThisHost(key: 'readContent' | 'logIn', what: string): Described {
-  const called = `${what} (\`onThisHost.${key}\`)`
+  const called = `${what} (\`clientCommands.${key}\`)`
   const apply: Remedy<DescribedTarget>['apply'] = target => ({
     ...target,
     onThisHost: { ...target.onThisHost, [key]: ':' },
@@ -102,9 +102,9 @@ function onThisHost(key: 'readContent' | 'logIn', what: string): Described {
 function promising(promise: OwnPromise, says: string): Described {
   return {
     has: ({ promises }) => promises.includes(promise),
-    called: `word of its owner that ${says} (\`promises\`)`,
+    called: `word of its owner that ${says} (\`guarantees\`)`,
     remedy: {
-      name: `your word that ${says} (\`promises: [${promise}]\`)`,
+      name: `your word that ${says} (\`guarantees: [${promise}]\`)`,
       apply: target => ({
         ...target,
         promises: ownPromises.filter(each => each === promise || target.promises.includes(each)),

@@ -34,12 +34,12 @@ export function adviceOnError(error: string, { mustStayOpen }: Door): string | u
 
 export function adviceOnStatus(status: number, { http }: Door): string | undefined {
   if (status === 401 || status === 403)
-    return `Add or correct \`login: { user: NAME, password: env:VARIABLE }\` or \`headers\` (a password in the URL is not sent), or accept it with \`serves: [${status}]\``
+    return `Add or correct \`login: { user: NAME, password: env:VARIABLE }\` or \`headers\` (a password in the URL is not sent), or accept it with \`acceptStatus: [${status}]\``
   // nginx completes the handshake and says "No required SSL certificate was sent".
   if (status === 400 && http?.secure && !http.client)
     return `If the server requires a client certificate, add ${clientCertificate()}`
   if (status >= 300 && status < 400)
-    return `Use the URL that it redirects to, or accept the redirect itself with \`serves: [${status}]\``
+    return `Use the URL that it redirects to, or accept the redirect itself with \`acceptStatus: [${status}]\``
   return undefined
 }
 

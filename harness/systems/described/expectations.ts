@@ -46,7 +46,7 @@ export class Described implements AnyServices, AnyUpgrades {
   async holder(): Promise<ClusterNode> {
     // Nodes are asked one after the other, and the service may move in between.
     const { value } = await eventually(
-      'one node holds the service (`holds`)',
+      'one node holds the service (`isPrimary`)',
       async signal => {
         const { holding, explained } = await this.#holding(this.cluster.nodes, signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
@@ -146,7 +146,7 @@ export class Described implements AnyServices, AnyUpgrades {
   ): Promise<{ holding: ClusterNode[]; explained: (observed: string) => string }> {
     const words = await askNodes(this.cluster.access, signal, asked)
     const silent = words.find(([, { holds }]) => holds === null)
-    if (silent) throw new Error(withFailures(`\`holds\` gave no answer on ${silent[0]}`, [silent]))
+    if (silent) throw new Error(withFailures(`\`isPrimary\` gave no answer on ${silent[0]}`, [silent]))
     const holding = words.flatMap(([name, { holds }]) => (holds ? [this.cluster.node(name)] : []))
     return { holding, explained: observed => (holding.length === 0 ? withFailures(observed, words) : observed) }
   }

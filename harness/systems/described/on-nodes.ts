@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../access.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
-import type { DescribedTarget } from './target.ts'
+import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
 /** What a node said; null where its command said nothing, and absent where there is none. */
 export interface NodeWord {
@@ -45,7 +45,7 @@ export function withFailures(message: string, words: readonly (readonly [string,
   const failures = words.flatMap(([node, { holds, failures }]) =>
     Object.entries(failures)
       .filter(([command]) => command !== 'holds' || holds === null || !hasPrimary)
-      .map(([command, failure]) => `\`${command}\` on ${node} ${failure}`),
+      .map(([command, failure]) => `\`${statusCommandKeys[command as keyof NodeWord]}\` on ${node} ${failure}`),
   )
   const more = failures.length - mostFailures
   return [message, ...failures.slice(0, mostFailures), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')

@@ -2,7 +2,7 @@
 import { quote } from '../../access.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
 import type { Read, Reader, Reading } from '../reading.ts'
-import type { DescribedTarget } from './target.ts'
+import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
 /** Much longer than the probes wait: status commands often run into a timeout of their own for the lost node. */
 const limitS = 30
@@ -13,7 +13,7 @@ export function readings({ nodes, onNodes }: DescribedTarget): Reading<Described
     if (command === undefined) return []
     return nodes.map(({ name: node }) => ({
       name: `${key}-command`,
-      called: `the command \`onNodes.${key}\``,
+      called: `the command \`onNodes.${statusCommandKeys[key]}\``,
       source: 'the target file',
       node,
       read: (reader: Reader<DescribedTarget>) => run(command, node, reader),

@@ -41,7 +41,7 @@ export class Records implements Writer {
 
   async logIn(signal: AbortSignal): Promise<void> {
     const { once } = this.#commands
-    if (once !== undefined) required('once', await this.#run(once, {}, { limitMs: readMs, signal }))
+    if (once !== undefined) required('setup', await this.#run(once, {}, { limitMs: readMs, signal }))
   }
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {

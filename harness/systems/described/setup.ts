@@ -18,7 +18,7 @@ const asks: Question<DescribedTarget>[] = [
   {
     key: 'endpoints.service.url',
     asks: 'Where clients connect: a URL of http or https, tcp://HOST:PORT, or udp://HOST:53',
-    unless: ['endpoints', 'doors'],
+    unless: ['endpoints'],
     tried: ({ target }) => served(target),
   },
   {
@@ -29,14 +29,14 @@ const asks: Question<DescribedTarget>[] = [
     tried: ({ target }) => served(target),
   },
   {
-    key: 'onNodes.holds',
+    key: 'onNodes.isPrimary',
     asks: 'Command for each node that ends with 0 where the service is, and with 1 elsewhere; or nothing',
     usual: nothing,
     tried: (access, signal) =>
       saidBy(access, 'holds', { right: 'one node alone', isRight: all => all.filter(Boolean).length === 1 }, signal),
   },
   {
-    key: 'onNodes.whole',
+    key: 'onNodes.healthCheck',
     asks: 'Command for each node that ends with 0 where nothing is missing; or nothing',
     usual: nothing,
     tried: (access, signal) =>
@@ -55,7 +55,7 @@ const asks: Question<DescribedTarget>[] = [
   },
   { key: 'onNodes.start', asks: 'Command that starts a node again (not tried now); or nothing', usual: nothing },
   {
-    key: 'onThisHost.once',
+    key: 'clientCommands.setup',
     asks: 'Command of this host before the first record, as to make a table; or nothing',
     usual: nothing,
     async tried({ target }, signal) {
@@ -64,7 +64,7 @@ const asks: Question<DescribedTarget>[] = [
     },
   },
   {
-    key: 'onThisHost.write',
+    key: 'clientCommands.write',
     asks: 'Command of this host that writes a record called $HAYWIRE_NAME (one is written now); or nothing',
     usual: nothing,
     async tried({ target }) {
@@ -74,14 +74,14 @@ const asks: Question<DescribedTarget>[] = [
     },
   },
   {
-    key: 'onThisHost.refused',
-    after: 'onThisHost.write',
+    key: 'clientCommands.refused',
+    after: 'clientCommands.write',
     asks: 'Pattern for what it prints where it fails and has surely written nothing: READONLY|refused; or nothing',
     usual: nothing,
   },
   {
-    key: 'onThisHost.read',
-    after: 'onThisHost.write',
+    key: 'clientCommands.read',
+    after: 'clientCommands.write',
     asks: 'Command of this host that prints the names of all records that begin with $HAYWIRE_PREFIX; or nothing',
     usual: nothing,
     async tried({ target }, signal) {
@@ -91,8 +91,8 @@ const asks: Question<DescribedTarget>[] = [
     },
   },
   {
-    key: 'onThisHost.remove',
-    after: 'onThisHost.read',
+    key: 'clientCommands.remove',
+    after: 'clientCommands.read',
     asks: 'Command of this host that removes all that begin with $HAYWIRE_PREFIX, or the one called $HAYWIRE_NAME; or nothing',
     usual: nothing,
     async tried({ target }, signal) {

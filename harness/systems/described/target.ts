@@ -49,6 +49,9 @@ export interface DescribedTarget extends Target {
   promises: OwnPromise[]
 }
 
+/** What a target file calls the two status commands of `onNodes`. */
+export const statusCommandKeys = { holds: 'isPrimary', whole: 'healthCheck' } as const
+
 export type DescribedDoor = NetworkEndpoint
 
 export interface DescribedLogs {

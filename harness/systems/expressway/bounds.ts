@@ -100,6 +100,6 @@ export function patienceWith(target: Pick<ExpresswayTarget, 'twin' | 'bounds'>):
 export function recoveryWatch(target: Pick<ExpresswayTarget, 'twin' | 'bounds'>): Limit {
   return {
     limit: milliseconds(patienceWith(target).notice),
-    source: 'as long as peers need to notice a silent peer (alarmsMs)',
+    source: 'as long as peers need to notice a silent peer (`limits.alarmDelay`)',
   }
 }

@@ -6,7 +6,7 @@ import type { ExpresswayTarget, ServerCertificate, Unfit } from './target.ts'
 export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   alone: byKey({
     has: ({ alone }) => alone === true,
-    called: 'machines that are not clustered yet (`alone: true`)',
+    called: 'machines that are not clustered yet (`standalone: true`)',
     apply: target => ({ ...target, alone: true }),
   }),
   sip: byKey({
@@ -32,12 +32,12 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   }),
   unfit: byKey({
     has: ({ unfit }) => unfit !== undefined,
-    called: 'machines that cannot join a cluster (`unfit`)',
+    called: 'machines that cannot join a cluster (`incompatible`)',
     apply: target => unfitAre(target, target.nodes.slice(-1), 'version'),
   }),
   'never-upgraded': byKey({
     has: ({ unfit = {}, nodes }) => nodes.every(({ name }) => unfit[name] === 'never upgraded'),
-    called: 'machines that were never upgraded (`unfit`)',
+    called: 'machines that were never upgraded (`incompatible`)',
     // One that cannot join is enough for most.
     apply: target => (target.unfit ? unfitAre(target, target.nodes, 'never upgraded') : target),
   }),
@@ -48,7 +48,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   }),
   'small-machines': byKey({
     has: ({ small }) => small === true,
-    called: 'small virtual machines (`small`)',
+    called: 'small virtual machines (`smallVm`)',
     apply: target => ({ ...target, small: true }),
   }),
   'peers-by-name': {
@@ -84,7 +84,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   /** What is there within seconds did not come by itself. */
   'slow-copies': {
     has: ({ bounds }) => (bounds.copyMs ?? copy.limit) >= 60_000,
-    called: 'configuration that is copied once in a minute or less often (`bounds.copyMs`)',
+    called: 'configuration that is copied once in a minute or less often (`limits.replicationLag`)',
   },
   'second-peer': peers(2, 'second'),
   'third-peer': peers(3, 'third', 2),

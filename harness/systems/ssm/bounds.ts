@@ -188,5 +188,5 @@ const slackMs = 10_000
 export function recoveryWatch({ twin, bounds: { outageMs = 0 } }: Limits): Limit {
   return twin
     ? { limit: Math.max(unplannedOutage.limit, outageMs), source: 'as long as an unplanned failover may take' }
-    : { limit: Math.max(40_000, outageMs), source: 'twice as long as a failover takes on a twin, or outageMs' }
+    : { limit: Math.max(40_000, outageMs), source: 'twice as long as a failover takes on a twin, or `limits.outage`' }
 }

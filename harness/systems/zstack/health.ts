@@ -22,7 +22,7 @@ export async function health(
     if (word.hostIo !== null && word.hostIo !== 'done.')
       return unlike(
         undefined,
-        `${node} says of the shared volume: ${word.hostIo}. If that means that it works, the target file has to say so: \`words: { hostIoWorks: … }\``,
+        `${node} says of the shared volume: ${word.hostIo}. If that means that it works, the target file has to say so: \`labels: { hostIoWorks: … }\``,
       )
   }
   const [holder] = first?.runsOn ?? []

@@ -162,7 +162,7 @@ const target = {
   },
   workload: { prefix: 'hw', perSecond: 1, cleanUp: 'remove' },
   // Twice the time that it takes here: the product's own minutes would make a scenario last half an hour.
-  bounds: { copyMs: 2 * timings.synchronisationMs, alarmsMs: 2 * timings.peerSilenceMs, hostCrowdedMs: 150 },
+  limits: { replicationLag: `${2 * timings.synchronisationMs}ms`, alarmDelay: `${2 * timings.peerSilenceMs}ms`, cpuWait: '150ms' },
 }
 writeFileSync(`${lab}/target.yaml`, stringify(target, { lineWidth: 0 }))
 appendFileSync(`${lab}/nodes`, nodes.map(({ name, address }) => `${name} ${address}\n`).join(''))

@@ -153,6 +153,6 @@ network:
   cut: ${tool} cut $HAYWIRE_NODE $HAYWIRE_NETWORK
   mend: ${tool} mend $HAYWIRE_NODE $HAYWIRE_NETWORK
 workload: { prefix: hw, perSecond: 2, cleanUp: remove }
-bounds: { toldMs: 60000, hostCrowdedMs: 150 }    # a lost host is seen after 10 to 25 s; all of it runs on this host
+limits: { failureDetection: 60s, cpuWait: 150ms }    # a lost host is seen after 10 to 25 s; all of it runs on this host
 `
 }

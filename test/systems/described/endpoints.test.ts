@@ -39,7 +39,7 @@ describe('HTTP', () => {
     ['truncated', 'expect: served by', 'gives no answer: truncated'],
     ['sorry', 'expect: served by', 'answers 200 without the expected text'],
     ['', "answeredBy: 'by (\\S+)'", undefined],
-    ['sorry', "answeredBy: 'by (\\S+)'", 'answers 200 with text that answeredBy does not match'],
+    ['sorry', "answeredBy: 'by (\\S+)'", 'answers 200 with text that instancePattern does not match'],
     ['to/page', 'expect: served by', undefined],
     ['to/status/503', '', 'answers 503'],
     ['to/status/503', 'serves: [302]', undefined],

@@ -46,7 +46,7 @@ export function lacking(words: Words): string | undefined {
     missed(words) ??
     (holding.length === 1 || words.every(([, word]) => word?.holds === undefined)
       ? undefined
-      : `${holding.length === 0 ? 'no node holds' : `${holding.join(' and ')} hold`} the service (\`holds\`)`)
+      : `${holding.length === 0 ? 'no node holds' : `${holding.join(' and ')} hold`} the service (\`isPrimary\`)`)
   )
 }
 
@@ -54,7 +54,7 @@ export function lacking(words: Words): string | undefined {
 function missed(words: Words): string | undefined {
   for (const [node, word] of words) {
     if (!word || word.whole === null || word.holds === null) return `${node} gave no answer`
-    if (word.whole === false) return `${node} finds something missing (\`whole\`)`
+    if (word.whole === false) return `${node} finds something missing (\`healthCheck\`)`
   }
   return undefined
 }
