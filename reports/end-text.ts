@@ -141,7 +141,9 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
       .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(nameOf))], 6)} (${why})`),
     ...rest(groups.length - shownGroups, 'reason'),
     ...(noLimit.length > 0
-      ? ['no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)']
+      ? [
+          'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
+        ]
       : []),
     ...caveats.map(caveat => `note: ${caveat}`),
     ...(tolerances.length > 0 ? [`tolerated: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`] : []),

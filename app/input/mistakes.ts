@@ -32,7 +32,10 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
     if (issue.code === 'invalid_key') {
       const rule = issue.issues[0]?.message ?? issue.message
       const known = format.keysOf?.[path.slice(0, -1).join('.')]
-      return { path, what: known ? `${rule}; ${suggestion(path.at(-1) ?? '', known, path.slice(0, -1), format)}` : rule }
+      return {
+        path,
+        what: known ? `${rule}; ${suggestion(path.at(-1) ?? '', known, path.slice(0, -1), format)}` : rule,
+      }
     }
     const wanted = wantedAt(schemas, issue, format)
     if (path.length > 0 && value === undefined) return { path, what: `is missing; it ${wanted.split(';')[0]}` }

@@ -137,7 +137,10 @@ function conductOf(view: ScenarioView, minority: Minority, { who, did, looks, un
     if (taken) return { broken: wrong(taken, 'and took that role while it had no majority') }
     if (toTheEnd && to - from >= conclusiveMs)
       return {
-        broken: wrong(active[0] ?? last, `and did not stop in ${sayMs(to - from)}; set \`limits.demotion\` if it needs longer`),
+        broken: wrong(
+          active[0] ?? last,
+          `and did not stop in ${sayMs(to - from)}; set \`limits.demotion\` if it needs longer`,
+        ),
       }
   }
   if (!toTheEnd) return until >= to ? { gaveUp: true, isRole } : {}

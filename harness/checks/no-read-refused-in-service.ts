@@ -27,7 +27,8 @@ const lost = { share: 0.01, always: 3 }
 const oneInterruption: Tolerance = {
   name: 'one-interruption',
   allows: `one interruption when a fault begins and one when it ends, with failed attempts up to ${sayMs(settlesMs)} around each`,
-  reason: 'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
+  reason:
+    'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
 }
 
 const linkFlaps: Tolerance = {

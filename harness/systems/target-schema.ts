@@ -180,10 +180,7 @@ const common = {
     .prefault({}),
   // Which bounds there are, the scenarios know.
   bounds: z
-    .record(
-      z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'),
-      z.number().nonnegative().max(longestMs, tooLong),
-    )
+    .record(z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'), z.number().nonnegative().max(longestMs, tooLong))
     .default({}),
   // Which there are, the system knows.
   words: z.record(z.string(), z.string().min(1)).optional(),

@@ -130,7 +130,7 @@ test('outage-shorter-than-bound', () => {
         5000,
       ],
       "verdict": "pass",
-      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, by vip-tcp from harness; allowed are 4 s (outageMs): 0.75 × the bound",
+      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, by vip-tcp from harness; allowed are 4 s (outage): 0.75 × the bound",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 2500 }))).toMatchInlineSnapshot(`
@@ -152,7 +152,7 @@ test('outage-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected answers at the VIP again within 2.5 s (outageMs); vip-tcp from harness got none for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; expected answers at the VIP again within 2.5 s (outageMs); vip-https from harness got none for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
+      "why": "expected answers at the VIP again within 2.5 s (outage); vip-tcp from harness got none for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; expected answers at the VIP again within 2.5 s (outage); vip-https from harness got none for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 3000 }))).toMatchInlineSnapshot(`
@@ -163,14 +163,14 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "whether the VIP answered within 3 s (outageMs) cannot be told: vip-tcp from harness got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 3 s (outageMs) cannot be told: vip-https from harness got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
+      "why": "whether the VIP answered within 3 s (outage) cannot be told: vip-tcp from harness got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 3 s (outage) cannot be told: vip-https from harness got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({}))).toMatchInlineSnapshot(`
     {
       "at": [],
       "verdict": "unknown",
-      "why": "the history holds no bound outageMs, so there is nothing to judge by",
+      "why": "the history holds no bound outage, so there is nothing to judge by",
     }
   `)
   expect(
@@ -186,7 +186,7 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "whether the VIP answered within 2 s (outageMs) cannot be told: vip-tcp from harness did not ask for 3.01 s, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 2 s (outageMs) cannot be told: vip-https from harness did not ask for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
+      "why": "whether the VIP answered within 2 s (outage) cannot be told: vip-tcp from harness did not ask for 3.01 s, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 2 s (outage) cannot be told: vip-https from harness did not ask for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', viewOf({ outageMs: 2000 }, silence(0, 9), fault(2, 'off'), heal(8, 'off'))))
@@ -210,7 +210,7 @@ test('outage-shorter-than-bound', () => {
           },
         ],
         "verdict": "fail",
-        "why": "expected answers at the VIP again within 2 s (outageMs); vip-tcp from harness got none for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; expected answers at the VIP again within 2 s (outageMs); vip-https from harness got none for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
+        "why": "expected answers at the VIP again within 2 s (outage); vip-tcp from harness got none for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; expected answers at the VIP again within 2 s (outage); vip-https from harness got none for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
       }
     `)
 })
@@ -224,7 +224,7 @@ test('reads-see-no-gap', () => {
     {
       "at": [],
       "verdict": "pass",
-      "why": "all 945 attempts by vip-tcp from harness, vip-https from harness were answered; allowed are 0 ms (readGapMs)",
+      "why": "all 945 attempts by vip-tcp from harness, vip-https from harness were answered; allowed are 0 ms (readGap)",
     }
   `)
   expect(
@@ -259,7 +259,7 @@ test('reads-see-no-gap', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected no failed attempt for longer than 50 ms (readGapMs); vip-tcp from harness got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; expected no failed attempt for longer than 50 ms (readGapMs); vip-https from harness got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
+      "why": "expected no failed attempt for longer than 50 ms (readGap); vip-tcp from harness got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; expected no failed attempt for longer than 50 ms (readGap); vip-https from harness got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
     }
   `)
   expect(judge('reads-see-no-gap', viewOf({ readGapMs: 0 }, answers(0, 9), pages))).toMatchInlineSnapshot(`
@@ -290,7 +290,7 @@ test('writes-stall-shorter-than-bound', () => {
         5000,
       ],
       "verdict": "pass",
-      "why": "the longest time without an acknowledged account was 3 s, from 2 s to 5 s; allowed are 4 s (writeStallMs): 0.75 × the bound",
+      "why": "the longest time without an acknowledged account was 3 s, from 2 s to 5 s; allowed are 4 s (writeStall): 0.75 × the bound",
     }
   `)
   expect(judge('writes-stall-shorter-than-bound', stalled(2000))).toMatchInlineSnapshot(`
@@ -307,7 +307,7 @@ test('writes-stall-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected an acknowledged account at least every 2 s (writeStallMs) while clients were trying; there was none for 3 s, from 2 s to 5 s (2.9 s after cut on primary-node was proven (2.1 s))",
+      "why": "expected an acknowledged account at least every 2 s (writeStall) while clients were trying; there was none for 3 s, from 2 s to 5 s (2.9 s after cut on primary-node was proven (2.1 s))",
     }
   `)
   expect(
@@ -458,7 +458,7 @@ test('load-high-enough never fails', () => {
     {
       "at": [],
       "verdict": "pass",
-      "why": "10.2 accounts were acknowledged per second while nothing was broken (81 in 7.91 s); needed are 5 (loadPerSecond)",
+      "why": "10.2 accounts were acknowledged per second while nothing was broken (81 in 7.91 s); needed are 5 (minWriteRate)",
     }
   `)
   expect(
@@ -472,7 +472,7 @@ test('load-high-enough never fails', () => {
         4000,
       ],
       "verdict": "unknown",
-      "why": "expected at least 20 (loadPerSecond) accounts acknowledged per second while nothing was broken; there were 10.2 (81 in 7.91 s); the host was too busy to measure: probes were 50 ms late or more in one second of twenty; allowed are 20 ms (hostLateMs)",
+      "why": "expected at least 20 (minWriteRate) accounts acknowledged per second while nothing was broken; there were 10.2 (81 in 7.91 s); the host was too busy to measure: probes were 50 ms late or more in one second of twenty; allowed are 20 ms (probeDelay)",
     }
   `)
   expect(judge('load-high-enough', viewOf({ loadPerSecond: 5 }, acks(4, 9), fault(3, 'cut'), heal(4, 'cut'))))

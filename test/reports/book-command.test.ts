@@ -44,7 +44,7 @@ test('a text keeps its own marks; what only YAML needs may be typed in other way
 })
 
 test('mistakes', () => {
-  expect(message('project: x\ncustomr: y')).toBe('  line 2: customr: there is no such key here; is customer meant?')
+  expect(message('project: x\ncustomr: y')).toBe('  line 2: customr: unknown key; did you mean customer?')
   expect(message('reservations:\n  - text: x\n    severity: big')).toBe(
     '  line 3: reservations.0.severity: must be "blocking" or "before go-live" or "minor"',
   )

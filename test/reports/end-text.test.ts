@@ -127,7 +127,7 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
     'without service: 540.0 s ± 14 ms after power-off on a',
     'not checked: cluster-converges, no-acknowledged-record-lost (no command)',
     'not checked: the page (no page)',
-    'no limit: set `bounds.outageMs` in the target file to the longest outage that your users can accept',
+    'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
     'note: durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive',
   ])
   const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios

@@ -115,10 +115,10 @@ test('the real cause comes first, an early end is said once, and the host comes 
     }),
     open(
       'gui-as-documented',
-      'the host was late by 2 s (hostLateMs: a tenth); so this shows nothing: b serves: no page',
+      'the host was late by 2 s (probeDelay: a tenth); so this shows nothing: b serves: no page',
       { undecided: 'late host', told: 'b serves: no page' },
     ),
-    open('views-agree', 'no look at b; allowed are 30 s (outageMs: T2 and slack)'),
+    open('views-agree', 'no look at b; allowed are 30 s (outage: T2 and slack)'),
   ]
   const early = report(events, 'inconclusive').scenarios[0]
   expect(early?.reasons).toEqual([
@@ -127,7 +127,7 @@ test('the real cause comes first, an early end is said once, and the host comes 
     { check: 'views-agree', why: 'no look at b; allowed are 30 s' },
     {
       check: 'gui-as-documented',
-      why: 'the host was late by 2 s (hostLateMs: a tenth); so this shows nothing: b serves: no page',
+      why: 'the host was late by 2 s (probeDelay: a tenth); so this shows nothing: b serves: no page',
     },
   ])
   expect(early?.checks.map(({ told, undecided }) => ({ told, undecided }))).toEqual([

@@ -20,9 +20,7 @@ export class Answers {
   /** `given`: KEY=VALUE */
   constructor(given: string[], asker: Asker | undefined) {
     this.asker = asker
-    this.#given = new Map(
-      given.map(settingOf),
-    )
+    this.#given = new Map(given.map(settingOf))
     for (const [key, value] of this.#given) this.set(key, value)
   }
 

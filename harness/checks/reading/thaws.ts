@@ -7,7 +7,8 @@ import { boundOf } from './say.ts'
 
 export const thawedPrimary: Tolerance = {
   name: 'thawed-primary',
-  allows: 'a primary that was frozen and still calls itself primary for at most `limits.demotionAfterFreeze` after it is resumed',
+  allows:
+    'a primary that was frozen and still calls itself primary for at most `limits.demotionAfterFreeze` after it is resumed',
   reason: 'Nothing fences a frozen node, so it needs a moment to notice how much time has passed.',
 }
 

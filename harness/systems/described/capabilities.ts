@@ -77,7 +77,10 @@ export const capabilities: Record<string, Described> = {
     'records are listed in the order in which they were written',
   ),
   'lasting-login': promising('login-survives', 'a login survives a failover'),
-  'cluster-health': promising('lost-nodes-are-told', '`onNodes.healthCheck` fails on the other nodes while one is lost'),
+  'cluster-health': promising(
+    'lost-nodes-are-told',
+    '`onNodes.healthCheck` fails on the other nodes while one is lost',
+  ),
 }
 
 function onNodes(key: 'holds' | 'whole', what: string): Described {

@@ -60,18 +60,20 @@ type Keys = z.output<typeof keys>
 type Mistake = [path: string[], message: string]
 
 /** Endpoints by name. A URL alone is short for `{ url: … }`. */
-export const endpointsSchema = z.record(
-  z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint is named with small letters, digits and dashes'),
-  z.preprocess(
-    written => (typeof written === 'string' ? { url: written } : written),
-    keys
-      .superRefine((endpoint, context) => {
-        for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
-      })
-      .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
-  ),
-  { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },
-).refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)
+export const endpointsSchema = z
+  .record(
+    z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint is named with small letters, digits and dashes'),
+    z.preprocess(
+      written => (typeof written === 'string' ? { url: written } : written),
+      keys
+        .superRefine((endpoint, context) => {
+          for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
+        })
+        .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
+    ),
+    { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },
+  )
+  .refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)
 
 const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
 /** Older target files may have these on any URL. */

@@ -153,10 +153,10 @@ test('one of the user for any cluster runs on each system, and has to say what b
   )
 })
 
-test('a bound that no scenario knows is refused', async () => {
+test('a limit that no scenario knows is refused', async () => {
   await expect(requireBounds(['outageMs', 'convergenceMs'], 'ssm')).resolves.toBeUndefined()
   await expect(requireBounds(['outageMs', 'convergeMs'], 'ssm')).rejects.toThrow(
-    /^the target file has a bound convergeMs, which no scenario knows; there are: .*convergenceMs, /,
+    /^the target file sets the limit convergeMs, which no ssm scenario uses; valid limits: convergence, /,
   )
 })
 

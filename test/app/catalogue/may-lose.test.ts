@@ -11,7 +11,7 @@ async function refused(id, more) {
   return refusedBy({ ...twinOf(scenario.system).described(), name: 'lab', ...more }, scenario)
 }
 
-const only = 'the target lab may lose only one node at a time (`mayLose` in its file), and this'
+const only = 'the target lab may lose only one node at a time (`blastRadius` in its file), and this'
 
 test.each([
   ['ssm/power-loss-of-the-active', undefined],

@@ -81,7 +81,7 @@ test('its file keeps what else it says', () => {
   expect(readFileSync(file, 'utf8')).toBe(`# mine
 name: lab-7 # the old one
 words: { alarms: Warnings, message: Description }
-unwatched:
+notChecked:
   backups: "primary-node: 404"
 `)
 })

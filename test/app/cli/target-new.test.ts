@@ -79,8 +79,8 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     ['power.uri', 'test:///default'],
     ['power.domains.primary-node', 'vm-1'],
     ['power.domains.secondary-node', 'vm-2'],
-    ['How long may clients be without the service', 'a minute'],
-    ['How long may clients be without the service', '1min'],
+    ['Longest acceptable outage', 'a minute'],
+    ['Longest acceptable outage', '1min'],
     ['May clients make accounts', false],
   ])
   const { said, text } = await made('lab-7.yaml', { root: 'none' }, asker)
@@ -100,7 +100,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     .toBe(`# Each key is explained in docs/target-file.md. Secrets are in the environment: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
 name: lab-7
 system: ssm
-mayLose: one node
+blastRadius: single-node
 nodes:
 ${node('primary-node', '127.0.0.2', '127.0.1.2', active.to)}${node('secondary-node', '127.0.0.3', '127.0.1.3', standby.to)}vip: 127.0.0.4
 gui:
@@ -114,8 +114,8 @@ power:
   domains:
     primary-node: vm-1
     secondary-node: vm-2
-bounds:
-  outageMs: 60000
+limits:
+  outage: 1min
 `)
   expect(readFileSync(join(folder, 'lab-7-ca.pem'), 'utf8').trim()).toBe(certificate.trim())
   expect(said.slice(0, 3)).toEqual([
@@ -219,7 +219,7 @@ test('a script says it all by flags; what it has not said is named, and host key
   )
   const hostKey = [`primary-node=${active.to.hostKey}`, `secondary-node=${standby.to.hostKey}`]
   const { text } = await made('lab-7.yaml', { ...options, hostKey, workload: true })
-  expect(text).toMatch(/^bounds:\n {2}outageMs: "20000"$/m)
+  expect(text).toMatch(/^limits:\n {2}outage: 20s$/m)
   expect(text).toMatch(/^workload:\n {2}prefix: hw\n {2}perSecond: 5\n {2}cleanUp: remove$/m)
 
   await expect(made('lab-7.yaml', { ...options, hostKey })).rejects.toThrow(

@@ -40,7 +40,7 @@ describe('a command', () => {
     ['! grep -q standby x', `YAML takes "!" for a tag and drops it; ${quote}`],
     ['!grep -q standby x', `YAML takes "!grep" for a tag and drops it; ${quote}`],
     ['&>/dev/null pidof x', `YAML takes "&>/dev/null" for an anchor and drops it; ${quote}`],
-    ['[ -f /run/primary ]', `must be a text; ${quote}`],
+    ['[ -f /run/primary ]', `must be text; ${quote}`],
     [
       String.raw`"grep '\bmaster' x"`,
       String.raw`in double quotes YAML turns \b into another character; use single quotes`,
@@ -51,7 +51,9 @@ describe('a command', () => {
     ['grep “a” x', '“ (U+201C) is a typographic character; retype it, or quote it for the shell'],
     ['grep\u00a0a x', 'it contains U+00A0, which is invisible or looks like a space; retype it'],
   ])('%j is refused', (typed, what) => {
-    expect(refusal(readTargetFile, holds(typed))).toBe(`FILE is not a target file:\n  line 7: onNodes.holds: ${what}`)
+    expect(refusal(readTargetFile, holds(typed))).toBe(
+      `FILE is not a valid target file:\n  line 7: onNodes.holds: ${what}`,
+    )
   })
 
   test.each(['[ -f a ] && [ -f b ]', 'grep "role: master" x', '"$HOME/role" -q'])('%j is no YAML', typed => {
@@ -101,20 +103,23 @@ describe('a pattern', () => {
     ['“只读”', "it is in typographic quotes, which may or may not be part of it; put it in plain quotes ('…')"],
   ])('%j is refused', (typed, what) => {
     expect(refusal(readTargetFile, refused(typed))).toBe(
-      `FILE is not a target file:\n  line 7: onThisHost.refused: ${what}`,
+      `FILE is not a valid target file:\n  line 7: onThisHost.refused: ${what}`,
     )
   })
 })
 
 test.each([
-  ['bounds: { outageMs: 40.000 }', 'bounds.outageMs: 40.000 may mean 40000 or 40; write it without a separator'],
+  [
+    'bounds: { outageMs: 40.000 }',
+    'bounds.outageMs: 40.000 may mean 40000 or 40; write it without a thousands separator',
+  ],
   [
     'bounds: { outageMs: 40,000 }',
-    'bounds.outageMs: inside { } it ends at the comma before "000"; write a number without separators, and a text in quotes',
+    'bounds.outageMs: inside { } the value ends at the comma before "000"; write a number without commas, and put text in quotes',
   ],
-  ['name: other', 'name: this key is there twice; remove one'],
+  ['name: other', 'name: duplicate key; remove one'],
 ])('%s is refused', (line, what) => {
-  expect(refusal(readTargetFile, start + line)).toBe(`FILE is not a target file:\n  line 6: ${what}`)
+  expect(refusal(readTargetFile, start + line)).toBe(`FILE is not a valid target file:\n  line 6: ${what}`)
 })
 
 test('three decimals are taken where thousands are out of range', () => {
@@ -163,8 +168,8 @@ describe('details.yaml', () => {
     expect(refusal(readDetails, file).split('\n').slice(1, -1)).toEqual([
       `  line 1: contract: YAML drops everything from "#45" on as a comment; ${quote}`,
       `  line 2: site: YAML drops everything from "#2" on as a comment; ${quote}`,
-      `  line 4: nodes.n1.place: inside { } it ends at the comma before "unit 12"; ${quote}`,
-      `  line 5: people.0.name: inside { } it ends at the comma before "Anna"; ${quote}`,
+      `  line 4: nodes.n1.place: inside { } the value ends at the comma before "unit 12"; ${quote}`,
+      `  line 5: people.0.name: inside { } the value ends at the comma before "Anna"; ${quote}`,
     ])
   })
 
@@ -197,7 +202,7 @@ describe('size', () => {
     ['themselves', 'x-1: &a12 { <<: *a12 }'],
   ])('aliases that repeat %s are refused', (_, anchors) => {
     expect(refusal(readTargetFile, `${start}x-0: &a0 a\n${anchors}\nwords: *a12`)).toBe(
-      'FILE is not a target file:\n  the file: it has too many values, or aliases that never end',
+      'FILE is not a valid target file:\n  the file: it has too many values, or aliases that never end',
     )
   })
 })
@@ -210,7 +215,7 @@ test('a defect may be saved by PowerShell, and its mistakes have lines', () => {
   writeFileSync(join(folder, 'defect.json'), Buffer.from(`\ufeff${json}`, 'utf16le'))
   expect(readDefect(folder).what).toBe('慢：“很”')
   writeFileSync(join(folder, 'defect.json'), json.replace('"what"', '"whta"'))
-  expect(() => readDefect(folder)).toThrow('line 5: whta: there is no such key here; is what meant?')
+  expect(() => readDefect(folder)).toThrow('line 5: whta: unknown key; did you mean description?')
 })
 
 function saved(content: string): string {

@@ -62,7 +62,7 @@ test('a folder of your own is found by its path, and has its files for all nodes
 })
 
 test("an endpoint that is a command runs on the clients' machine", () => {
-  const yaml = `${target()}endpoints: { sql: { command: pg_isready } }`
+  const yaml = target().replace(/^doors:.*$/m, 'endpoints: { sql: { command: pg_isready } }')
   const path = folder({ 'target.yaml': yaml, Dockerfile: '' })
   const twin = knownTwin(path)
   const cluster = clusterIn(path)

@@ -76,7 +76,7 @@ test('a root shell may be that of a user with sudo; a console has none', () => {
   const target = read(good.replace('    console: {', `    root: ${login}\n    console: {`))
   expect(target.nodes[0]?.root).toMatchObject({ user: 'admin', sudo: true })
   expect(() => read(good.replace(/ssh: \{ host: 10\.10\.10\.5.*/, `ssh: ${login}`))).toThrow(
-    /line 6: nodes\.0\.ssh\.sudo: there is no such key/,
+    /line 6: nodes\.0\.ssh\.sudo: unknown key/,
   )
 })
 
@@ -85,7 +85,7 @@ test('commands that cut networks at their ports are read, and written again', ()
   const target = read(`${good}network: ${JSON.stringify(network)}\n`)
   expect(target.network).toEqual({ ...network, folder: process.cwd() })
   expect(read(targetFileText(target))).toEqual(target)
-  expect(() => read(`${good}network: { driver: commands, status: a, cut: b }\n`)).toThrow(/line 13: network\.mend/)
+  expect(() => read(`${good}network: { driver: commands, status: a, cut: b }\n`)).toThrow(/line 13: network\.reconnect/)
 })
 
 test('a disk that may be filled has an owner and a bound, said or not', () => {
@@ -131,7 +131,7 @@ test('what is written for a twin is read again as the same', () => {
 })
 
 test.each([
-  ['a misspelt key', 'vip:', 'vips:', /line 11: vips: there is no such key here; is vip meant\?$/],
+  ['a misspelt key', 'vip:', 'vips:', /line 11: vips: unknown key; did you mean vip\?$/],
   ['a missing field', 'vip: 10.10.10.12\n', '', /vip: is missing; it must be an IP address$/],
   ['a wrong type', '10.10.10.12\ngui', 'twelve\ngui', /line 11: vip: must be an IP address/],
   [
@@ -166,13 +166,13 @@ test.each([
     'a bound longer than a timer can be',
     'vip:',
     'bounds: { convergenceMs: 99999999999999999 }\nvip:',
-    /line 11: bounds\.convergenceMs: must be at most 2073600000: 24 days, in ms/,
+    /line 11: bounds\.convergenceMs: must be at most 24 days/,
   ],
   [
     'a BMC that may take longer than a timer can be',
     'vip:',
     'power: { driver: ipmi, username: a, password: env:A, settleMs: 3000000000, bmcs: {} }\nvip:',
-    /line 11: power\.settleMs: must be at most 2073600000: 24 days, in ms/,
+    /line 11: power\.settleMs: must be at most 24 days/,
   ],
   [
     'a workload that would wait longer',
@@ -193,7 +193,7 @@ test.each([
 
 test('a file that is not there: the twins are named', () => {
   expect(() => readTargetFile('clusters/redis')).toThrow(
-    'clusters/redis is a folder, and no target file: `haywire lab up',
+    'clusters/redis is a folder, not a target file. Run `haywire lab up',
   )
   expect(() => readTargetFile('/nowhere/lab.yaml')).toThrow(/no target is called \/nowhere\/lab\.yaml.*twins: ssm-twin/)
   expect(() => readTargetFile('/proc')).toThrow(ExitError)

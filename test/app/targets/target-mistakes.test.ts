@@ -82,7 +82,9 @@ test.each([
     'managementVm.address: 192.0.2.2 is the address of nfs-2; wanted is the one that moves from node to node',
   ],
 ])('%s', (_, part, message) => {
-  expect(() => read(part)).toThrow(new RegExp(`^\\S+ is not a target file:\n  line \\d+: ${RegExp.escape(message)}$`))
+  expect(() => read(part)).toThrow(
+    new RegExp(`^\\S+ is not a valid target file:\n  line \\d+: ${RegExp.escape(message)}$`),
+  )
 })
 
 test.each([
@@ -94,23 +96,15 @@ test.each([
   ],
   ['nodes', { nodes: [node(1), node(2)] }, 'management-node HA has three or five nodes'],
   ['businessVms', { businessVms: 'web-1' }, 'must be `all`, or a list of names: [web-1, web-2]'],
-  [
-    'bounds.outage',
-    { bounds: { outage: 3 } },
-    'a bound is named with its unit: outageMs, loadPerSecond; is outageMs meant?',
-  ],
-  ['mayLoose', { mayLoose: 'one node' }, 'there is no such key here; is mayLose meant?'],
-  ['mayLose', { mayLose: 'one' }, 'must be "one node" or "the service"'],
-  [
-    'capabilities.root',
-    { capabilities: { root: true } },
-    'there is no such key here; there are: iptables, nft, recorder, sql',
-  ],
-  ['power.bmcs.nfs-1.hots', { power: ipmi({ host: 'a', hots: 'a' }) }, 'there is no such key here; is host meant?'],
+  ['bounds.outage', { bounds: { outage: 3 } }, '3 has no unit; add one, as in 40s (units: ms, s, min, h, d)'],
+  ['mayLoose', { mayLoose: 'one node' }, 'unknown key; did you mean blastRadius?'],
+  ['mayLose', { mayLose: 'one' }, 'must be "single-node" or "full-outage"'],
+  ['capabilities.root', { capabilities: { root: true } }, 'unknown key; valid keys: iptables, nft, recorder, sql'],
+  ['power.bmcs.nfs-1.hots', { power: ipmi({ host: 'a', hots: 'a' }) }, 'unknown key; did you mean host?'],
   ['workload', { workload: 5 }, 'must have the keys prefix, perSecond, cleanUp'],
 ])('a mistake is told with its line and what is wanted: %s', (place, part, message) => {
   expect(() => read(part)).toThrow(
-    new RegExp(`^\\S+ is not a target file:\n  (?:line \\d+: )?${RegExp.escape(`${place}: ${message}`)}$`),
+    new RegExp(`^\\S+ is not a valid target file:\n  (?:line \\d+: )?${RegExp.escape(`${place}: ${message}`)}$`),
   )
 })
 

@@ -85,7 +85,7 @@ test.each([
   [
     'an option whose dashes were made one',
     text.replace('-H', '–host'),
-    ' is not a target file:\n  line 13: power.status: –host has a typographic dash; retype it with - or --',
+    ' is not a valid target file:\n  line 13: power.status: –host has a typographic dash; retype it with - or --',
   ],
   [
     'letters of an old encoding',
@@ -96,12 +96,12 @@ test.each([
   [
     'the same key in two spellings',
     `${text}Vip: 10.10.10.13\n`,
-    ' is not a target file:\n  line 15: Vip: there is no such key here; is vip meant?',
+    ' is not a valid target file:\n  line 15: Vip: duplicate key; remove one',
   ],
   [
     'a key in another case, with a wrong value',
     text.replace('vip: 1', 'VIP: x1'),
-    ' is not a target file:\n  line 11: vip: must be an IP address',
+    ' is not a valid target file:\n  line 11: VIP: must be an IP address',
   ],
 ])('%s', (_, content, message) => {
   expect(() => read(content)).toThrow(new RegExp(`^FILE${RegExp.escape(message)}$`))

@@ -157,12 +157,16 @@ const target = {
   network: {
     driver: 'commands',
     status: `${tool} port $HAYWIRE_NODE $HAYWIRE_NETWORK`,
-    cut: `${tool} cut $HAYWIRE_NODE $HAYWIRE_NETWORK`,
-    mend: `${tool} mend $HAYWIRE_NODE $HAYWIRE_NETWORK`,
+    disconnect: `${tool} cut $HAYWIRE_NODE $HAYWIRE_NETWORK`,
+    reconnect: `${tool} mend $HAYWIRE_NODE $HAYWIRE_NETWORK`,
   },
   workload: { prefix: 'hw', perSecond: 1, cleanUp: 'remove' },
   // Twice the time that it takes here: the product's own minutes would make a scenario last half an hour.
-  limits: { replicationLag: `${2 * timings.synchronisationMs}ms`, alarmDelay: `${2 * timings.peerSilenceMs}ms`, cpuWait: '150ms' },
+  limits: {
+    replicationLag: `${2 * timings.synchronisationMs}ms`,
+    alarmDelay: `${2 * timings.peerSilenceMs}ms`,
+    cpuWait: '150ms',
+  },
 }
 writeFileSync(`${lab}/target.yaml`, stringify(target, { lineWidth: 0 }))
 appendFileSync(`${lab}/nodes`, nodes.map(({ name, address }) => `${name} ${address}\n`).join(''))

@@ -150,8 +150,8 @@ power: { driver: commands, status: ${tool} status $HAYWIRE_NODE, on: ${tool} on 
 network:
   driver: commands
   status: ${tool} port $HAYWIRE_NODE $HAYWIRE_NETWORK
-  cut: ${tool} cut $HAYWIRE_NODE $HAYWIRE_NETWORK
-  mend: ${tool} mend $HAYWIRE_NODE $HAYWIRE_NETWORK
+  disconnect: ${tool} cut $HAYWIRE_NODE $HAYWIRE_NETWORK
+  reconnect: ${tool} mend $HAYWIRE_NODE $HAYWIRE_NETWORK
 workload: { prefix: hw, perSecond: 2, cleanUp: remove }
 limits: { failureDetection: 60s, cpuWait: 150ms }    # a lost host is seen after 10 to 25 s; all of it runs on this host
 `

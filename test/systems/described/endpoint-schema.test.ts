@@ -9,14 +9,9 @@ import { notedEndpoints } from '../../../harness/systems/described/noted-endpoin
 import { described } from '../../../harness/systems/described/system.ts'
 import { targetWith } from './endpoint-target.ts'
 
-test('`endpoints` and `doors` are one list', () => {
-  expect(Object.keys(targetWith('a: "tcp://NODE:1"', 'doors: { b: "tcp://NODE:2" }').doors)).toEqual(['b', 'a'])
-  expect(() => targetWith('a: "tcp://NODE:1"', 'doors: { a: "tcp://NODE:2" }')).toThrow('is also under `doors`')
-})
-
 test.each([
   ['{ expect: up }', 'needs either a `url` or a `command`'],
-  ['{ url: "http://NODE/", expects: up }', 'is expect meant?'],
+  ['{ url: "http://NODE/", expects: up }', 'did you mean expect?'],
   ['{ url: "http://NODE/", send: up }', 'endpoints.a.send: does not apply to http endpoints'],
   ['{ url: "http://NODE/", method: head, expect: up }', 'an answer to HEAD has no text'],
   ['{ url: "http://NODE/", expect: { hex: "00" } }', 'endpoints.a.expect: must be text'],

@@ -45,7 +45,7 @@ describe('HTTP', () => {
     ['to/status/503', 'serves: [302]', undefined],
     ['to/http://127.0.0.2:1/', '', undefined],
     ['to/http://127.0.0.2:1/', 'expect: served by', expect.stringMatching(/^answers 302 without the expected text/)],
-    ['loop', '', expect.stringMatching(/^answers 302 in a redirect loop.*`serves: \[302\]`/)],
+    ['loop', '', expect.stringMatching(/^answers 302 in a redirect loop.*`acceptStatus: \[302\]`/)],
     ['status/401', '', expect.stringMatching(/^answers 401\. Add or correct `login/)],
   ])('/%s with "%s"', async (path, keys, why) => {
     const port = await portOf(createServer(site))

@@ -22,14 +22,14 @@ test.each([
       holds: `${onFirst} || { echo standby; exit 1; }`,
       whole: `${onFirst} || { echo 'no\n\x1b[1mquorum' >&2; exit 3; }`,
     },
-    `unhealthy; \`whole\` on ${second} exited 3: no quorum`,
+    `unhealthy; \`healthCheck\` on ${second} exited 3: no quorum`,
   ],
   [
     'no node is the primary',
     { holds: `${onFirst} || printf 'bad password'; exit 2` },
-    `unhealthy; \`holds\` on ${second} exited 2: bad password`,
+    `unhealthy; \`isPrimary\` on ${second} exited 2: bad password`,
   ],
-  ['a command cannot be run', { holds: `${onFirst} || exit 127` }, `unhealthy; \`holds\` on ${second} exited 127`],
+  ['a command cannot be run', { holds: `${onFirst} || exit 127` }, `unhealthy; \`isPrimary\` on ${second} exited 127`],
 ])('the output is shown if %s', async (_, onNodes, message) => {
   expect(withFailures('unhealthy', await askNodes(accessWith(onNodes), untilEnd()))).toBe(message)
 })

@@ -25,7 +25,7 @@ test('a file that writes only names says that content was not checked', () => {
     'login-survives',
   ])
   expect(unseen.get('content-is-intact')).toBe(
-    "the target one has no command that prints each record's content (`onThisHost.readContent`)",
+    "the target one has no command that prints each record's content (`clientCommands.readContent`)",
   )
 })
 
@@ -36,9 +36,9 @@ promises: [no-record-stored-twice, records-keep-their-order, login-survives]`
 })
 
 test.each([
-  ['onThisHost: { write: w, readContent: c }', 'needs `onThisHost.read`'],
-  ['onThisHost: { write: w, logIn: i }', 'needs `onThisHost.useLogin`'],
-  ['onThisHost: { write: w, read: r }\nonNodes: { readContent: c }', 'needs `onThisHost.readContent`'],
+  ['onThisHost: { write: w, readContent: c }', 'needs `clientCommands.read`'],
+  ['onThisHost: { write: w, logIn: i }', 'needs `clientCommands.useLogin`'],
+  ['onThisHost: { write: w, read: r }\nonNodes: { readContent: c }', 'needs `clientCommands.readContent`'],
 ])('%s is refused', (rest, why) => {
   expect(() => read(rest)).toThrow(why)
 })

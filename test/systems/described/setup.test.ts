@@ -9,7 +9,7 @@ import { targetWith } from './endpoint-target.ts'
 import { pair } from './pair.ts'
 
 const question = {
-  key: 'onNodes.holds',
+  key: 'onNodes.isPrimary',
   asks: 'Who holds it',
   async tried({ target }: { target: DescribedTarget }) {
     if (target.onNodes.holds === 'wrong') throw new Error('n1 no, n2 no')
@@ -27,9 +27,9 @@ async function tried(first: string, ...others: string[]) {
     },
   } as never)
   const { name, nodes, doors } = pair
-  Object.assign(answers.content, { name, nodes, doors, onNodes: { holds: first } })
-  await tryOut(described as never, question as never, answers, line => said.push(line))
-  return { asked, said, kept: answers.get('onNodes.holds') }
+  Object.assign(answers.content, { name, system: 'described', nodes, doors, onNodes: { isPrimary: first } })
+  await tryOut(question as never, answers, line => said.push(line))
+  return { asked, said, kept: answers.get('onNodes.isPrimary') }
 }
 
 test('what the cluster says is shown, and a right answer stays', async () => {

@@ -60,7 +60,7 @@ test.each([
   [`${bare[0]}\nonThisHost: { write: w, refused: "(" }`, 'must be a regular expression'],
   [`${bare[0]}\nonNodes: { services: [a/b] }`, 'or the path of a program'],
   [`${bare[0]}\nonThisHost: { write: w, remove: rm $HAYWIRE_NAME }`, 'nothing lists them'],
-  [`${bare[0]}\nupgrade: { command: u, version: v }`, 'needs `back`, a command that restores the former version'],
+  [`${bare[0]}\nupgrade: { command: u, version: v }`, 'needs `rollback`, a command that restores the previous version'],
   [`${bare[0]}\nupgrade: { command: { there: u }, version: v, back: b }`, 'must be a command for the node'],
 ])('%s is refused', (lines, why) => {
   expect(() => read(lines)).toThrow(why)
@@ -72,11 +72,11 @@ test('a file with doors and power alone can lose all nodes; each command adds wh
   expect((await reachOf(target, scenarios)).runs).toEqual(['any/loss-of-all'])
   const additions = await additionsTo(target, scenarios)
   const adding = (key: string) => additions.find(({ things }) => things.some(thing => thing.includes(key)))
-  expect(adding('`onNodes.holds`')?.scenarios).toContain('any/loss-of-the-holder')
+  expect(adding('`onNodes.isPrimary`')?.scenarios).toContain('any/loss-of-the-holder')
   expect(adding('`onNodes.services`')?.scenarios).toEqual(['any/hangs-of-the-holder', 'any/kills-of-the-holder'])
-  expect(adding('`onNodes.whole`')?.promises).toEqual(['cluster-converges'])
-  expect(adding('`onThisHost.write`')?.promises).toContain('writes-stall-shorter-than-bound')
-  expect(adding('`onThisHost.read`')?.promises).toEqual(['lists-are-current', 'no-acknowledged-record-lost'])
+  expect(adding('`onNodes.healthCheck`')?.promises).toEqual(['cluster-converges'])
+  expect(adding('`clientCommands.write`')?.promises).toContain('writes-stall-shorter-than-bound')
+  expect(adding('`clientCommands.read`')?.promises).toEqual(['lists-are-current', 'no-acknowledged-record-lost'])
 })
 
 test('an upgrade runs on the node or here, and the file is written again as it is', () => {

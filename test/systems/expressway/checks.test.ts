@@ -90,11 +90,11 @@ test('a joined peer has what was set a copy cycle before', () => {
     'it never says that it is in touch': keepUp({ inTouch: () => false, has: copied }),
   }).toMatchInlineSnapshot(`
     {
-      "it copies every 10 s": "pass: in 22 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (copyMs)",
-      "it is apart for a while, and says so": "pass: in 10 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (copyMs)",
-      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s before, for the console of expc02 called the two in touch all that time; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); allowed are 15 s (copyMs)",
+      "it copies every 10 s": "pass: in 22 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
+      "it is apart for a while, and says so": "pass: in 10 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
+      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s before, for the console of expc02 called the two in touch all that time; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); allowed are 15 s (replicationLag)",
       "it never says that it is in touch": "unknown: expc02 was never seen in touch with the primary for 15 s",
-      "its gatekeeper alone is in touch for a while": "pass: in 5 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (copyMs)",
+      "its gatekeeper alone is in touch for a while": "pass: in 5 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
     }
   `)
 })

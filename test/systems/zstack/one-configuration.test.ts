@@ -32,10 +32,10 @@ test('one configuration', () => {
   expect([judged(5), judged(100), judged(5, false)]).toMatchInlineSnapshot(`
     [
       [
-        "pass: all nodes show the same configuration; none lagged longer than 15 s (viewsAgreeMs)",
+        "pass: all nodes show the same configuration; none lagged longer than 15 s (statusLag)",
       ],
       [
-        "fail: expected all views to agree on the configuration (by its digest) within 15 s (viewsAgreeMs); the console of nfs-1 said new while the console of nfs-3 said old, for 32.4 s, from 21.8 s to 54.2 s (before any fault); 1 other pair of views disagree on it too",
+        "fail: expected all views to agree on the configuration (by its digest) within 15 s (statusLag); the console of nfs-1 said new while the console of nfs-3 said old, for 32.4 s, from 21.8 s to 54.2 s (before any fault); 1 other pair of views disagree on it too",
       ],
       [
         "unknown: the console of nfs-1 never showed its configuration; the console of nfs-2 never showed its configuration; the console of nfs-3 never showed its configuration",

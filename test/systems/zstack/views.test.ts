@@ -40,10 +40,10 @@ test('a host that the web UI calls disconnected, and the platform connected', ()
   expect([judged(15), judged(80)]).toMatchInlineSnapshot(`
     [
       [
-        "pass: consoles and nodes agree on where the management VM runs and on who is alive; none lagged longer than 30 s (viewsAgreeMs)",
+        "pass: consoles and nodes agree on where the management VM runs and on who is alive; none lagged longer than 30 s (statusLag)",
       ],
       [
-        "fail: expected all views to agree on whether the host nfs-3 is connected within 30 s (viewsAgreeMs); the platform said Connected while the web UI said Disconnected, for 65.99 s, from 2.21 s to 68.2 s (before any fault)",
+        "fail: expected all views to agree on whether the host nfs-3 is connected within 30 s (statusLag); the platform said Connected while the web UI said Disconnected, for 65.99 s, from 2.21 s to 68.2 s (before any fault)",
       ],
     ]
   `)
