@@ -1,5 +1,6 @@
 // A check is a pure function of the history: pass, fail or unknown, and why. Unknown is never green.
 import type { Bounds, History, HistoryEvent, Outcome, RunEvent, ScenarioEvent, VerdictEvent } from './history.ts'
+import type { Need } from './needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
 
@@ -37,7 +38,7 @@ export interface Check {
    * capabilities of the target without which nobody can see what it judges: there it is not promised, and the history
    * says so
    */
-  needs?: string[]
+  needs?: Need[]
   /**
    * whether the history holds anything that this check is about; asked only where nobody said which checks to judge by
    */

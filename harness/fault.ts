@@ -2,6 +2,7 @@
 // its journal line alone.
 import type { Access } from './access.ts'
 import type { Dropped, Effect } from './history.ts'
+import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
 
 /** A fault that does nothing yet: what, where, and the plain data its kind needs to do and undo it. */
@@ -47,7 +48,7 @@ export interface FaultKind<P = unknown> {
    * what the target must have (`root-shell`, `nft`, `power`, `console`), for `haywire list`; a scenario is skipped by
    * its own `needs`
    */
-  needs: string[]
+  needs: (Need | 'console')[]
   /** how much longer than usual doing or undoing it may take, in ms */
   lastsMs?: number
   /**

@@ -10,7 +10,7 @@ export type Rehearsed =
   | { does: 'stage'; stage: Stage }
   | { does: 'step'; title: string }
   | { does: 'measure'; probe: string; node: string }
-  | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'expected' | 'rows' | 'within' | 'for'>)
+  | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'check' | 'expected' | 'rows' | 'within' | 'for'>)
   | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration }
@@ -38,8 +38,11 @@ export class RehearsedStory extends Story {
     this.#tell({ does: 'measure', probe, node })
   }
 
-  override async expect<T>(title: string, { expected, within, for: length, rows }: Expectation<T>): Promise<undefined> {
-    this.#tell({ does: 'expect', title, expected, within, for: length, rows })
+  override async expect<T>(
+    title: string,
+    { check, expected, within, for: length, rows }: Expectation<T>,
+  ): Promise<undefined> {
+    this.#tell({ does: 'expect', title, check, expected, within, for: length, rows })
     return undefined
   }
 }

@@ -1,9 +1,11 @@
 // A scenario is a value: what it promises, what it covers, and the body that injects faults and tells what it sees.
 import type { Check } from './check.ts'
+import type { Disruption } from './disruption.ts'
 import { milliseconds, type Duration } from './duration.ts'
 import type { Bounds, MayDiffer } from './history.ts'
 import { bootLimitMs } from './leases/limits.ts'
 import type { ExpectedLine } from './logs.ts'
+import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
 
 export interface Limit {
@@ -83,19 +85,16 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   bounds: Record<string, Bound>
   /** the body is ended after that long: a scenario that hangs is inconclusive */
   limit: Duration
-  /**
-   * capabilities without which it is skipped: `root-shell`, `power`, `reinstall`, `firewall` (networks can be cut),
-   * `packet-filter` (also half of one, or a single peer), `nft`, `freezer`, `clocks` (of its services), `network-cards` (that can be taken away), `recorder`, `sql`, `client`,
-   * `surroundings`, `database-disk`; `workload`, the client that creates accounts all the time; `full-load`, as fast as
-   * those can; `accounts`, leave to create some itself. Workload and flight recorders run for those that need them
-   */
-  needs: string[]
+  /** It is skipped on a target without these. The workload and recorders run only if it needs or uses them. */
+  needs: Need[]
+  /** as `scenario()` was given it, without defaults */
+  disruption?: Disruption
   /** lines of the product's logs that only it expects, beside those that the system's list has */
   expectedLines?: ExpectedLine[]
   /** what it changes on purpose, and leaves so: the cluster may show that otherwise in the end */
   changes?: MayDiffer[]
   /** capabilities that it makes use of where the target has them */
-  uses?: string[]
+  uses?: Need[]
   body: Body
 }
 

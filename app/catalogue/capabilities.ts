@@ -2,6 +2,7 @@
 import { machineOf, powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall } from '../../harness/faults/cut/ports.ts'
 import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
+import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { readingsOf, systemOf } from '../../harness/systems/index.ts'
 import type { Capability } from '../../harness/systems/capability.ts'
@@ -80,7 +81,7 @@ export function withWholePower(target: Target): Target {
 }
 
 /** Why the scenario cannot be run there; undefined when it can. */
-export function lackingFor(target: Target, { needs }: Pick<Scenario, 'needs'>): string | undefined {
+export function lackingFor(target: Target, { needs }: { needs: readonly string[] }): string | undefined {
   const { capabilities } = systemOf(target)
   const known = { ...general, ...capabilities }
   const read = new Map(readingsOf(target).map(({ name, called }) => [name, called]))
@@ -133,7 +134,7 @@ export function upgradesForGood({ upgrade }: Target, { needs }: Pick<Scenario, '
 }
 
 /** Whether the scenario needs it, or makes use of it. */
-export function asksFor({ needs, uses = [] }: Pick<Scenario, 'needs' | 'uses'>, capability: string): boolean {
+export function asksFor({ needs, uses = [] }: Pick<Scenario, 'needs' | 'uses'>, capability: Need): boolean {
   return needs.includes(capability) || uses.includes(capability)
 }
 

@@ -1,6 +1,6 @@
 // Which scenarios exist: every file of scenarios/<system>/ whose default export is a scenario.
 import { globSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve } from 'node:path'
+import { basename, isAbsolute, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { codeEnding } from '../../harness/code-ending.ts'
 import type { Scenario } from '../../harness/scenario.ts'
@@ -8,8 +8,8 @@ import { systems } from '../../harness/systems/index.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { projectRoot } from '../project.ts'
 import './import-hook.ts'
-import { isForAny, perSystem, type Exported } from './per-system.ts'
 import { limitName } from '../../harness/limit-names.ts'
+import { idOf, isForAny, perSystem, type Exported } from './per-system.ts'
 
 export interface CatalogueEntry extends Scenario {
   /** relative to the project's root; absolute where it is the user's own */
@@ -39,9 +39,11 @@ export async function catalogue(): Promise<CatalogueEntry[]> {
 async function loadScenario(file: string): Promise<CatalogueEntry[]> {
   const { default: scenario } = (await import(pathToFileURL(join(projectRoot, file)).href)) as { default?: Exported }
   const id = file.slice('scenarios/'.length, -codeEnding.length)
-  if (scenario?.id !== id)
-    throw new Error(`${file}: its default export must be the scenario ${id}, but is ${scenario?.id ?? 'absent'}`)
-  return perSystem(scenario).map(each => ({ ...each, file }))
+  const name = basename(id)
+  const found = scenario && idOf(scenario, name)
+  if (!scenario || found !== id)
+    throw new Error(`${file}: its default export must be the scenario ${id}, but is ${found ?? 'absent'}`)
+  return perSystem(scenario, name).map(each => ({ ...each, file }))
 }
 
 /**

@@ -1,13 +1,15 @@
 // Loads a user's own scenario, from a file in any folder.
 import { messageOf } from '../../harness/error-text.ts'
 import { existsSync } from 'node:fs'
-import { basename, extname, resolve } from 'node:path'
+import { basename, extname, isAbsolute, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Scenario } from '../../harness/scenario.ts'
-import { befallings } from '../../harness/systems/any-cluster.ts'
+import { befallings } from '../../harness/systems/released-names.ts'
+import type { Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import './import-hook.ts'
-import { isForAny, perSystem, type Exported } from './per-system.ts'
+import { mistakesInOptions, mistakesOn, unknownAmong } from './mistakes.ts'
+import { idOf, isDefinition, isPlainForAny, perSystem, type Exported } from './per-system.ts'
 
 /** Undefined where there is no such file; throws ExitError 2 where it holds no scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
@@ -15,18 +17,34 @@ export async function ownScenario(path: string): Promise<(Scenario & { file: str
   if (!/\.[jt]s$/.test(file) || !existsSync(file)) return undefined
   const { default: scenario } = await load(file)
   const name = basename(file, extname(file))
-  const folder = scenario && isForAny(scenario) ? 'any' : scenario?.system
-  if (scenario?.id !== `${folder}/${name}`)
-    throw new ExitError(
-      exitCodes.usage,
-      `${path}: its default export must be a scenario with the id SYSTEM/${name}, but is ${scenario?.id ?? 'none'}`,
-    )
-  if (isForAny(scenario) && !befallings.includes(scenario.befalls))
-    throw new ExitError(
-      exitCodes.usage,
-      `${path}: befalls is ${JSON.stringify(scenario.befalls)}, and has to be one of: ${befallings.join(', ')}`,
-    )
-  return perSystem(scenario).map(each => ({ ...each, file }))
+  if (typeof scenario !== 'object' || scenario === null)
+    throw refusal(path, ['it exports no scenario. Write: export default scenario({ title: … }, async t => { … })'])
+  const mistakes = mistakesIn(scenario, name)
+  if (mistakes.length > 0) throw refusal(path, mistakes)
+  const scenarios = perSystem(scenario, name)
+  if (scenarios.length === 0) throw refusal(path, ['it runs on none of the systems in its `systems`.'])
+  return scenarios.map(each => ({ ...each, file }))
+}
+
+/** Throws ExitError 2 if one of the user's own among these scenarios has a mistake that shows on this target. */
+export async function requireSound(target: Target, scenarios: (Scenario & { file: string })[]): Promise<void> {
+  for (const scenario of scenarios.filter(({ file }) => isAbsolute(file))) {
+    const mistakes = await mistakesOn(target, scenario)
+    if (mistakes.length > 0) throw refusal(scenario.file, mistakes)
+  }
+}
+
+function mistakesIn(scenario: Exported, name: string): string[] {
+  const id = idOf(scenario, name)
+  const folder = isDefinition(scenario) || isPlainForAny(scenario) ? 'any' : scenario.system
+  if (id !== `${folder}/${name}`)
+    return [`its default export must be a scenario with the id ${folder ?? 'SYSTEM'}/${name}, but is ${id ?? 'none'}`]
+  if (isDefinition(scenario)) return mistakesInOptions(scenario)
+  return isPlainForAny(scenario) ? unknownAmong('befalls', [scenario.befalls], befallings) : []
+}
+
+function refusal(path: string, mistakes: string[]): ExitError {
+  return new ExitError(exitCodes.usage, mistakes.map(mistake => `${path}: ${mistake}`).join('\n'))
 }
 
 async function load(file: string): Promise<{ default?: Exported }> {

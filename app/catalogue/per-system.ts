@@ -1,30 +1,64 @@
-// A scenario for any cluster is one of each system that it can befall, by the same id.
+// A scenario for any cluster becomes one scenario for each system that it runs on, all with the same id.
 import type { Scenario } from '../../harness/scenario.ts'
-import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
+import type { PortableScenario, ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
+import { withDefaults } from '../../harness/disruption.ts'
 import { systems } from '../../harness/systems/index.ts'
+import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness/systems/released-names.ts'
+import { contextOf } from '../../harness/systems/scenario-context.ts'
 
-/** Each node may take an hour, and as long again on its way back. */
-const upgradingLimit = '720min'
+/** Each node may take an hour to upgrade, and as long again to roll back. */
+const upgradeTimeout = '720min'
 
 /** What the file of a scenario exports. */
-export type Exported = Scenario | AnyScenario
+export type Exported = Scenario | ScenarioDefinition | AnyScenario
 
-export function isForAny(scenario: Pick<Exported, 'id'>): scenario is AnyScenario {
-  return String(scenario.id).startsWith('any/')
+export function isForAny({ id }: Pick<Scenario, 'id'>): boolean {
+  return String(id).startsWith('any/')
 }
 
-export function perSystem(scenario: Exported): Scenario[] {
-  if (!isForAny(scenario)) return [scenario]
-  const own = Object.values(systems).flatMap(({ forAny }): Scenario[] => [forAny(scenario) ?? []].flat())
-  if (scenario.needs.includes('upgrade')) return own.map(each => ({ ...each, limit: upgradingLimit }))
-  return scenario.befalls === 'one fault after another' ? own.map(withoutSettling) : own
+export function isDefinition(exported: Exported): exported is ScenarioDefinition {
+  return 'options' in exported
 }
 
-/** The next fault may come before the cluster is whole: that it becomes so is asserted in the end. */
-function withoutSettling(scenario: Scenario): Scenario {
-  return {
-    ...scenario,
-    faultsMayOverlap: true,
-    promises: scenario.promises.filter(check => check !== 'cluster-converges'),
+/** A plain object for any cluster, as earlier releases had them. */
+export function isPlainForAny(exported: Exported): exported is AnyScenario {
+  return !isDefinition(exported) && isForAny(exported)
+}
+
+/** `name` is that of its file, without the extension. */
+export function idOf(exported: Exported, name: string): string {
+  return isDefinition(exported) ? (exported.options?.id ?? `any/${name}`) : exported.id
+}
+
+/** `name` is that of its file, without the extension. */
+export function perSystem(exported: Exported, name: string): Scenario[] {
+  if (isPlainForAny(exported)) return scenariosOf(definitionOf(exported), name)
+  if (!isDefinition(exported)) return [exported]
+  const { disruption = {} } = exported.options
+  return scenariosOf(exported, name).map(scenario => ({ ...scenario, disruption }))
+}
+
+function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
+  const { title, needs = [], disruption = {}, checks = [], systems: only } = definition.options
+  const portable: PortableScenario = {
+    id: `any/${name}`,
+    title,
+    needs,
+    facts: withDefaults(disruption),
+    checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
+    body: driver => definition.body(withReleasedNames(contextOf(driver))),
   }
+  const overlaps = portable.facts.failure === 'overlapping'
+  const customChecks = checks.filter(check => typeof check !== 'string')
+  return Object.values(systems)
+    .filter(system => only?.some(listed => listed === system.name) ?? true)
+    .flatMap(system => system.forAny(portable) ?? [])
+    .map(scenario => ({
+      ...scenario,
+      // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
+      promises: [...new Set(scenario.promises)].filter(check => !overlaps || check !== 'cluster-converges'),
+      ...(overlaps && { faultsMayOverlap: true }),
+      ...(needs.includes('upgrade') && { limit: upgradeTimeout }),
+      ...(customChecks.length > 0 && { customChecks }),
+    }))
 }

@@ -5,6 +5,7 @@ import { requireBounds, systemsCalled, type CatalogueEntry } from '../catalogue/
 import { askedOfTwin } from '../catalogue/capabilities.ts'
 import { chooseFor, leftOut, type Asked } from '../catalogue/choose.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
+import { requireSound } from '../catalogue/own-scenario.ts'
 import { printPlan } from '../catalogue/plan.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { holdLab } from '../run/hold-lab.ts'
@@ -156,6 +157,7 @@ export async function meantBy<T extends Choosing>(
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
   await requireBounds(Object.keys(usual.described.bounds), usual.system)
   const all = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
+  await requireSound(usual.described, all)
   return { options, usual, names, defects, all }
 }
 

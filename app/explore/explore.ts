@@ -1,6 +1,6 @@
 // Tries sequences of faults that nobody has written; what fails is shortened until nothing can be left out.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
+import { join, relative } from 'node:path'
 import { textOf } from '../../harness/error-text.ts'
 import { readHistory } from '../../harness/history.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
@@ -139,7 +139,7 @@ async function shortenToScenario(
   const { tries, isCut } = shortest
   writeFileSync(
     join(out, file),
-    scenarioFile(basename(file, '.ts'), shortest.sequence, {
+    scenarioFile(shortest.sequence, {
       mayLose,
       why: [
         `Found by haywire explore: ${check} failed.`,
@@ -196,7 +196,7 @@ class Player {
     const file = `${folder}.ts`
     writeFileSync(
       file,
-      scenarioFile(basename(folder), sequence, {
+      scenarioFile(sequence, {
         mayLose: target.described.mayLose,
         why: ['Tried by haywire explore.'],
       }),

@@ -1,40 +1,46 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
 import type { Target } from '../../harness/target.ts'
 import { kindOf } from './kinds.ts'
-import { nextHolder, roles, say, scheduleOf, type Sequence } from './sequence.ts'
+import { nextHolder, say, scheduleOf, type Sequence } from './sequence.ts'
 
+/** What the file calls the nodes, in the order of a sequence's roles. */
+const nodes = ['primary', 'standby', 'otherStandby']
 const leases = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth'] as const
 
-/** `name`: that of the file, without its ending; `why`: lines that say where it comes from. */
+/** `why`: comment lines that say where it comes from. */
 export function scenarioFile(
-  name: string,
   sequence: Sequence,
   { why, mayLose }: { why: string[] } & Pick<Target, 'mayLose'>,
 ): string {
   const used = sequence.map(({ does }) => kindOf(does))
-  const imports = new Set(used.flatMap(kind => kind.imports ?? []))
+  const faults = [...new Set(used.flatMap(kind => kind.imports ?? []))].sort()
   const needs = [...new Set(used.flatMap(kind => kind.needs))]
   const last = Math.max(...sequence.map(({ to }) => (to === nextHolder ? 0 : to)))
-  if (last > 0) imports.add("import { othersThan } from 'haywire/systems/any-cluster'")
-  return `${[...why.map(line => `// ${line}`), ...[...imports].sort()].map(line => `${line}\n`).join('')}
-export default {
-  id: 'any/${name}',
-  title: ${JSON.stringify(titleOf(sequence))},
-  befalls: 'one fault after another',
-  needs: [${needs.map(need => `'${need}'`).join(', ')}],
-  async body(any) {
-    const { cluster, story } = any
-    const holder = await any.holder()
-${last > 0 ? `    const [another${last > 1 ? ', yetAnother = another' : ''}] = othersThan(holder, cluster)\n` : ''}
-    story.stage('fault')
+  const head = [
+    ...why.map(line => `// ${line}`),
+    `import { ${last > 0 ? 'othersThan, ' : ''}scenario } from 'haywire'`,
+    ...(faults.length > 0 ? [`import { ${faults.join(', ')} } from 'haywire/faults'`] : []),
+  ]
+  return `${head.join('\n')}
+
+export default scenario(
+  {
+    title: ${JSON.stringify(titleOf(sequence))},
+    needs: [${needs.map(need => `'${need}'`).join(', ')}],
+    disruption: { failure: 'overlapping' },
+  },
+  async t => {
+    const primary = await t.primary()
+${last > 0 ? `    const [standby${last > 1 ? ', otherStandby = standby' : ''}] = othersThan(primary, t.cluster)\n` : ''}
+    t.stage('fault')
 ${body(sequence, mayLose)
   .map(line => `    ${line}\n`)
   .join('')}
-    story.stage('settle')
-    await any.expectWhole()
-    await any.expectServed(cluster.nodes)
+    t.stage('settle')
+    await t.expectHealthy()
+    await t.expectServed(t.cluster.nodes)
   },
-}
+)
 `
 }
 
@@ -53,14 +59,14 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
     const before = leases[index - 1]
     const waits =
       move.to === nextHolder
-        ? [...(mayLose === 'one node' ? [] : ['await any.expectWhole()']), 'await any.expectServed(cluster.nodes)']
-        : [`await ${before}.hold('${move.afterS}s', story.signal)`]
+        ? [...(mayLose === 'one node' ? [] : ['await t.expectHealthy()']), 'await t.expectServed(t.cluster.nodes)']
+        : [`await ${before}.hold('${move.afterS}s', t.signal)`]
     return {
       at: begins,
       order: 1,
       lines: [
         ...(before ? waits : []),
-        `await using ${leases[index]} = await ${kindOf(move.does).injects(roles[move.to] ?? 'await any.holder()')}`,
+        `await using ${leases[index]} = await ${kindOf(move.does).injects(nodes[move.to] ?? 'await t.primary()')}`,
       ],
     }
   })
@@ -68,9 +74,9 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
     at: ends,
     order: 0,
     lines: [
-      ...(kindOf(move.does).isOver ? [] : [`await ${leases[index]}.hold('${move.forS}s', story.signal)`]),
+      ...(kindOf(move.does).isOver ? [] : [`await ${leases[index]}.hold('${move.forS}s', t.signal)`]),
       `await ${leases[index]}.heal()`,
-      ...(mayLose === 'one node' && index < sequence.length - 1 ? ['await any.expectWhole()'] : []),
+      ...(mayLose === 'one node' && index < sequence.length - 1 ? ['await t.expectHealthy()'] : []),
     ],
   }))
   return [...begins, ...ends].toSorted((a, b) => a.at - b.at || a.order - b.order).flatMap(({ lines }) => lines)

@@ -1,18 +1,18 @@
 // One failover and recovery of any cluster, for scenarios that repeat it.
 import { powerOff } from '../faults/power-off.ts'
-import { othersThan, type AnyCluster } from './any-cluster.ts'
+import { othersThan } from './any-cluster.ts'
+import type { ScenarioContext } from './scenario-context.ts'
 
 /** Powers the primary off until another node serves, then waits until the cluster is healthy again. */
-export async function loseThePrimary(any: AnyCluster): Promise<void> {
-  const { cluster, story } = any
-  const primary = await any.holder()
-  story.stage('fault')
-  await using loss = await cluster.inject(powerOff(primary))
-  story.stage('observe')
-  await any.expectServed(othersThan(primary, cluster))
+export async function loseThePrimary(t: ScenarioContext): Promise<void> {
+  const primary = await t.primary()
+  t.stage('fault')
+  await using fault = await t.cluster.inject(powerOff(primary))
+  t.stage('observe')
+  await t.expectServed(othersThan(primary, t.cluster))
 
-  story.stage('heal')
-  await loss.heal()
-  story.stage('settle')
-  await any.expectWhole()
+  t.stage('heal')
+  await fault.heal()
+  t.stage('settle')
+  await t.expectHealthy()
 }

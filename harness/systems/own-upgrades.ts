@@ -6,34 +6,35 @@ import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
 import type { OwnUpgrade, Target } from '../target.ts'
-import { othersThan, type AnyCluster, type AnyUpgrades, type Upgrades } from './any-cluster.ts'
+import { othersThan } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
+import type { BasicDriver, ClusterDriver, Upgrades } from './scenario-context.ts'
 
 /** Longer than an upgrade of one node may take. */
 const oneNode: Duration = '90min'
 /** All of them, there and back. */
 const allNodes: Duration = '1440min'
 
-export function withOwnUpgrades(any: AnyCluster): AnyUpgrades {
-  return { ...any, upgrades: new OwnUpgrades(any) }
+export function withOwnUpgrades(driver: BasicDriver): ClusterDriver {
+  return { ...driver, upgrades: new OwnUpgrades(driver) }
 }
 
 export class OwnUpgrades implements Upgrades {
-  readonly #any: AnyCluster
+  readonly #driver: BasicDriver
   readonly #noted = new Map<ClusterNode, Lease>()
 
-  constructor(any: AnyCluster) {
-    this.#any = any
+  constructor(driver: BasicDriver) {
+    this.#driver = driver
   }
 
   /** The holder last: the service moves once. */
   async inTurn(): Promise<ClusterNode[]> {
-    const holder = await this.#any.holder()
-    return [...othersThan(holder, this.#any.cluster), holder]
+    const holder = await this.#driver.primary()
+    return [...othersThan(holder, this.#driver.cluster), holder]
   }
 
   async upgrade(node: ClusterNode): Promise<void> {
-    const { cluster, story } = this.#any
+    const { cluster, story } = this.#driver
     const how = howOn(cluster.target)
     story.stage('fault')
     if (how.back !== undefined)
@@ -45,7 +46,7 @@ export class OwnUpgrades implements Upgrades {
   }
 
   async bringBack(): Promise<void> {
-    const how = howOn(this.#any.cluster.target)
+    const how = howOn(this.#driver.cluster.target)
     for (const node of this.#noted.size === 0 ? [] : await this.inTurn()) {
       const noted = this.#noted.get(node)
       if (!noted) continue
@@ -55,13 +56,13 @@ export class OwnUpgrades implements Upgrades {
   }
 
   async #give(node: ClusterNode, another: ReturnType<typeof upgrade>): Promise<void> {
-    const { cluster, story } = this.#any
+    const { cluster, story } = this.#driver
     story.stage('fault')
     const lease = await cluster.inject(another, { for: oneNode })
     story.stage('observe')
-    await this.#any.expectServed(cluster.nodes)
+    await this.#driver.expectServed(cluster.nodes)
     await lease.heal()
-    await this.#any.expectWhole()
+    await this.#driver.expectHealthy()
     const { former } = lease.fault.parameters as typeof another.parameters
     await story.expect(`the version of ${node}`, {
       check: 'every-fault-proven-and-healed',

@@ -19,7 +19,7 @@ import type { Story } from '../story.ts'
 import type { Target } from '../target.ts'
 import type { Presentation } from '../presentation.ts'
 import type { Writer } from '../workload.ts'
-import type { AnyScenario } from './any-cluster.ts'
+import type { PortableScenario } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
 import type { Reading } from './reading.ts'
@@ -136,8 +136,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   machines(target: T): Record<string, Peripheral>
   /** Opens what a scenario works with. */
   open(parts: Parts<T>): Promise<Opened<Given>>
-  /** Makes a scenario for any cluster one of this product's; undefined where that cannot befall it. */
-  forAny(scenario: AnyScenario): Scenario | undefined
+  /** Makes a scenario for any cluster one of this product's; undefined if its disruption cannot happen there. */
+  forAny(scenario: PortableScenario): Scenario | undefined
   /** The same for a body that is only told, not done: nothing is reached, nothing is waited for. */
   rehearse(parts: Pick<Parts<T>, 'cluster' | 'story'>): Given
 }

@@ -1,30 +1,31 @@
-// The node that holds the service hears nothing of the others, nor they of it, and clients reach all of them: it must not
-// go on beside the one that takes over.
-import { othersThan, type AnyScenario, type AnyServices } from '../../harness/systems/any-cluster.ts'
+// The primary is partitioned from its peers while clients still reach every node. It must not go on serving beside the
+// node that takes over (split brain).
+import { othersThan, scenario } from 'haywire'
 
-export default {
-  id: 'any/cut-from-the-others',
-  title: 'When the node that holds the service is cut from the others one of them alone serves, and nothing is lost',
-  befalls: 'the holder is cut from the others',
-  needs: ['packet-filter'],
-  async body(any: AnyServices) {
-    const { cluster, story } = any
-    const lost = await any.holder()
-    // Clients are at work before they can be misled.
-    await any.expectServed([lost])
-
-    story.stage('fault')
-    await using cut = await cluster.injectAll(any.cutFromOthers(lost))
-    story.stage('observe')
-    // Whether the partitioned node may be the one that serves is for `minority-holds-nothing` to say.
-    const anyNode = [...othersThan(lost, cluster), lost]
-    await any.expectServed(anyNode)
-    await cut.hold(any.noticed, story.signal)
-    await any.expectServed(anyNode)
-
-    story.stage('heal')
-    await cut.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title: 'When the node that holds the service is cut from the others one of them alone serves, and nothing is lost',
+    needs: ['packet-filter'],
+    disruption: { failure: 'partition' },
+    systems: ['described'],
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+    // Clients must be connected before the partition begins.
+    await t.expectServed([primary])
+
+    t.stage('fault')
+    await using partition = await t.cluster.injectAll(t.partitionFromPeers(primary))
+    t.stage('observe')
+    // The check `minority-holds-nothing` decides whether the partitioned node may be the one that serves.
+    const anyNode = [...othersThan(primary, t.cluster), primary]
+    await t.expectServed(anyNode)
+    await partition.hold(t.detectionTime, t.signal)
+    await t.expectServed(anyNode)
+
+    t.stage('heal')
+    await partition.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

@@ -1,25 +1,24 @@
-// The disk under the database of the node that holds the service fills up, and is given room again.
-import { diskFull } from '../../harness/faults/disk-full.ts'
-import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The primary's database disk fills up, and is then freed.
+import { scenario } from 'haywire'
+import { diskFull } from 'haywire/faults'
 
-export default {
-  id: 'any/disk-full',
-  title:
-    'When the disk of the node that holds the service is full clients are served, and nothing acknowledged is lost',
-  befalls: "the holder's disk is full",
-  needs: ['root-shell', 'database-disk'],
-  async body(any) {
-    const { cluster, story } = any
-
-    story.stage('fault')
-    await using full = await cluster.inject(diskFull(await any.holder()))
-    story.stage('observe')
-    await story.step('the cluster is left to itself for 60s', () => full.hold('60s', story.signal))
-    await any.expectServed(cluster.nodes)
-
-    story.stage('heal')
-    await full.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title:
+      'When the disk of the node that holds the service is full clients are served, and nothing acknowledged is lost',
+    needs: ['root-shell', 'database-disk'],
+    disruption: { failure: 'disk-full' },
   },
-} satisfies AnyScenario
+  async t => {
+    t.stage('fault')
+    await using fault = await t.cluster.inject(diskFull(await t.primary()))
+    t.stage('observe')
+    await t.step('the cluster is left to itself for 60s', () => fault.hold('60s', t.signal))
+    await t.expectServed(t.cluster.nodes)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

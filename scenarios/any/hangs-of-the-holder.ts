@@ -1,26 +1,27 @@
-// Each service of the node that holds the service hangs, one after the other: it keeps its connections, answers nobody, and
-// later goes on as if nothing had been.
-import type { AnyScenario, AnyServices } from '../../harness/systems/any-cluster.ts'
+// Each service of the primary hangs in turn: it keeps its connections, answers nobody, and later resumes.
+import { scenario } from 'haywire'
 
-export default {
-  id: 'any/hangs-of-the-holder',
-  title: 'When a service of the node that holds the service hangs and goes on clients are served, and nothing is lost',
-  befalls: "the holder's services hang",
-  needs: ['root-shell', 'services'],
-  async body(any: AnyServices) {
-    const { cluster, story } = any
-    for (const service of any.services) {
-      const hang = any.hangs(await any.holder(), service)
-      story.stage('fault')
-      await using hanging = await cluster.inject(hang)
-      story.stage('observe')
-      await story.step(`it hangs for ${any.noticed}`, () => hanging.hold(any.noticed, story.signal))
+export default scenario(
+  {
+    title:
+      'When a service of the node that holds the service hangs and goes on clients are served, and nothing is lost',
+    needs: ['root-shell', 'services'],
+    disruption: { failure: 'degraded' },
+    systems: ['described'],
+  },
+  async t => {
+    for (const service of t.services) {
+      const hang = t.pauseService(await t.primary(), service)
+      t.stage('fault')
+      await using fault = await t.cluster.inject(hang)
+      t.stage('observe')
+      await t.step(`it hangs for ${t.detectionTime}`, () => fault.hold(t.detectionTime, t.signal))
 
-      story.stage('heal')
-      await hanging.heal()
-      story.stage('settle')
-      await any.expectWhole()
-      await any.expectServed(cluster.nodes)
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+      await t.expectServed(t.cluster.nodes)
     }
   },
-} satisfies AnyScenario
+)

@@ -1,32 +1,31 @@
-// The node that holds the service is cut off soon after another one was lost and came back: what that loss has left in
-// anybody's memory must not count for this one.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The primary is partitioned soon after a standby was lost and came back. State left over from the first fault must
+// not affect the failover.
+import { othersThan, scenario } from 'haywire'
+import { isolate, powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/isolation-after-a-loss',
-  title:
-    'When the node that holds the service is cut off soon after another one has returned, the others serve, never both',
-  befalls: 'the holder is cut off',
-  needs: ['power', 'firewall'],
-  async body(any) {
-    const { cluster, story } = any
-    const holder = await any.holder()
-    const others = othersThan(holder, cluster)
-
-    story.stage('fault')
-    await using loss = await cluster.inject(powerOff(others[0]))
-    await loss.hold('12s', story.signal)
-    await loss.heal()
-    await any.expectWhole()
-    await using cut = await cluster.inject(isolate(holder))
-    story.stage('observe')
-    await any.expectServed(others)
-
-    story.stage('heal')
-    await cut.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title:
+      'When the node that holds the service is cut off soon after another one has returned, the others serve, never both',
+    needs: ['power', 'firewall'],
+    disruption: { failure: 'partition' },
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+    const others = othersThan(primary, t.cluster)
+
+    t.stage('fault')
+    await using powerLoss = await t.cluster.inject(powerOff(others[0]))
+    await powerLoss.hold('12s', t.signal)
+    await powerLoss.heal()
+    await t.expectHealthy()
+    await using partition = await t.cluster.inject(isolate(primary))
+    t.stage('observe')
+    await t.expectServed(others)
+
+    t.stage('heal')
+    await partition.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

@@ -1,26 +1,25 @@
-// The node that holds the service is cut off from every network, and runs on:
-// it may not serve beside the one that takes over.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The primary is cut off from every network and keeps running. It must not serve beside the node that takes over.
+import { othersThan, scenario } from 'haywire'
+import { isolate } from 'haywire/faults'
 
-export default {
-  id: 'any/isolation-of-the-holder',
-  title: 'When the node that holds the service is cut off the others serve, never both, and it finds its place again',
-  befalls: 'the holder is cut off',
-  needs: ['firewall'],
-  async body(any) {
-    const { cluster, story } = any
-    const lost = await any.holder()
-
-    story.stage('fault')
-    await using cut = await cluster.inject(isolate(lost))
-    story.stage('observe')
-    await any.expectServed(othersThan(lost, cluster))
-    await cut.hold(any.noticed, story.signal)
-
-    story.stage('heal')
-    await cut.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title: 'When the node that holds the service is cut off the others serve, never both, and it finds its place again',
+    needs: ['firewall'],
+    disruption: { failure: 'partition' },
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+
+    t.stage('fault')
+    await using partition = await t.cluster.inject(isolate(primary))
+    t.stage('observe')
+    await t.expectServed(othersThan(primary, t.cluster))
+    await partition.hold(t.detectionTime, t.signal)
+
+    t.stage('heal')
+    await partition.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

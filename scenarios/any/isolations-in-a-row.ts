@@ -1,28 +1,28 @@
-// The node that holds the service is cut off from every network and comes back, again and again: who speaks first when
-// a cut ends is a matter of chance, and clients have to find the service each time.
-import { isolate } from '../../harness/faults/isolate.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The current primary is cut off from every network, several times. Which node speaks first after a partition is a
+// matter of chance, and clients must find the service each time.
+import { othersThan, scenario } from 'haywire'
+import { isolate } from 'haywire/faults'
 
 const times = 4
 
-export default {
-  id: 'any/isolations-in-a-row',
-  title: 'Whichever node holds the service may be cut off, again and again: clients are served each time',
-  befalls: 'the holder is cut off',
-  needs: ['firewall'],
-  async body(any) {
-    const { cluster, story } = any
+export default scenario(
+  {
+    title: 'Whichever node holds the service may be cut off, again and again: clients are served each time',
+    needs: ['firewall'],
+    disruption: { failure: 'partition' },
+  },
+  async t => {
     for (let turn = 0; turn < times; turn += 1) {
-      const holder = await any.holder()
-      story.stage('fault')
-      await using cut = await cluster.inject(isolate(holder))
-      story.stage('observe')
-      await any.expectServed(othersThan(holder, cluster))
+      const primary = await t.primary()
+      t.stage('fault')
+      await using partition = await t.cluster.inject(isolate(primary))
+      t.stage('observe')
+      await t.expectServed(othersThan(primary, t.cluster))
 
-      story.stage('heal')
-      await cut.heal()
-      story.stage('settle')
-      await any.expectWhole()
+      t.stage('heal')
+      await partition.heal()
+      t.stage('settle')
+      await t.expectHealthy()
     }
   },
-} satisfies AnyScenario
+)

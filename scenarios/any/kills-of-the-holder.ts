@@ -1,25 +1,26 @@
-// Each service of the node that holds the service dies at once, one after the other.
-import type { AnyScenario, AnyServices } from '../../harness/systems/any-cluster.ts'
+// Each service of the primary is killed in turn.
+import { scenario } from 'haywire'
 
-export default {
-  id: 'any/kills-of-the-holder',
-  title: 'When a service of the node that holds the service is killed clients are served again, by one node alone',
-  befalls: "the holder's services are killed",
-  needs: ['root-shell', 'services'],
-  async body(any: AnyServices) {
-    const { cluster, story } = any
-    for (const service of any.services) {
-      const kill = any.killed(await any.holder(), service)
-      story.stage('fault')
-      await using killed = await cluster.inject(kill)
-      story.stage('observe')
-      await story.step(`the cluster is left to itself for ${any.noticed}`, () => killed.hold(any.noticed, story.signal))
+export default scenario(
+  {
+    title: 'When a service of the node that holds the service is killed clients are served again, by one node alone',
+    needs: ['root-shell', 'services'],
+    disruption: { failure: 'degraded' },
+    systems: ['described'],
+  },
+  async t => {
+    for (const service of t.services) {
+      const kill = t.killService(await t.primary(), service)
+      t.stage('fault')
+      await using fault = await t.cluster.inject(kill)
+      t.stage('observe')
+      await t.step(`the cluster is left to itself for ${t.detectionTime}`, () => fault.hold(t.detectionTime, t.signal))
 
-      story.stage('heal')
-      await killed.heal()
-      story.stage('settle')
-      await any.expectWhole()
-      await any.expectServed(cluster.nodes)
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+      await t.expectServed(t.cluster.nodes)
     }
   },
-} satisfies AnyScenario
+)

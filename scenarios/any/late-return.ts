@@ -1,28 +1,29 @@
-// The node that held the service comes back to others that have gone on without it for a while: what it knows is old.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The primary loses power and returns a minute after the failover, with stale data.
+import { othersThan, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/late-return',
-  title: 'A node that returns after the others have gone on without it follows them, and brings nothing old back',
-  befalls: 'the holder is lost, and returns after the others have gone on',
-  needs: ['power'],
-  async body(any) {
-    const { cluster, story } = any
-    const lost = await any.holder()
-    const others = othersThan(lost, cluster)
-
-    story.stage('fault')
-    await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
-    await any.expectServed(others)
-    await story.step('the others go on without it for 60s', () => loss.hold('60s', story.signal))
-    await any.expectServed(others)
-
-    story.stage('heal')
-    await loss.heal()
-    story.stage('settle')
-    await any.expectWhole()
-    await any.expectServed(cluster.nodes)
+export default scenario(
+  {
+    title: 'A node that returns after the others have gone on without it follows them, and brings nothing old back',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    systems: ['described'],
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+    const others = othersThan(primary, t.cluster)
+
+    t.stage('fault')
+    await using fault = await t.cluster.inject(powerOff(primary))
+    t.stage('observe')
+    await t.expectServed(others)
+    await t.step('the others go on without it for 60s', () => fault.hold('60s', t.signal))
+    await t.expectServed(others)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+    await t.expectServed(t.cluster.nodes)
+  },
+)

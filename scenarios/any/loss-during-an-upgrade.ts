@@ -1,36 +1,35 @@
-// One node has the new version, and the one that holds the service loses power before its turn: what takes over, and what
-// comes back, are of different versions.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { othersThan, type AnyScenario, type AnyUpgrades } from '../../harness/systems/any-cluster.ts'
+// The primary loses power after one node has been upgraded, so the failover is between different versions.
+import { othersThan, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/loss-during-an-upgrade',
-  title: 'When a node loses power in the middle of an upgrade the others serve, and the upgrade can go on',
-  befalls: 'a node is lost during an upgrade',
-  needs: ['power', 'upgrade'],
-  async body(any: AnyUpgrades) {
-    const { cluster, story, upgrades } = any
-    await any.expectServed(cluster.nodes)
-    const [first] = await upgrades.inTurn()
-    if (!first) return
-    await upgrades.upgrade(first)
-
-    const holder = await any.holder()
-    const lost = holder === first ? othersThan(first, cluster)[0] : holder
-    story.stage('fault')
-    await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
-    await any.expectServed(othersThan(lost, cluster))
-    await loss.hold(any.noticed, story.signal)
-    story.stage('heal')
-    await loss.heal()
-    story.stage('settle')
-    await any.expectWhole()
-
-    for (const node of await upgrades.inTurn()) if (node !== first) await upgrades.upgrade(node)
-    await upgrades.bringBack()
-    story.stage('settle')
-    await any.expectWhole()
-    await any.expectServed(cluster.nodes)
+export default scenario(
+  {
+    title: 'When a node loses power in the middle of an upgrade the others serve, and the upgrade can go on',
+    needs: ['power', 'upgrade'],
+    disruption: { failure: 'node-loss', duringUpgrade: true },
   },
-} satisfies AnyScenario
+  async t => {
+    await t.expectServed(t.cluster.nodes)
+    const [first] = await t.upgradeOrder()
+    if (!first) return
+    await t.upgrade(first)
+
+    const primary = await t.primary()
+    const lost = primary === first ? othersThan(first, t.cluster)[0] : primary
+    t.stage('fault')
+    await using fault = await t.cluster.inject(powerOff(lost))
+    t.stage('observe')
+    await t.expectServed(othersThan(lost, t.cluster))
+    await fault.hold(t.detectionTime, t.signal)
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+
+    for (const node of await t.upgradeOrder()) if (node !== first) await t.upgrade(node)
+    await t.rollBackUpgrades()
+    t.stage('settle')
+    await t.expectHealthy()
+    await t.expectServed(t.cluster.nodes)
+  },
+)

@@ -1,26 +1,25 @@
-// The whole site loses its power, and gets it back.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
+// All nodes lose power at once, and get it back.
+import { scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/loss-of-all',
-  title: 'After all nodes lost power at once they are one cluster again, and serve with all that was acknowledged',
-  befalls: 'all nodes are lost',
-  needs: ['power'],
-  async body(any) {
-    const { cluster, story } = any
-
-    story.stage('steady')
-    await any.expectServed(cluster.nodes)
-
-    story.stage('fault')
-    const losses = await Promise.all(cluster.nodes.map(node => cluster.inject(powerOff(node))))
-    await Promise.all(losses.map(loss => loss.hold('10s', story.signal)))
-
-    story.stage('heal')
-    await Promise.all(losses.map(loss => loss.heal()))
-    story.stage('settle')
-    await any.expectWhole()
-    await any.expectServed(cluster.nodes)
+export default scenario(
+  {
+    title: 'After all nodes lost power at once they are one cluster again, and serve with all that was acknowledged',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', affects: 'all' },
   },
-} satisfies AnyScenario
+  async t => {
+    t.stage('steady')
+    await t.expectServed(t.cluster.nodes)
+
+    t.stage('fault')
+    const faults = await Promise.all(t.cluster.nodes.map(node => t.cluster.inject(powerOff(node))))
+    await Promise.all(faults.map(fault => fault.hold('10s', t.signal)))
+
+    t.stage('heal')
+    await Promise.all(faults.map(fault => fault.heal()))
+    t.stage('settle')
+    await t.expectHealthy()
+    await t.expectServed(t.cluster.nodes)
+  },
+)

@@ -1,26 +1,26 @@
-// A node that does not hold the service loses power: nothing may move.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// A standby loses power. That must not cause a failover.
+import { othersThan, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/loss-of-another-node',
-  title: 'When a node that does not hold the service loses power the service stays where it is, and the node returns',
-  befalls: 'another node is lost',
-  needs: ['power'],
-  async body(any) {
-    const { cluster, story } = any
-    const holder = await any.holder()
-    const [lost] = othersThan(holder, cluster)
-
-    story.stage('fault')
-    await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
-    await any.expectServed([holder])
-    await Promise.all([any.expectStays(holder), loss.hold(any.noticed, story.signal)])
-
-    story.stage('heal')
-    await loss.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title: 'When a node that does not hold the service loses power the service stays where it is, and the node returns',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', affects: 'standby' },
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+    const [standby] = othersThan(primary, t.cluster)
+
+    t.stage('fault')
+    await using fault = await t.cluster.inject(powerOff(standby))
+    t.stage('observe')
+    await t.expectServed([primary])
+    await Promise.all([t.expectPrimaryStays(primary), fault.hold(t.detectionTime, t.signal)])
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

@@ -1,25 +1,25 @@
-// The node that holds the service loses power.
-import { powerOff } from '../../harness/faults/power-off.ts'
-import { othersThan, type AnyScenario } from '../../harness/systems/any-cluster.ts'
+// The primary loses power, and another node takes over.
+import { othersThan, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
 
-export default {
-  id: 'any/loss-of-the-holder',
-  title: 'When the node that holds the service loses power the others serve, and it finds its place again',
-  befalls: 'the holder is lost',
-  needs: ['power'],
-  async body(any) {
-    const { cluster, story } = any
-    const lost = await any.holder()
-
-    story.stage('fault')
-    await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
-    await any.expectServed(othersThan(lost, cluster))
-    await loss.hold(any.noticed, story.signal)
-
-    story.stage('heal')
-    await loss.heal()
-    story.stage('settle')
-    await any.expectWhole()
+export default scenario(
+  {
+    title: 'When the node that holds the service loses power the others serve, and it finds its place again',
+    needs: ['power'],
+    disruption: { failure: 'node-loss' },
   },
-} satisfies AnyScenario
+  async t => {
+    const primary = await t.primary()
+
+    t.stage('fault')
+    await using fault = await t.cluster.inject(powerOff(primary))
+    t.stage('observe')
+    await t.expectServed(othersThan(primary, t.cluster))
+    await fault.hold(t.detectionTime, t.signal)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

@@ -1,14 +1,14 @@
-// Whichever node holds the service loses power, as often as there are nodes: one that was set up otherwise than the first
-// shows when it has to serve.
-import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
-import { loseThePrimary } from '../../harness/systems/lose-the-primary.ts'
+// The current primary loses power, once for each node. A misconfigured standby shows when it has to serve.
+import { loseThePrimary, scenario } from 'haywire'
 
-export default {
-  id: 'any/losses-in-a-row',
-  title: 'Whichever node holds the service may lose power, one after the other: the others serve each time',
-  befalls: 'each node is lost as it holds the service',
-  needs: ['power'],
-  async body(any) {
-    for (let turn = 0; turn < any.cluster.nodes.length; turn += 1) await loseThePrimary(any)
+export default scenario(
+  {
+    title: 'Whichever node holds the service may lose power, one after the other: the others serve each time',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    systems: ['described'],
   },
-} satisfies AnyScenario
+  async t => {
+    for (let turn = 0; turn < t.cluster.nodes.length; turn += 1) await loseThePrimary(t)
+  },
+)

@@ -1,12 +1,15 @@
 // The primary loses power ten times: whatever one failover leaves behind adds up until it shows.
-import { again } from '../../harness/systems/again.ts'
-import type { AnyScenario } from '../../harness/systems/any-cluster.ts'
-import { loseThePrimary } from '../../harness/systems/lose-the-primary.ts'
+import { again, loseThePrimary, scenario } from 'haywire'
 
-export default {
-  id: 'any/ten-failovers',
-  title: 'Ten failovers in a row: the last are as fast as the first, and no files, memory or processes pile up',
-  befalls: 'the primary is lost ten times',
-  needs: ['power', 'root-shell'],
-  body: any => again(10, any, () => loseThePrimary(any)),
-} satisfies AnyScenario
+export default scenario(
+  {
+    title: 'Ten failovers in a row: the last are as fast as the first, and no files, memory or processes pile up',
+    needs: ['power', 'root-shell'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    checks: ['last-failover-is-like-the-first'],
+    systems: ['described'],
+  },
+  async t => {
+    await again(10, t, () => loseThePrimary(t))
+  },
+)

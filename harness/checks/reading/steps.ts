@@ -2,13 +2,14 @@
 import { unknown, type Check, type ScenarioView, type Verdict } from '../../check.ts'
 import { milliseconds } from '../../duration.ts'
 import type { StepEvent } from '../../history.ts'
+import type { Need } from '../../needs.ts'
 import { evidenceOf } from './evidence.ts'
 import { conclude, finding, type Finding } from './findings.ts'
 import { excusedBy, explainedByHost, lateWithHost, overloadedHost } from './host.ts'
 import { atTime } from './say.ts'
 
 /** A check that is made of a scenario's own assertions. */
-export function fromSteps(name: string, statement: string, needs?: string[]): Check {
+export function fromSteps(name: string, statement: string, needs?: Need[]): Check {
   return {
     name,
     statement,

@@ -5,9 +5,10 @@ import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
 import type { Story } from '../../story.ts'
 import { eventually } from '../../time/eventually.ts'
-import { othersThan, type AnyServices, type AnyUpgrades } from '../any-cluster.ts'
+import { othersThan } from '../any-cluster.ts'
 import { expectWritten } from '../expectations.ts'
 import { OwnUpgrades } from '../own-upgrades.ts'
+import type { ClusterDriver, ServiceFaults } from '../scenario-context.ts'
 import type { Load } from '../system.ts'
 import { patienceWith } from './bounds.ts'
 import { closedEverywhere, health } from './health.ts'
@@ -27,11 +28,11 @@ interface Parts {
   workload: Load
 }
 
-export class Described implements AnyServices, AnyUpgrades {
+export class Described implements ClusterDriver, ServiceFaults {
   readonly cluster: Cluster<DescribedTarget>
   readonly story: Story
   readonly workload: Load
-  readonly noticed: AnyServices['noticed']
+  readonly detectionTime: ClusterDriver['detectionTime']
   readonly upgrades = new OwnUpgrades(this)
   readonly #patience: ReturnType<typeof patienceWith>
 
@@ -40,10 +41,10 @@ export class Described implements AnyServices, AnyUpgrades {
     this.story = story
     this.workload = workload
     this.#patience = patienceWith(cluster.target)
-    this.noticed = this.#patience.noticed
+    this.detectionTime = this.#patience.noticed
   }
 
-  async holder(): Promise<ClusterNode> {
+  async primary(): Promise<ClusterNode> {
     // Nodes are asked one after the other, and the service may move in between.
     const { value } = await eventually(
       'one node holds the service (`isPrimary`)',
@@ -88,7 +89,7 @@ export class Described implements AnyServices, AnyUpgrades {
       })
   }
 
-  async expectStays(holder: ClusterNode): Promise<void> {
+  async expectPrimaryStays(holder: ClusterNode): Promise<void> {
     await this.story.expect('who holds the service', {
       check: 'service-stays',
       expected: holder.name,
@@ -105,7 +106,7 @@ export class Described implements AnyServices, AnyUpgrades {
     })
   }
 
-  async expectWhole(): Promise<void> {
+  async expectHealthy(): Promise<void> {
     await this.story.expect('the cluster is whole', {
       check: 'cluster-converges',
       expected: 'no node finds anything missing, one holds the service, and every door answers',
@@ -115,7 +116,7 @@ export class Described implements AnyServices, AnyUpgrades {
     })
   }
 
-  cutFromOthers(node: ClusterNode): Fault[] {
+  partitionFromPeers(node: ClusterNode): Fault[] {
     const others = othersThan(node, this.cluster)
     return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]
   }
@@ -124,15 +125,15 @@ export class Described implements AnyServices, AnyUpgrades {
     return this.cluster.target.onNodes.services ?? []
   }
 
-  killed(node: ClusterNode, service: string): Fault {
+  killService(node: ClusterNode, service: string): Fault {
     return killService(node, service, this.cluster.target.onNodes.start)
   }
 
-  hangs(node: ClusterNode, service: string): Fault {
+  pauseService(node: ClusterNode, service: string): Fault {
     return onService<Fault>(service, node, { whole: pauseProcess, alone: pauseProcessWith })
   }
 
-  stopped(node: ClusterNode): Fault {
+  stopNode(node: ClusterNode): Fault {
     const { stop = '', start = '', services = [] } = this.cluster.target.onNodes
     // Without a root shell nobody sees whether they run.
     const seen = this.cluster.target.nodes.every(({ root }) => root !== undefined)
@@ -154,7 +155,7 @@ export class Described implements AnyServices, AnyUpgrades {
 
 /** Nobody is asked: in a rehearsal the first node holds the service. */
 export class RehearsedDescribed extends Described {
-  override async holder(): Promise<ClusterNode> {
+  override async primary(): Promise<ClusterNode> {
     const [first] = this.cluster.nodes
     if (!first) throw new Error('a cluster without nodes')
     return first

@@ -1,45 +1,41 @@
-// How Expressway is judged by scenarios for any cluster: every peer serves, and the primary holds the configuration.
-import type { AnyScenario, AnyUpgrades, Befalling } from '../any-cluster.ts'
+// How Expressway is judged in a scenario for any cluster: every peer serves, and the primary holds the configuration.
+import type { PortableScenario } from '../any-cluster.ts'
+import { losesQuorum, losesThePrimary, mixesVersions } from '../../disruption.ts'
+import type { ClusterDriver } from '../scenario-context.ts'
+import { primaryStays, standardChecks, survivorsOfNodeLossOnly, type Rules } from '../standard-checks.ts'
 import { endpointsAfterAll } from './bounds.ts'
+import { expresswayChecks } from './checks/index.ts'
 import { expectToServe } from './endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 import { PeerUpgrades } from './upgrades.ts'
-import { whileLost } from '../while-lost.ts'
 
-type Judged = Partial<Pick<ExpresswayScenario, 'promises' | 'waived' | 'bounds' | 'destroys'>>
+const differences: Rules = {
+  ...survivorsOfNodeLossOnly,
+  // Every peer serves, so clients of the others notice nothing even if the primary is lost.
+  'reads-see-no-gap': facts =>
+    (primaryStays(facts) || losesThePrimary(facts)) && facts.failure !== 'blips' && !facts.duringUpgrade,
+  'console-as-documented': mixesVersions,
+  'failed-writes-work-when-repeated': facts => !mixesVersions(facts),
+}
 
 const ofTwoVersions = 'peers of two versions copy no configuration, as their alarm 20008 says'
-const upgraded: Judged = {
-  promises: ['console-as-documented'],
+const upgraded: Pick<ExpresswayScenario, 'waived' | 'destroys'> = {
   waived: { 'joined-peers-keep-up': ofTwoVersions, 'cluster-converges': ofTwoVersions },
   destroys: 'for good',
 }
 
-/** Besides what always is. Peers know each other by names, so that a name server that fails parts them. */
-const promised: Partial<Record<Befalling, Judged>> = {
-  'the holder is lost': { promises: ['reads-see-no-gap', ...whileLost] },
-  'another node is lost': { promises: ['reads-see-no-gap', 'no-write-fails', ...whileLost] },
-  'all nodes are lost': { bounds: { endpointsMs: endpointsAfterAll } },
-  'the holder is cut off': { promises: ['reads-see-no-gap'] },
-  'the holder is cut off for moments': {},
-  "the holder's disk is full": {},
-  'its nodes are upgraded': upgraded,
-  'a node is lost during an upgrade': upgraded,
-  'one fault after another': { bounds: { endpointsMs: endpointsAfterAll } },
-}
-
-export function forAny({ id, befalls, body, ...definition }: AnyScenario): ExpresswayScenario | undefined {
-  const judged = promised[befalls]
-  if (!judged) return undefined
+export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): ExpresswayScenario {
   return expresswayScenario(
     id,
     {
-      ...definition,
-      ...judged,
+      title,
+      ...(mixesVersions(facts) && upgraded),
+      checks: [...standardChecks(facts, expresswayChecks, differences), ...checks],
+      limits: losesQuorum(facts) || facts.failure === 'overlapping' ? { endpointsMs: endpointsAfterAll } : {},
       covers: [],
       limit: '30min',
-      needs: ['second-peer', ...definition.needs],
+      needs: ['second-peer', ...needs],
       uses: ['sip'],
     },
     async expressway => {
@@ -47,29 +43,29 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): Expre
       const primary = await expressway.primary()
       const changes: string[] = []
       const upgrades = new PeerUpgrades(expressway)
-      const any: AnyUpgrades = {
+      const driver: ClusterDriver = {
         upgrades,
         cluster,
         story,
-        noticed: patience.notice,
-        holder: async () => primary,
+        detectionTime: patience.notice,
+        primary: async () => primary,
         async expectServed(by) {
           await expectToServe(expressway, by)
           // Without its primary a cluster keeps no change, and a full disk takes none.
-          if (!by.includes(primary) || befalls === "the holder's disk is full") return
+          if (!by.includes(primary) || facts.failure === 'disk-full') return
           changes.push(await expressway.change(primary, `served-${changes.length + 1}`))
           await expressway.expectToHave(upgrades.behind.length > 0 ? primary : by, changes)
         },
         // The role is set by hand, and goes to no other peer.
-        expectStays: () => story.step('the others have time to notice', () => expressway.wait(patience.notice)),
-        async expectWhole() {
+        expectPrimaryStays: () => story.step('the others have time to notice', () => expressway.wait(patience.notice)),
+        async expectHealthy() {
           await expressway.answers(cluster.nodes)
           await (upgrades.behind.length > 0
             ? upgrades.expectInTouch()
             : expectFollowing(expressway, primary, { changes }))
         },
       }
-      await body(any)
+      await body(driver)
     },
   )
 }

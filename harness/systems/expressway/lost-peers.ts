@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
+import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { expectOutOfTouch } from './clustering-shown.ts'
 import { expectEndpointsElsewhere, expectToServe } from './endpoints-expected.ts'
@@ -40,7 +41,7 @@ interface LostPeers extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   /** how long they stay away, at least */
   away?: Duration
   smoke?: true
-  needs: string[]
+  needs: Need[]
 }
 
 /** Builds a scenario in which some peers lose contact with the others, keep serving and raise alarms. */

@@ -1,7 +1,7 @@
 // Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing,
 // and say so by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
 import type { ClusterNode } from '../../cluster.ts'
-import type { Upgrades } from '../any-cluster.ts'
+import type { Upgrades } from '../scenario-context.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { expectToServe } from './endpoints-expected.ts'
 import type { Expressway } from './expectations.ts'

@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
+import type { Need } from '../../needs.ts'
 import type { Bound } from '../../scenario.ts'
 import { atLeast, convergence, writeOutage } from './bounds.ts'
 import { masterOf, normalPage } from './shown.ts'
@@ -19,7 +20,7 @@ export interface ComponentFailure {
   /** how long writes may stand still, where that is not as long as after any outage */
   stall?: Bound
   /** what the fault takes beside a root shell */
-  needs?: string[]
+  needs?: Need[]
   /** how long the cluster may take to be whole after the heal, where that is not as long as after a boot */
   converges?: Bound
   /** the cluster is whole again by then, before anybody heals: what died is started by the product itself */

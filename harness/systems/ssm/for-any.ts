@@ -1,6 +1,17 @@
-// How SSM On-Prem is judged by scenarios for any cluster: one server serves, the other one stands by.
-import type { AnyScenario, Befalling } from '../any-cluster.ts'
+// How SSM On-Prem is judged in a scenario for any cluster: one server serves, and the other one stands by.
+import type { PortableScenario } from '../any-cluster.ts'
+import { losesQuorum, losesThePrimary, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
+import type { ChecksAndLimits } from '../released-names.ts'
+import {
+  always,
+  primaryStays,
+  ruleFor,
+  standardChecks,
+  survivorsOfNodeLossOnly,
+  type Rule,
+  type Rules,
+} from '../standard-checks.ts'
 import {
   bothLost,
   convergenceOfTheFailed,
@@ -15,80 +26,69 @@ import {
   writeOutage,
   writeStall,
 } from './bounds.ts'
+import { ssmChecks } from './checks/index.ts'
 import { cardTaken, diskIsFull, guardGivesUp } from './expected-lines.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
-import { whileLost } from '../while-lost.ts'
 
-interface Judged extends Pick<SsmScenario, 'promises' | 'bounds' | 'expectedLines'> {
-  /** a fault may come before the servers are a pair again: what is promised of a pair before each fault is not */
-  unsettled?: true
+/** The servers are a healthy pair before each fault. */
+const startsAsPair: Rule = ({ failure }) => failure !== 'overlapping'
+const oneServerStaysUp: Rule = facts => startsAsPair(facts) && !losesQuorum(facts)
+
+const differences: Rules = {
+  ...ruleFor(underLoad, always),
+  ...survivorsOfNodeLossOnly,
+  ...ruleFor(['outage-shorter-than-bound', 'recovery-interrupts-nobody'], facts => !primaryStays(facts)),
+  'replication-runs-from-active-to-standby': startsAsPair,
+  'views-agree': oneServerStaysUp,
+  'no-automatic-failback': facts => oneServerStaysUp(facts) && facts.failure !== 'partition',
+  'vip-announced-after-takeover': facts => losesThePrimary(facts) && !facts.duringUpgrade,
 }
 
-const ofPairs = ['replication-runs-from-active-to-standby']
-
-const taken = ['outage-shorter-than-bound', 'no-write-refused-in-service']
-const undisturbed: Judged = {
-  promises: ['reads-see-no-gap', 'views-agree', 'no-automatic-failback', 'no-write-refused-in-service'],
-  bounds: { readGapMs: readGap, writeStallMs: writeStall },
+/** How long clients may wait, and which log lines the fault explains. */
+function allowedFor(facts: DisruptionFacts): Pick<ChecksAndLimits, 'limits'> & Pick<SsmScenario, 'expectedLines'> {
+  if (primaryStays(facts)) return { limits: { readGapMs: readGap, writeStallMs: writeStall } }
+  const bothDown = { outageMs: bothLost, writeStallMs: bothLost }
+  const failover = { outageMs: unplannedOutage, writeStallMs: writeOutage }
+  switch (facts.failure) {
+    case 'node-loss':
+      return { limits: losesQuorum(facts) ? bothDown : failover, expectedLines: cardTaken }
+    case 'partition':
+      return {
+        limits: losesQuorum(facts)
+          ? bothDown
+          : { ...failover, outageMs: outageAfterGivingUp, giveUpMs: giveUp, takeOverMs: takeOver },
+        expectedLines: guardGivesUp,
+      }
+    case 'graceful-stop':
+    case 'upgrade':
+      return { limits: { ...failover, outageMs: plannedOutage } }
+    case 'disk-full':
+      // The active server refuses writes until the other one takes over.
+      return {
+        limits: { ...failover, outageMs: diskRefuses, convergenceMs: convergenceOfTheFailed },
+        expectedLines: diskIsFull,
+      }
+    case 'blips':
+    case 'degraded':
+      return { limits: failover }
+    case 'overlapping':
+      return {
+        limits: { ...bothDown, convergenceMs: convergenceOfTheFailed, letGoMs: letGo },
+        expectedLines: [...cardTaken, ...guardGivesUp],
+      }
+  }
 }
 
-const promised: Partial<Record<Befalling, Judged>> = {
-  'the holder is lost': {
-    promises: [...taken, 'views-agree', 'no-automatic-failback', 'vip-announced-after-takeover', ...whileLost],
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
-    expectedLines: cardTaken,
-  },
-  'another node is lost': { ...undisturbed, promises: [...undisturbed.promises, 'no-write-fails', ...whileLost] },
-  'all nodes are lost': {
-    promises: taken,
-    bounds: { outageMs: bothLost, writeStallMs: bothLost },
-    expectedLines: cardTaken,
-  },
-  'the holder is cut off': {
-    promises: [...taken, 'views-agree', 'gives-up-before-takeover', 'vip-announced-after-takeover'],
-    bounds: { outageMs: outageAfterGivingUp, writeStallMs: writeOutage, giveUpMs: giveUp, takeOverMs: takeOver },
-    expectedLines: guardGivesUp,
-  },
-  'the holder is cut off for moments': undisturbed,
-  // A server refuses writes until the other one takes over.
-  "the holder's disk is full": {
-    promises: ['outage-shorter-than-bound', 'views-agree', 'no-automatic-failback'],
-    bounds: { outageMs: diskRefuses, writeStallMs: writeOutage, convergenceMs: convergenceOfTheFailed },
-    expectedLines: diskIsFull,
-  },
-  'its nodes are upgraded': {
-    promises: [...taken, 'views-agree', 'no-automatic-failback'],
-    bounds: { outageMs: plannedOutage, writeStallMs: writeOutage },
-  },
-  'a node is lost during an upgrade': {
-    promises: [...taken, 'views-agree', 'no-automatic-failback'],
-    bounds: { outageMs: unplannedOutage, writeStallMs: writeOutage },
-    expectedLines: cardTaken,
-  },
-  'one fault after another': {
-    promises: ['outage-shorter-than-bound'],
-    bounds: { outageMs: bothLost, writeStallMs: bothLost, convergenceMs: convergenceOfTheFailed, letGoMs: letGo },
-    expectedLines: [...cardTaken, ...guardGivesUp],
-    unsettled: true,
-  },
-}
-
-export function forAny({ id, befalls, body, ...definition }: AnyScenario): SsmScenario | undefined {
-  const judged = promised[befalls]
-  if (!judged) return undefined
-  const { promises, unsettled = false, ...more } = judged
+export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): SsmScenario {
   return ssmScenario(
     id,
     {
-      ...definition,
-      ...more,
+      title,
+      needs,
+      ...allowedFor(facts),
       limit: '10min',
       covers: [],
-      promises: [
-        ...underLoad.filter(check => !unsettled || !ofPairs.includes(check)),
-        'cluster-converges',
-        ...promises,
-      ],
+      checks: [...standardChecks(facts, ssmChecks, differences), ...checks],
       uses: ['workload', 'recorder'],
     },
     ssm => {
@@ -97,14 +97,14 @@ export function forAny({ id, befalls, body, ...definition }: AnyScenario): SsmSc
         withOwnUpgrades({
           cluster,
           story,
-          noticed: patience.alone,
-          holder: () => ssm.active(),
+          detectionTime: patience.alone,
+          primary: () => ssm.active(),
           async expectServed(by) {
             await ssm.expectVipServedByOneOf([...by], { within: patience.takeover })
             await ssm.expectAcknowledged('accounts are acknowledged', { within: patience.service })
           },
-          expectStays: holder => ssm.expectVipServedBy(holder, { for: patience.alone }),
-          async expectWhole() {
+          expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: patience.alone }),
+          async expectHealthy() {
             await ssm.expectSteady({ within: patience.mended })
             const active = await ssm.active()
             await ssm.expectFollows(cluster.otherThan(active), active)

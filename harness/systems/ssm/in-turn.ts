@@ -2,6 +2,7 @@
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
+import type { Need } from '../../needs.ts'
 import type { Bound } from '../../scenario.ts'
 import { writeOutage } from './bounds.ts'
 import { masterOf, normalPage } from './shown.ts'
@@ -12,7 +13,7 @@ export interface InTurn {
   /** what happens to whoever is active, one after the other */
   faults: readonly ((active: ClusterNode) => Fault)[]
   outage: Bound
-  needs: string[]
+  needs: Need[]
   expectedLines?: ExpectedLine[]
 }
 

@@ -2,6 +2,7 @@
 // that the management VM goes on or moves as the part's task has it, once, and that the node is whole again afterwards.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
+import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { recoveryGap } from './bounds.ts'
 import { moveVm } from './migration.ts'
@@ -21,7 +22,7 @@ export interface ComponentFailure extends Pick<ChecksAndLimits, 'checks' | 'prom
   /** the others' consul misses it */
   leavesConsul?: true
   /** what the fault takes, where that is not a root shell */
-  needs?: string[]
+  needs?: Need[]
 }
 
 /** Builds a scenario in which one component of a node, or the whole node, fails for a while. */

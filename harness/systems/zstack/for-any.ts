@@ -1,43 +1,63 @@
-// How ZStack's management-node HA is judged by scenarios for any cluster: one node runs the management VM.
-import type { AnyScenario, Befalling } from '../any-cluster.ts'
+// How ZStack's management-node HA is judged in a scenario for any cluster: one node runs the management VM.
+import type { PortableScenario } from '../any-cluster.ts'
+import { losesQuorum, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
+import type { ChecksAndLimits } from '../released-names.ts'
+import {
+  hasSurvivors,
+  never,
+  primaryStays,
+  ruleFor,
+  servesCleanly,
+  standardChecks,
+  survivorsOfNodeLossOnly,
+  type Rules,
+} from '../standard-checks.ts'
 import { afterBlips, letGo, outageWithoutMajority, recoveryGap } from './bounds.ts'
-import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
-import { whileLost } from '../while-lost.ts'
+import { zstackChecks } from './checks/index.ts'
+import { zstackScenario, type ZstackScenario } from './scenario.ts'
 
-/** A full disk is missing: what clients make is kept by the management VM, on the shared volume. */
-const promised: Partial<Record<Befalling, Partial<Pick<ZstackScenario, 'promises' | 'bounds'>>>> = {
-  'the holder is lost': { promises: [...servedOtherwise, ...whileLost] },
-  'another node is lost': {
-    promises: [...servedOtherwise, ...whileLost],
-    bounds: { outageMs: recoveryGap },
-  },
-  'all nodes are lost': { promises: servedOtherwise, bounds: { outageMs: outageWithoutMajority } },
-  'the holder is cut off': { promises: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'] },
-  'the holder is cut off for moments': { bounds: { outageMs: afterBlips } },
-  'its nodes are upgraded': { promises: servedOtherwise },
-  'a node is lost during an upgrade': { promises: [...servedOtherwise, 'lost-nodes-are-told'] },
-  'one fault after another': { bounds: { outageMs: outageWithoutMajority, letGoMs: letGo } },
+const differences: Rules = {
+  ...survivorsOfNodeLossOnly,
+  'lost-nodes-are-told': facts => facts.failure === 'node-loss' && hasSurvivors({ ...facts, duringUpgrade: false }),
+  'minority-holds-nothing': never,
+  ...ruleFor(
+    ['one-start-for-each-fault', 'what-runs-answers'],
+    facts => servesCleanly(facts) && facts.failure !== 'blips',
+  ),
+  ...ruleFor(
+    ['no-read-refused-in-service', 'no-write-refused-in-service', 'console-answers-in-time'],
+    facts => servesCleanly(facts) && facts.failure !== 'blips' && facts.failure !== 'partition',
+  ),
 }
 
-export function forAny({ id, befalls, body, ...definition }: AnyScenario): ZstackScenario | undefined {
-  const promises = promised[befalls]
-  if (!promises) return undefined
-  return zstackScenario(id, { ...definition, ...promises, limit: '10min' }, zstack => {
+/** The limits that differ from those of a failover. */
+function limitsFor(facts: DisruptionFacts): ChecksAndLimits['limits'] {
+  if (facts.failure === 'blips') return { outageMs: afterBlips }
+  if (primaryStays(facts)) return { outageMs: recoveryGap }
+  if (facts.failure === 'overlapping') return { outageMs: outageWithoutMajority, letGoMs: letGo }
+  return losesQuorum(facts) ? { outageMs: outageWithoutMajority } : {}
+}
+
+export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): ZstackScenario | undefined {
+  // The nodes hold no database: the management VM keeps it on the shared volume.
+  if (facts.failure === 'disk-full') return undefined
+  const judged = { checks: [...standardChecks(facts, zstackChecks, differences), ...checks], limits: limitsFor(facts) }
+  return zstackScenario(id, { title, needs, ...judged, limit: '10min' }, zstack => {
     const { cluster, story, patience } = zstack
     return body(
       withOwnUpgrades({
         cluster,
         story,
-        noticed: patience.told,
-        holder: () => zstack.holder(),
+        detectionTime: patience.told,
+        primary: () => zstack.holder(),
         async expectServed(by) {
           const [asked] = by
           if (asked) await zstack.expectRuns({ among: by, by: asked })
           await zstack.expectAcknowledged('zones are acknowledged')
         },
-        expectStays: holder => zstack.expectStaysOn(holder, { for: patience.takenOver }),
-        async expectWhole() {
+        expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: patience.takenOver }),
+        async expectHealthy() {
           await zstack.expectSteady({ within: patience.hosts })
           await zstack.expectHostsConnected({ within: patience.hosts })
         },

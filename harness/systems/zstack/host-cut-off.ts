@@ -1,5 +1,6 @@
 // A host is cut off that still runs its business VMs: it has to end them before another host starts them.
 import { isolate } from '../../faults/isolate.ts'
+import type { Need } from '../../needs.ts'
 import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from './business-vms.ts'
 import { byHand } from './faults/by-hand.ts'
 import { zstackScenario, type ZstackScenario } from './scenario.ts'
@@ -9,7 +10,7 @@ interface HostCutOff {
   covers: string[]
   /** the networks that it loses; all of them unless given */
   from?: string[]
-  needs?: string[]
+  needs?: Need[]
 }
 
 /** Builds a scenario that partitions a host, which must stop its VMs before another host starts them. */

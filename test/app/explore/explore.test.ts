@@ -54,10 +54,8 @@ test('the next holder is asked for when all is over and the cluster serves, and 
     'the node that holds the service has no power for 3 s, then again for 30 s, when all is well again the node that holds the service is cut off for 3 s',
   )
   for (const mayLose of [undefined, 'one node'])
-    expect(
-      scenarioFile('x', [moves[0], moves[2]], { why: [], mayLose }).match(/inject|heal|expect\w+|any\.holder/g),
-    ).toEqual(
-      'any.holder inject heal expectWhole expectServed inject any.holder heal expectWhole expectServed'.split(' '),
+    expect(scenarioFile([moves[0], moves[2]], { why: [], mayLose }).match(/inject|heal|expect\w+|t\.primary/g)).toEqual(
+      't.primary inject heal expectHealthy expectServed inject t.primary heal expectHealthy expectServed'.split(' '),
     )
 })
 
@@ -72,7 +70,7 @@ test('every sequence is a scenario that can be run on each system', async () => 
       if (sequence.length === 0) continue
       const name = `${system}-${index}`
       const file = join(folder, `${name}.ts`)
-      writeFileSync(file, scenarioFile(name, sequence, { why: ['A test.'] }))
+      writeFileSync(file, scenarioFile(sequence, { why: ['A test.'] }))
       const scenario = (await ownScenario(file))?.find(each => each.system === system)
       if (!scenario) throw new Error(`${file} is no scenario of ${system}`)
       expect(lackingFor(target, scenario)).toBeUndefined()
@@ -87,7 +85,7 @@ test('every sequence is a scenario that can be run on each system', async () => 
 
 test('a node that is thawed has time to let go, wherever one alone may hold the service', async () => {
   const file = join(folder, 'frozen.ts')
-  writeFileSync(file, scenarioFile('frozen', [{ does: 'freeze', to: 0, afterS: 3, forS: 30 }], { why: [] }))
+  writeFileSync(file, scenarioFile([{ does: 'freeze', to: 0, afterS: 3, forS: 30 }], { why: [] }))
   const exclusive = (await ownScenario(file)).filter(({ promises }) =>
     promises.some(name => name.endsWith('at-a-time')),
   )
@@ -193,9 +191,9 @@ test('a real cluster suffers only what its nodes turn out to allow', async () =>
 
 test('a cluster that may lose one node is whole before the next one has a fault', () => {
   const steps = (mayLose?: 'one node'): string[] =>
-    scenarioFile('x', [off(0, 3, 3), off(1, 12, 3)], { why: [], mayLose }).match(/inject|heal|expectWhole/g) ?? []
-  expect(steps('one node')).toEqual(['inject', 'heal', 'expectWhole', 'inject', 'heal', 'expectWhole'])
-  expect(steps()).toEqual(['inject', 'heal', 'inject', 'heal', 'expectWhole'])
+    scenarioFile([off(0, 3, 3), off(1, 12, 3)], { why: [], mayLose }).match(/inject|heal|expectHealthy/g) ?? []
+  expect(steps('one node')).toEqual(['inject', 'heal', 'expectHealthy', 'inject', 'heal', 'expectHealthy'])
+  expect(steps()).toEqual(['inject', 'heal', 'inject', 'heal', 'expectHealthy'])
 })
 
 test('of a failure the fewest faults and the shortest waits are left', async () => {

@@ -28,6 +28,7 @@ import { fromSteps } from '../../../checks/reading/steps.ts'
 import { probesAt } from '../../../checks/reading/surfaces.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { writesStallShorterThanBound } from '../../../checks/writes-stall-shorter-than-bound.ts'
+import type { Need } from '../../../needs.ts'
 import { records } from '../writes.ts'
 import { byMajority, doors, doorsIn } from './doors.ts'
 import { answerers, answersOf, holders, wordProbe } from './readings.ts'
@@ -148,6 +149,6 @@ export const describedChecks: Check[] = [
   }),
 ]
 
-function needing(capability: string, check: Check, ...more: string[]): Check {
+function needing(capability: Need, check: Check, ...more: Need[]): Check {
   return { ...check, needs: [...(check.needs ?? []), capability, ...more] }
 }

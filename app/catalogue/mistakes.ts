@@ -1,0 +1,123 @@
+// Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
+import { disruptionValues, withDefaults, type Disruption } from '../../harness/disruption.ts'
+import type { Fault } from '../../harness/fault.ts'
+import type { Effect } from '../../harness/history.ts'
+import { knownNeeds } from '../../harness/needs.ts'
+import type { Rehearsed } from '../../harness/rehearsal.ts'
+import type { Scenario } from '../../harness/scenario.ts'
+import type { ScenarioDefinition, ScenarioOptions } from '../../harness/systems/any-cluster.ts'
+import { faultKinds, systemOf, systems } from '../../harness/systems/index.ts'
+import type { Target } from '../../harness/target.ts'
+import { nearName } from '../input/near.ts'
+import { lackingFor } from './capabilities.ts'
+import { rehearse } from './rehearse.ts'
+
+/** A message for each of `names` that is not among `known`. */
+export function unknownAmong(what: string, names: readonly unknown[], known: readonly unknown[]): string[] {
+  return names
+    .filter(name => !known.includes(name))
+    .map(name => {
+      const near = nearName(String(name), known.map(String))
+      const advice =
+        near === undefined || near === name
+          ? `Use one of: ${known.join(', ')}.`
+          : `Did you mean ${JSON.stringify(near)}?`
+      return `unknown ${what} ${JSON.stringify(name)}. ${advice}`
+    })
+}
+
+const optionNames: (keyof ScenarioOptions)[] = ['title', 'needs', 'disruption', 'checks', 'systems', 'id']
+
+/** A scenario file is run without a type check, so its options may be anything. */
+export function mistakesInOptions({ options, body }: ScenarioDefinition): string[] {
+  if (!isObject(options) || typeof body !== 'function')
+    return ['scenario() takes options and a function: scenario({ title: … }, async t => { … })']
+  const { title, needs = [], checks = [], systems: only = [], disruption = {} } = options
+  const notLists = Object.entries({ needs, checks, systems: only }).filter(([, value]) => !Array.isArray(value))
+  if (notLists.length > 0) return notLists.map(([key]) => `\`${key}\` must be a list, in square brackets.`)
+  if (!isObject(disruption)) return ["`disruption` must be an object, such as { failure: 'partition' }."]
+  const stated: Record<string, unknown> = { ...disruption }
+  return [
+    ...unknownAmong('option', Object.keys(options), optionNames),
+    ...(typeof title === 'string' && title !== '' ? [] : ['`title` is missing: say what the scenario shows.']),
+    ...(checks.every(check => typeof check === 'string' || typeof check?.judge === 'function')
+      ? []
+      : ['each of `checks` must be the id of a check, or come from defineCheck().']),
+    ...unknownAmong('system', only, Object.keys(systems)),
+    ...unknownAmong('disruption key', Object.keys(disruption), Object.keys(disruptionValues)),
+    ...Object.entries(disruptionValues).flatMap(([key, values]) =>
+      stated[key] === undefined ? [] : unknownAmong(`disruption.${key}`, [stated[key]], values),
+    ),
+  ]
+}
+
+/** The mistakes that show on a target: in what the scenario names, and in a dry run of its body. */
+export async function mistakesOn(target: Target, scenario: Scenario): Promise<string[]> {
+  const steps: Rehearsed[] = []
+  // A body that reaches for the cluster itself cannot finish a dry run, and may still work in a real one.
+  const finished = await rehearse(target, scenario, step => steps.push(step)).then(
+    () => true,
+    () => false,
+  )
+  const faults = steps.flatMap(step => (step.does === 'fault' ? [step.fault] : []))
+  const asserted = steps.flatMap(step => (step.does === 'expect' ? [step.check] : []))
+  const { needs, uses = [], promises, customChecks = [], disruption } = scenario
+  const checks = [...systemOf(target).checks, ...customChecks].map(({ name }) => name)
+  const unknown = [
+    ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], knownNeeds),
+    ...unknownAmong('fault', [...new Set(faults.map(({ kind }) => kind))], Object.keys(faultKinds)),
+    // A scenario may name a check that consists of its own assertions.
+    ...(finished ? unknownAmong('check', promises, [...new Set([...checks, ...asserted])]) : []),
+  ]
+  if (unknown.length > 0 || !finished || !disruption || lackingFor(target, scenario) !== undefined) return unknown
+  return [
+    ...wrongDefaults(disruption, faults, target),
+    ...Object.entries(assertedOnlyBy)
+      .filter(([check]) => promises.includes(check) && !asserted.includes(check))
+      .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
+      .map(([check, call]) => `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`),
+  ]
+}
+
+/** Standard checks that have nothing to judge unless the scenario makes this call. */
+const assertedOnlyBy = { 'service-is-held': 't.expectServed()', 'service-stays': 't.expectPrimaryStays()' }
+
+const failureOf: Record<Effect, Disruption['failure']> = {
+  off: 'node-loss',
+  frozen: 'node-loss',
+  'cut-off': 'partition',
+  'cut-apart': 'partition',
+  blips: 'blips',
+  stopped: 'graceful-stop',
+  upgraded: 'upgrade',
+  restarted: 'degraded',
+  hurt: 'degraded',
+  unharmed: 'degraded',
+}
+
+/**
+ * The defaults describe the loss of the primary. For any other fault they would leave out checks that apply, and add
+ * some that can reach no verdict.
+ */
+function wrongDefaults(stated: Disruption, faults: Fault[], { nodes }: Target): string[] {
+  if (stated.failure !== undefined || stated.duringUpgrade) return []
+  if (faults.length === 0) return ['the scenario injects no fault. Add one with t.cluster.inject().']
+  const failures = faults.map(({ kind, parameters }) => failureOf[faultKinds[kind]?.effect(parameters) ?? 'hurt'])
+  const failure = (['partition', 'node-loss'] as const).find(worst => failures.includes(worst)) ?? failures[0]
+  // In a dry run the first node is the primary.
+  const hit = nodes.map(({ name }) => faults.some(({ node }) => node === name))
+  const affects = stated.affects ?? (!hit[0] ? 'standby' : hit.every(Boolean) && hit.length > 1 ? 'all' : 'primary')
+  const assumed = withDefaults(stated)
+  if (failure === assumed.failure && affects === assumed.affects) return []
+  const suggested = Object.entries({ failure, affects, ...stated }).map(
+    ([key, value]) => `${key}: ${typeof value === 'string' ? `'${value}'` : value}`,
+  )
+  return [
+    'by default, the checks expect that the primary loses power, but this scenario does something else. ' +
+      `Say what it does in its options, probably: disruption: { ${suggested.join(', ')} }`,
+  ]
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}

@@ -1,0 +1,76 @@
+// What a scenario does to a cluster, in the few facts from which its checks and limits are chosen.
+
+/** The values that each key of a `Disruption` may have. */
+export const disruptionValues = {
+  failure: ['node-loss', 'partition', 'blips', 'graceful-stop', 'upgrade', 'disk-full', 'degraded', 'overlapping'],
+  affects: ['primary', 'standby', 'all'],
+  primary: ['may-move', 'stays'],
+  duringUpgrade: [true, false],
+  checkSurvivors: [true, false],
+} as const
+
+type ValueOf<Key extends keyof typeof disruptionValues> = (typeof disruptionValues)[Key][number]
+
+/** What a scenario does to the cluster. With every key left out, it says that the primary loses power. */
+export interface Disruption {
+  /**
+   * What goes wrong. Default: `node-loss`.
+   *
+   * - `node-loss`: a node loses power or freezes.
+   * - `partition`: a node keeps running, but is cut off from the others.
+   * - `blips`: a node is cut off for moments, too briefly for a failover.
+   * - `graceful-stop`: a node is stopped cleanly, as for maintenance.
+   * - `upgrade`: the nodes are upgraded one at a time.
+   * - `disk-full`: the disk of the database fills up.
+   * - `degraded`: anything else, such as a killed process, latency or little memory. Requests may fail meanwhile.
+   * - `overlapping`: several faults, where one may begin before the cluster has recovered from the last.
+   */
+  failure?: ValueOf<'failure'>
+  /** The nodes that the fault hits. Default: `primary`. */
+  affects?: ValueOf<'affects'>
+  /**
+   * `stays` forbids a failover and any outage; the scenario must then call `t.expectPrimaryStays()`. It is the
+   * default for `blips` and for a fault on a standby. Otherwise the default is `may-move`.
+   */
+  primary?: ValueOf<'primary'>
+  /** The fault comes while the nodes run different versions. Default: false. */
+  duringUpgrade?: boolean
+  /**
+   * Before a lost node returns, Haywire checks that the other nodes answer and report the loss. That takes a few
+   * seconds each time; false leaves it out. Default: true.
+   */
+  checkSurvivors?: boolean
+}
+
+/** A disruption with its defaults filled in. */
+export type DisruptionFacts = Required<Disruption>
+
+export function withDefaults({
+  failure = 'node-loss',
+  affects = 'primary',
+  primary = affects === 'standby' || failure === 'blips' ? 'stays' : 'may-move',
+  duringUpgrade = false,
+  checkSurvivors = true,
+}: Disruption): DisruptionFacts {
+  return { failure, affects, primary, duringUpgrade, checkSurvivors }
+}
+
+/** A node is out of the other nodes' reach for long enough that they notice. */
+export function losesNodes({ failure }: DisruptionFacts): boolean {
+  return failure === 'node-loss' || failure === 'partition'
+}
+
+/** The primary is lost without warning, and another node has to take over. */
+export function losesThePrimary(facts: DisruptionFacts): boolean {
+  return losesNodes(facts) && facts.affects === 'primary' && facts.primary === 'may-move'
+}
+
+/** No node can reach a majority for a while. */
+export function losesQuorum(facts: DisruptionFacts): boolean {
+  return losesNodes(facts) && facts.affects === 'all'
+}
+
+/** The nodes run different versions for a while. */
+export function mixesVersions({ failure, duringUpgrade }: DisruptionFacts): boolean {
+  return failure === 'upgrade' || duringUpgrade
+}

@@ -1,0 +1,128 @@
+// Everything that a scenario, a fault or a check can need from a target. What a target lacks is skipped.
+
+const general = [
+  'client', // a machine from which clients connect
+  'clocks', // a way to set the clock of the services
+  'database-disk', // a disk of the database's own, which may be filled
+  'firewall', // a way to cut a node off from a network
+  'freezer', // a way to freeze a machine
+  'full-load', // permission to load the cluster as much as it can take
+  'impaired-links', // a way to add latency and packet loss
+  'machine', // the nodes' host names, users and kernel settings can be read
+  'network-cards', // a way to remove a network card
+  'nft', // nftables on the nodes
+  'own-memory', // each node has memory of its own
+  'packet-filter', // a way to drop packets from one peer, or in one direction
+  'power', // a way to power nodes off and on
+  'python', // Python 2.7 or newer on the nodes
+  'quotas', // systemd can limit the resources of services
+  'recorder', // permission to sample the nodes from inside
+  'reinstall', // a way to reinstall a node
+  'root-shell', // a root shell on the nodes
+  'sql', // SQL access to the databases
+  'upgrade', // a way to upgrade a node
+  'workload', // clients that write during the scenario
+] as const
+
+/** Commands and guarantees in the target file of a generic cluster. */
+const generic = [
+  'answerer',
+  'cluster-health',
+  'content',
+  'holder',
+  'holds-command',
+  'lasting-login',
+  'login',
+  'logs',
+  'majority',
+  'no-failback',
+  'read-back',
+  'services',
+  'stop',
+  'stored-in-order',
+  'stored-once',
+  'whole',
+  'whole-command',
+] as const
+
+/** A product's own capabilities, and the pages and commands that it may show. */
+const ssm = [
+  'accounts',
+  'accounts-page',
+  'event-log',
+  'ha-page',
+  'ha-sentence',
+  'ha-status',
+  'ha-tabs',
+  'network-page',
+  'surroundings',
+  'synchronization-page',
+  'system-information',
+  'workspace-tiles',
+] as const
+
+const zstack = [
+  'business-vms',
+  'business-vms-by-api',
+  'consul-unit',
+  'daemon-z',
+  'data-network',
+  'five-nodes',
+  'ha-logs',
+  'hosts-agent',
+  'hosts-page',
+  'key-login',
+  'manual-setup',
+  'platform-lists',
+  'platform-settings',
+  'settings-page',
+  'shared-folders',
+  'storage-network',
+  'storages-page',
+  'suite',
+  'three-nodes',
+  'vm-key-login',
+  'vm-login',
+  'vms-page',
+  'zsha-configuration',
+  'zsha-status',
+] as const
+
+const expressway = [
+  'alarms-by-console',
+  'alarms-by-page',
+  'alarms-by-xml',
+  'alone',
+  'capacity',
+  'certificates',
+  'cluster-by-xml',
+  'cluster-settings',
+  'cluster-settings-by-xml',
+  'clustering-page',
+  'deny-list-by-console',
+  'deny-list-by-page',
+  'deny-list-by-xml',
+  'fourth-peer',
+  'never-upgraded',
+  'order-told',
+  'own-certificate',
+  'peers-by-console',
+  'peers-by-name',
+  'peers-by-rest',
+  'refusing-pages',
+  'registration',
+  'second-network-card',
+  'second-peer',
+  'settings',
+  'sip',
+  'sixth-peer',
+  'slow-copies',
+  'small-machines',
+  'spare-logs',
+  'third-peer',
+  'unfit',
+  'version',
+] as const
+
+export type Need = (typeof knownNeeds)[number]
+export const knownNeeds = [...general, ...generic, ...ssm, ...zstack, ...expressway] as const

@@ -1,0 +1,111 @@
+// The `t` that a scenario for any cluster is given, and the driver that each system supplies for it.
+import type { Cluster, ClusterNode } from '../cluster.ts'
+import type { Duration } from '../duration.ts'
+import type { Fault } from '../fault.ts'
+import type { Stage, Story } from '../story.ts'
+
+/** What a scenario works with. It is the same on every kind of cluster. */
+export interface ScenarioContext {
+  /** The cluster under test: its `nodes`, and `inject(fault)`. */
+  cluster: Cluster
+  /** How long a node must be gone until all others have noticed and acted. Hold a fault for this long. */
+  detectionTime: Duration
+  /** Aborts when the run is interrupted or times out. Pass it to anything that waits. */
+  signal: AbortSignal
+  /** The scenario's record of steps. `story.expect()` adds an assertion of your own. */
+  story: Story
+
+  /** Asks the cluster which node is the primary now. */
+  primary: () => Promise<ClusterNode>
+  /**
+   * Waits until one of these nodes serves clients and writes are acknowledged. If every node of the cluster is meant
+   * to serve, each of these must. Fails the scenario at the outage limit.
+   */
+  expectServed: (by: readonly ClusterNode[]) => Promise<void>
+  /** Fails the scenario if this node stops being the primary within the time that a failover would take. */
+  expectPrimaryStays: (primary: ClusterNode) => Promise<void>
+  /** Waits until every node is healthy and there is one primary. Fails the scenario at the recovery limit. */
+  expectHealthy: () => Promise<void>
+
+  /** Starts the next stage, as reports show it: `steady`, `fault`, `observe`, `heal` or `settle`. */
+  stage: (stage: Stage) => void
+  /** Runs `action` as a named step, which the plan and the report show. */
+  step: <T>(title: string, action: () => Promise<T>) => Promise<T>
+
+  /** The services that may be killed or paused (`onNodes.services`). Empty unless the cluster is a generic one. */
+  services: readonly string[]
+  /** A fault that kills one of `services` on a node. Needs `services`. */
+  killService: (node: ClusterNode, service: string) => Fault
+  /** A fault that pauses one of `services`: it keeps its connections and answers nobody. Needs `services`. */
+  pauseService: (node: ClusterNode, service: string) => Fault
+  /** A fault that stops a node gracefully, with the target's `onNodes.stop`. Needs `stop`. */
+  stopNode: (node: ClusterNode) => Fault
+  /**
+   * The faults, for `cluster.injectAll()`, that partition a node from its peers while clients still reach every node.
+   * For generic clusters only. Needs `packet-filter`.
+   */
+  partitionFromPeers: (node: ClusterNode) => Fault[]
+
+  /** All nodes, in the order in which to upgrade them. Needs `upgrade`. */
+  upgradeOrder: () => Promise<ClusterNode[]>
+  /** Upgrades one node, and checks that the cluster works with two versions. Needs `upgrade`. */
+  upgrade: (node: ClusterNode) => Promise<void>
+  /** Gives the upgraded nodes their earlier version back, one at a time, if the target can. Needs `upgrade`. */
+  rollBackUpgrades: () => Promise<void>
+}
+
+/** What every system can tell and assert. */
+export type BasicDriver = Pick<
+  ScenarioContext,
+  'cluster' | 'story' | 'detectionTime' | 'primary' | 'expectServed' | 'expectPrimaryStays' | 'expectHealthy'
+>
+
+/** The faults that only a generic cluster's target file describes. */
+export type ServiceFaults = Pick<
+  ScenarioContext,
+  'services' | 'killService' | 'pauseService' | 'stopNode' | 'partitionFromPeers'
+>
+
+export interface Upgrades {
+  /** All nodes, in the order in which they are upgraded. */
+  inTurn(): Promise<ClusterNode[]>
+  /** Gives a node the new version, and checks that the cluster works with two versions. */
+  upgrade(node: ClusterNode): Promise<void>
+  /** Gives the nodes their earlier version back, one at a time, if there is a way. */
+  bringBack(): Promise<void>
+}
+
+/** What a system supplies for a scenario's context. */
+export interface ClusterDriver extends BasicDriver, Partial<ServiceFaults> {
+  upgrades: Upgrades
+}
+
+/** Its functions need no `this`, so a scenario may destructure it. */
+export function contextOf(driver: ClusterDriver): ScenarioContext {
+  const { cluster, story, detectionTime, upgrades, services = [] } = driver
+  const unavailable = (name: keyof ServiceFaults): never => {
+    throw new Error(
+      `t.${name}() works only on a generic cluster (\`system: described\`), not on ${cluster.target.system}`,
+    )
+  }
+  return {
+    cluster,
+    detectionTime,
+    signal: story.signal,
+    story,
+    primary: () => driver.primary(),
+    expectServed: by => driver.expectServed(by),
+    expectPrimaryStays: primary => driver.expectPrimaryStays(primary),
+    expectHealthy: () => driver.expectHealthy(),
+    stage: stage => story.stage(stage),
+    step: (title, action) => story.step(title, action),
+    services,
+    killService: (node, service) => driver.killService?.(node, service) ?? unavailable('killService'),
+    pauseService: (node, service) => driver.pauseService?.(node, service) ?? unavailable('pauseService'),
+    stopNode: node => driver.stopNode?.(node) ?? unavailable('stopNode'),
+    partitionFromPeers: node => driver.partitionFromPeers?.(node) ?? unavailable('partitionFromPeers'),
+    upgradeOrder: () => upgrades.inTurn(),
+    upgrade: node => upgrades.upgrade(node),
+    rollBackUpgrades: () => upgrades.bringBack(),
+  }
+}
