@@ -16,6 +16,9 @@ export type MessageValues = Record<string, string | number | NestedText>
 /** A value that is a sentence or phrase itself. It has no id if `message()` did not make it. */
 export type NestedText = Message | { text: string }
 
+/** Something with a name, such as a node, stands for its name. */
+type GivenValue = MessageValues[string] | { readonly name: string }
+
 /**
  * Returns the English sentence as a plain string, and remembers its id and values for the history and the reports.
  * `english` is in ICU MessageFormat. To keep the id, pass the string on unchanged, or wrap it with `nested()`.
@@ -23,7 +26,8 @@ export type NestedText = Message | { text: string }
  * @example
  * message('fault.power-off', 'power off {node}', { node })
  */
-export function message(id: string, english: string, values?: MessageValues): string {
+export function message(id: string, english: string, given?: Record<string, GivenValue>): string {
+  const values = given && Object.fromEntries(Object.entries(given).map(([name, value]) => [name, recorded(value)]))
   const text = formatMessage(english, 'en', values, part => part.text)
   if (values) rememberRecent({ id, text, values })
   else constant.set(text, { id, text })
@@ -38,6 +42,15 @@ export function message(id: string, english: string, values?: MessageValues): st
  */
 export function nested(text: string): NestedText {
   return messageBehind(text) ?? { text }
+}
+
+/** Several names as one value: `a and b and c`. Only the "and" is translated. */
+export function listed(names: readonly (string | { readonly name: string })[]): MessageValues[string] {
+  const [first = '', ...rest] = names.map(recorded)
+  return rest.reduce(
+    (name1, name2) => nested(message('step.two-names', '{name1} and {name2}', { name1, name2 })),
+    first,
+  )
 }
 
 /** The message that this process made the text from, if any. */
@@ -65,6 +78,10 @@ export function parseMessage(template: string, language: string): IntlMessageFor
   const format = parsed.get(key) ?? new IntlMessageFormat(template, language, undefined, { ignoreTag: true })
   parsed.set(key, format)
   return format
+}
+
+function recorded(value: GivenValue): MessageValues[string] {
+  return typeof value === 'object' && value !== null && 'name' in value ? value.name : value
 }
 
 const parsed = new Map<string, IntlMessageFormat>()

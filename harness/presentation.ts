@@ -2,6 +2,7 @@
 // product.
 import { isServed, type HttpAnswer, type Reply } from './door.ts'
 import type { RunEvent, SampleEvent } from './history.ts'
+import { message } from './message.ts'
 
 /**
  * What one reading of a probe says, for people. In the report's timeline each witness has a row, in which neighbouring
@@ -77,17 +78,27 @@ export function presentDoor(sample: SampleEvent, called: Readonly<Record<string,
   return {
     ...lane,
     style: good ? 'good' : 'bad',
-    text: `${good ? 'answers' : `answers ${wrong ?? status}`}${server === null ? '' : ` from ${server}`}`,
+    text: sayAnswer(good ? undefined : String(wrong ?? status), server),
     ...(good && server !== null ? { holder: server } : {}),
   }
+}
+
+/** `status` is that of an answer that is no service. */
+function sayAnswer(status: string | undefined, node: string | null): string {
+  if (status === undefined)
+    return node === null ? answers.text : message('state.answers-from-node', 'answers from {node}', { node })
+  return node === null
+    ? message('state.answers-status', 'answers {status}', { status })
+    : message('state.answers-status-from', 'answers {status} from {node}', { status, node })
 }
 
 /** The name of an endpoint's probe: the endpoint, and how it is asked. */
 export const endpointProbe = /^(.+)-(tcp|https?|reply|udp|command|kept)$/
 
 const askedBy: Record<string, string> = { reply: 'by request', command: 'by command', kept: 'on a kept connection' }
-const answers = { style: 'good', text: 'answers' } as const
-const silent = (error: string) => ({ style: 'bad', text: 'no answer', more: error }) as const
+const answers = { style: 'good', text: message('state.answers', 'answers') } as const
+const silent = (error: string) =>
+  ({ style: 'bad', text: message('state.no-answer', 'no answer'), more: error }) as const
 
 /** What became of everything that clients tried to make. */
 export interface Tally {

@@ -1,5 +1,6 @@
 // Figures and counts in words, the same in every report.
 import { sayMs } from '../harness/duration.ts'
+import { message } from '../harness/message.ts'
 import type { Tally } from '../harness/presentation.ts'
 
 /** An outage with its error bar: `412 ms ± 14 ms`. */
@@ -34,7 +35,7 @@ export function sayBound(name: string, limit: number): string {
   if (name.endsWith('Ms')) return sayMs(limit)
   const figure = Number(limit.toPrecision(3))
   return name.endsWith('PerSecond')
-    ? `${figure} per second`
+    ? message('reason.per-second', '{figure} per second', { figure })
     : name.endsWith('Mb')
       ? `${figure} MB`
       : `${name} ${figure}`

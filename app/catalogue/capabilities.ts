@@ -2,6 +2,7 @@
 import { machineOf, powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall } from '../../harness/faults/cut/ports.ts'
 import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
+import { message, nested } from '../../harness/message.ts'
 import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { readingsOf, systemOf } from '../../harness/systems/index.ts'
@@ -11,7 +12,7 @@ import type { Target } from '../../harness/target.ts'
 const general: Record<string, Capability> = {
   'root-shell': {
     has: target => target.nodes.every(node => node.root !== undefined),
-    called: 'root shell on its nodes',
+    called: message('reason.root-shell-on-its-nodes', 'root shell on its nodes'),
   },
   nft: { has: target => target.capabilities.nft },
   firewall: {
@@ -42,9 +43,15 @@ const general: Record<string, Capability> = {
   },
   recorder: {
     has: target => target.capabilities.recorder && hasPython(target),
-    called: 'flight recorder (leave for one, and Python 2.7 or newer on each of its nodes)',
+    called: message(
+      'reason.flight-recorder-leave-for-one',
+      'flight recorder (leave for one, and Python 2.7 or newer on each of its nodes)',
+    ),
   },
-  sql: { has: target => target.capabilities.sql, called: 'way to read its databases by SQL' },
+  sql: {
+    has: target => target.capabilities.sql,
+    called: message('reason.way-to-read-its-databases', 'way to read its databases by SQL'),
+  },
   power: {
     has: target => target.power !== undefined,
     called: ({ unswitched }) => (unswitched ? unnamed(unswitched) : 'power'),
@@ -94,10 +101,24 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
   )
   const unread = needs.flatMap(need => {
     const why = target.unwatched?.[need]
-    return why === undefined ? [] : [`${read.get(need) ?? need} cannot be read there: ${why}`]
+    return why === undefined
+      ? []
+      : [
+          message('reason.cannot-be-read-there', '{reading} cannot be read there: {why}', {
+            reading: nested(read.get(need) ?? need),
+            why: nested(why),
+          }),
+        ]
   })
   const reasons = [
-    ...(lacking.size === 0 ? [] : [`the target ${target.name} has no ${[...lacking].join(' and no ')}`]),
+    ...(lacking.size === 0
+      ? []
+      : [
+          message('reason.target-has-no', 'the target {name} has no {what}', {
+            name: target.name,
+            what: nested([...lacking].join(' and no ')),
+          }),
+        ]),
     ...new Set(unread),
   ]
   return reasons.length === 0 ? undefined : reasons.join('; ')

@@ -1,6 +1,7 @@
 // Writes down what a scenario promises on this target, by which bounds, and what of it nobody can see there.
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import type { Bounds } from '../../harness/history.ts'
+import { message, nested } from '../../harness/message.ts'
 import { boundsFor, hostCrowded, type Scenario } from '../../harness/scenario.ts'
 import { lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
@@ -48,7 +49,7 @@ export function announce(
       type: 'step',
       step: `${scenario.id}#${capability}`,
       phase: 'end',
-      title: `some of it is left out: ${lacking}`,
+      title: message('step.some-of-it-left-out', 'some of it is left out: {why}', { why: nested(lacking) }),
       stage: 'steady',
     })
   return { promises, bounds }

@@ -2,6 +2,7 @@
 // and the next scenario does not inherit it.
 import type { Door } from '../../harness/door.ts'
 import type { Facts } from '../../harness/facts.ts'
+import { message } from '../../harness/message.ts'
 import { answerMs } from '../../harness/probes/client.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 
@@ -22,7 +23,11 @@ export async function noKeptConnectionHangs(
             facts.lastLook(`${name}-kept`, node) !== facts.lastAnswer(`${name}-kept`, node),
         )
         .map(({ name, node }) => (node === undefined ? name : `${name} of ${node}`))
-      return { value: hanging, satisfied: hanging.length === 0, observed: `no answer at ${hanging.join(', ')}` }
+      return {
+        value: hanging,
+        satisfied: hanging.length === 0,
+        observed: message('reason.no-answer', 'no answer at {url}', { url: hanging.join(', ') }),
+      }
     },
     { within: `${Math.max(...timeoutsMs) + answerMs}ms`, every: '500ms', signal },
   )

@@ -2,10 +2,11 @@
 import { messageOf } from '../../harness/error-text.ts'
 import type { Access } from '../../harness/access.ts'
 import type { HistoryWriter } from '../../harness/history.ts'
+import { message } from '../../harness/message.ts'
 import { PacketCapture } from '../../harness/probes/packet-capture.ts'
 import type { Story } from '../../harness/story.ts'
 
-const title = "packets of the clients' network"
+const title = message('step.packets-of-clients-network', "packets of the clients' network")
 
 export class Packets {
   /** or why there are none */

@@ -6,6 +6,7 @@ import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
 import type { Facts } from '../../harness/facts.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
+import { message } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
 import { snapshotResidue } from '../../harness/probes/residue.ts'
@@ -211,8 +212,8 @@ function productLogs({ scenario, session, story }: Around, product: ProductLog):
   const { access, history, context } = session
   const logs = new ProductLogs({ access, history, target: context.target, product })
   return {
-    begins: "the product's logs",
-    ends: "the product's logs",
+    begins: message('step.product-logs', "the product's logs"),
+    ends: message('step.product-logs', "the product's logs"),
     start: signal => logs.mark(signal),
     async stop({ signal, decided }) {
       if (decided) return
@@ -222,7 +223,7 @@ function productLogs({ scenario, session, story }: Around, product: ProductLog):
         step: `${scenario.id}#logs`,
         phase: 'end',
         stage: 'judge',
-        title: "the product's logs",
+        title: message('step.product-logs', "the product's logs"),
         ...read,
       })
     },

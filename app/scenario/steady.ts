@@ -2,6 +2,7 @@
 import { atLeast, sayMs, type Duration } from '../../harness/duration.ts'
 import type { Facts } from '../../harness/facts.ts'
 import type { Bounds } from '../../harness/history.ts'
+import { message } from '../../harness/message.ts'
 import { boundsFor, type Scenario } from '../../harness/scenario.ts'
 import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
@@ -46,7 +47,9 @@ export async function recordSettled(
     step: `${scenario.id}#settled`,
     phase: 'end',
     stage: 'settle',
-    title: `the cluster looks steady again after ${sayMs(steadyAfterMs)}`,
+    title: message('step.cluster-looks-steady-again-after', 'the cluster looks steady again after {time}', {
+      time: sayMs(steadyAfterMs),
+    }),
   })
 }
 

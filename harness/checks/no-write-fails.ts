@@ -2,6 +2,7 @@
 // told that it is done.
 import type { Check } from '../check.ts'
 import { sayMs } from '../duration.ts'
+import { message } from '../message.ts'
 import { faultsOf, sinceFault } from './reading/faults.ts'
 import { conclude, finding, tooLate } from './reading/findings.ts'
 import { attemptsOf, type Operation } from './reading/ledger.ts'
@@ -54,7 +55,15 @@ export function noWriteFails(writes: Writes): Check {
           ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'waited in vain while others got on'))),
         ],
         missing: [
-          ...(acknowledged.length === 0 ? [finding(`no ${writes.thing} was acknowledged at all`)] : []),
+          ...(acknowledged.length === 0
+            ? [
+                finding(
+                  message('reason.no-was-acknowledged-at-all', 'no {thing} was acknowledged at all', {
+                    thing: writes.thing,
+                  }),
+                ),
+              ]
+            : []),
           ...(faultsOf(view).length === 0 ? [finding('no fault was injected, so there was nothing to fail for')] : []),
           ...unfinished.map(({ invoked }) =>
             finding(

@@ -1,6 +1,7 @@
 // A cluster that has recovered shows what it showed before: every setting, alarm, list, version and certificate. A sign
 // that no other check looks at is seen here.
 import { unknown, type Check } from '../check.ts'
+import { message } from '../message.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { conclude, finding, type Finding } from './reading/findings.ts'
 import { listed } from './reading/say.ts'
@@ -51,7 +52,8 @@ export const showsTheSameAsBefore: Check = {
   judge(view) {
     const { before, after } = facesOf(view)
     const readable = before.filter(({ facts }) => facts)
-    if (readable.length === 0) return unknown('nothing was read before the first fault')
+    if (readable.length === 0)
+      return unknown(message('reason.nothing-was-read-before-first-fault', 'nothing was read before the first fault'))
     const differences = differencesIn(before, after, excusesOf(view))
     const facts = readable.reduce((sum, face) => sum + Object.keys(face.facts ?? {}).length, 0)
     return conclude({

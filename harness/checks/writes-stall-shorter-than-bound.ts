@@ -2,6 +2,7 @@
 // then.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../duration.ts'
+import { message } from '../message.ts'
 import { writeLimitName } from './reading/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultStory } from './reading/faults.ts'
 import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
@@ -64,7 +65,9 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
           ...inDoubt
             .filter(({ fault }) => tooLong.some(stall => during(fault, stall)))
             .map(({ why, at }) => finding(`${why}, and might rightly refuse`, ...at)),
-          ...(acknowledged.length === 0 ? [finding(`no ${thing} was acknowledged at all`)] : []),
+          ...(acknowledged.length === 0
+            ? [finding(message('reason.no-was-acknowledged-at-all', 'no {thing} was acknowledged at all', { thing }))]
+            : []),
           ...(faults.length === 0 ? [finding('no fault was injected, so there was nothing to stall for')] : []),
           ...faults.flatMap(fault => unloaded(view, fault, load)),
           ...(lastHeal < Infinity && acknowledged.length > 0 && acknowledged.every(t => t <= lastHeal)

@@ -2,6 +2,7 @@
 // that restarts a port, or a live migration, does to a cluster.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { arm, disarmByHand, onlyIfArmed, undoFile } from './armed-undo.ts'
 import { nft } from './cut/nft.ts'
 import { requireSessionSurvives, survey, type Plan } from './cut/survey.ts'
@@ -29,7 +30,11 @@ export function blips(node: NodeLike, widthsMs: number[], { pauseMs = 700 }: { p
     kind: 'blips',
     node: nameOf(node),
     parameters: { widthsMs, pauseMs },
-    title: `cut ${nameOf(node)} off from every network ${widthsMs.length} times, for ${Math.min(...widthsMs)} to ${Math.max(...widthsMs)} ms`,
+    title: message(
+      'fault.cut-off-from-every-network-times',
+      'cut {node} off from every network {number} times, for {least} to {most} ms',
+      { node: nameOf(node), number: widthsMs.length, least: Math.min(...widthsMs), most: Math.max(...widthsMs) },
+    ),
   }
 }
 

@@ -3,6 +3,7 @@
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
+import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
 import { byFamily, cardsOf, ways } from './cut/firewall.ts'
@@ -29,7 +30,10 @@ export function closePorts(node: NodeLike, ports: Port[]): Fault<ClosedPorts> {
     kind: 'close-ports',
     node: nameOf(node),
     parameters: { ports },
-    title: `close ${ports.join(' and ')} between ${nameOf(node)} and the other nodes`,
+    title: message('fault.close-between-and-other-nodes', 'close {ports} between {node} and the other nodes', {
+      ports: listed(ports),
+      node: nameOf(node),
+    }),
   }
 }
 

@@ -1,6 +1,7 @@
 // The disk under a node's database is full, to the last block: by a file of our own, as by a log that nobody looks
 // after.
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
@@ -23,7 +24,9 @@ export function diskFull(node: NodeLike): Fault<DiskFull> {
     kind: 'disk-full',
     node: nameOf(node),
     parameters: {},
-    title: `the disk under the database of ${nameOf(node)} is full`,
+    title: message('fault.disk-under-database-full', 'the disk under the database of {node} is full', {
+      node: nameOf(node),
+    }),
   }
 }
 

@@ -2,6 +2,7 @@
 // journal is given up, and nothing is written any more.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { bootLimitMs } from '../leases/limits.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { databaseDisk, known, tryWrite, type DatabaseDisk, type WriteEnd } from './database-disk.ts'
@@ -21,7 +22,11 @@ export function diskReadOnly(node: NodeLike): Fault<DiskReadOnly> {
     kind: 'disk-read-only',
     node: nameOf(node),
     parameters: {},
-    title: `the disk under the database of ${nameOf(node)} turns read-only`,
+    title: message(
+      'fault.disk-under-database-turns-read-only',
+      'the disk under the database of {node} turns read-only',
+      { node: nameOf(node) },
+    ),
   }
 }
 

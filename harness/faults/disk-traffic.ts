@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { requirePython } from '../python.ts'
 import { eventually } from '../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from './neighbour.ts'
@@ -24,7 +25,12 @@ interface DiskTraffic {
 /** Keeps the node's disk busy, as a backup would, so that other writes have to wait. */
 export function diskTraffic(node: NodeLike): Fault<DiskTraffic> {
   const name = nameOf(node)
-  return { kind: 'disk-traffic', node: name, parameters: {}, title: `a neighbour keeps the disk of ${name} busy` }
+  return {
+    kind: 'disk-traffic',
+    node: name,
+    parameters: {},
+    title: message('fault.neighbour-keeps-disk-busy', 'a neighbour keeps the disk of {node} busy', { node: name }),
+  }
 }
 
 export const diskTrafficKind: FaultKind<DiskTraffic> = {

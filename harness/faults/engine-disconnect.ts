@@ -2,6 +2,7 @@
 // address, no route.
 import { AccessError, type NetworkCard, type NetworkCards } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import type { Target } from '../target.ts'
@@ -25,7 +26,11 @@ export function engineDisconnect(node: NodeLike, from: string[]): Fault<EngineDi
     kind: 'engine-disconnect',
     node: nameOf(node),
     parameters: { from },
-    title: `the engine disconnects ${nameOf(node)} from the network ${from.join(' and ')}`,
+    title: message(
+      'fault.engine-disconnects-from-network',
+      'the engine disconnects {node} from the network {network}',
+      { node: nameOf(node), network: listed(from) },
+    ),
   }
 }
 

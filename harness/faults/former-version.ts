@@ -1,6 +1,7 @@
 // Before a node gets another version its former one is noted, and whatever happens it is brought back in the end.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import type { OwnUpgrade } from '../target.ts'
 import { install, sayCommand, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
 
@@ -14,7 +15,9 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
     kind: 'former-version',
     node: nameOf(node),
     parameters: { version, back },
-    title: `let ${nameOf(node)} have another version for a while`,
+    title: message('fault.let-have-another-version-for-while', 'let {node} have another version for a while', {
+      node: nameOf(node),
+    }),
   }
 }
 

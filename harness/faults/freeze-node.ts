@@ -2,6 +2,7 @@
 // knows that time has passed.
 import { AccessError, type Freezer } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { proofOf } from './on-node.ts'
@@ -21,7 +22,12 @@ interface FreezeNode {
 
 /** Suspends the whole node, like a paused virtual machine. Healing resumes it. */
 export function freezeNode(node: NodeLike): Fault<FreezeNode> {
-  return { kind: 'freeze-node', node: nameOf(node), parameters: {}, title: `freeze ${nameOf(node)}` }
+  return {
+    kind: 'freeze-node',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.freeze', 'freeze {node}', { node: nameOf(node) }),
+  }
 }
 
 export const freezeNodeKind: FaultKind<FreezeNode> = {

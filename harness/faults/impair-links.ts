@@ -3,6 +3,7 @@
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
+import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
 import { packets, survey, type Plan } from './cut/survey.ts'
@@ -47,7 +48,9 @@ export function impairLinks(
   { networks, peers }: ImpairOptions = {},
 ): Fault<ImpairedLinks> {
   const whom = peers?.map(nameOf)
-  const where = networks ? `the network ${networks.join(' and ')}` : 'every network'
+  const where = networks
+    ? message('fault.one-network', 'the network {network}', { network: listed(networks) })
+    : message('fault.every-network', 'every network')
   return {
     kind: 'impair-links',
     node: nameOf(node),

@@ -2,6 +2,7 @@
 // by packets of our own.
 import { setTimeout as pause } from 'node:timers/promises'
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext } from '../fault.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
@@ -63,9 +64,15 @@ export function isolate(
   const whom = peers?.map(nameOf)
   // As target files are read: whichever case a scenario has them in.
   const networks = from?.map(network => network.toLowerCase())
-  const where = networks ? `the network ${networks.join(' and ')}` : 'every network'
+  const where = networks
+    ? message('fault.one-network', 'the network {network}', { network: listed(networks) })
+    : message('fault.every-network', 'every network')
   const what = whom ? `${whom.join(' and ')} on ${where}` : where
-  const how = { both: 'both directions', in: 'incoming only', out: 'outgoing only' }[direction]
+  const how = {
+    both: message('fault.both-directions', 'both directions'),
+    in: message('fault.incoming-only', 'incoming only'),
+    out: message('fault.outgoing-only', 'outgoing only'),
+  }[direction]
   return {
     kind: 'isolate',
     node: name,

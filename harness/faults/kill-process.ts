@@ -2,6 +2,7 @@
 // product's affair.
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { limited } from '../time/limit.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
@@ -33,7 +34,10 @@ export function killProcess(node: NodeLike, ...names: string[]): Fault<KillProce
     kind: 'kill-process',
     node: nameOf(node),
     parameters: { names },
-    title: `kill ${sayService({ names })} on ${nameOf(node)}`,
+    title: message('fault.kill-process', 'kill {process} on {node}', {
+      process: nested(sayService({ names })),
+      node: nameOf(node),
+    }),
   }
 }
 

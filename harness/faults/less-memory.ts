@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { python, requirePython } from '../python.ts'
 import { eventually } from '../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from './neighbour.ts'
@@ -36,7 +37,10 @@ export function lessMemory(node: NodeLike, percent: number): Fault<LessMemory> {
     kind: 'less-memory',
     node: name,
     parameters: { percent },
-    title: `a neighbour leaves ${name} ${percent} % of its memory`,
+    title: message('fault.neighbour-leaves-of-its-memory', 'a neighbour leaves {node} {share} % of its memory', {
+      node: name,
+      share: percent,
+    }),
   }
 }
 

@@ -1,6 +1,7 @@
 // The services of a node get little of its processors, as beside a neighbour that takes all it can.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
@@ -30,7 +31,10 @@ export function lessProcessor(node: NodeLike, percent: number): Fault<LessProces
     kind: 'less-processor',
     node: name,
     parameters: { percent },
-    title: `the services of ${name} share ${percent} % of a processor`,
+    title: message('fault.services-share-of-processor', 'the services of {node} share {share} % of a processor', {
+      node: name,
+      share: percent,
+    }),
   }
 }
 

@@ -1,6 +1,7 @@
 // A network card of a node is switched off (ip link set down): unlike a pulled cable, its routes go as well, and
 // everybody on that node who looks knows.
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext } from '../fault.ts'
 import { putBackRoutes, readRoutes, showRoutes } from '../host/routes.ts'
@@ -32,7 +33,10 @@ export function linkDown(node: NodeLike, network: string): Fault<LinkDown> {
     node: nameOf(node),
     // As target files are read.
     parameters: { network: network.toLowerCase() },
-    title: `${nameOf(node)}'s link to the network ${network} goes down`,
+    title: message('fault.link-to-network-goes-down', "{node}'s link to the network {network} goes down", {
+      node: nameOf(node),
+      network: nested(network),
+    }),
   }
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { python, requirePython } from '../python.ts'
 import { eventually } from '../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed } from './armed-undo.ts'
@@ -32,9 +33,15 @@ export function nameServer(node: NodeLike, failure: NameServerFailure = 'gone'):
     node: name,
     parameters: { failure },
     title: {
-      gone: `the name server of ${name} is gone`,
-      'wrong address': `the name server of ${name} has a wrong address for every name`,
-      'no such name': `the name server of ${name} knows no name`,
+      gone: message('fault.name-server-gone', 'the name server of {node} is gone', { node: name }),
+      'wrong address': message(
+        'fault.name-server-has-wrong-address',
+        'the name server of {node} has a wrong address for every name',
+        { node: name },
+      ),
+      'no such name': message('fault.name-server-knows-no-name', 'the name server of {node} knows no name', {
+        node: name,
+      }),
     }[failure],
   }
 }

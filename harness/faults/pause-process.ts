@@ -1,6 +1,7 @@
 // A service hangs: it is there, holds its sockets and its memory, and does nothing (SIGSTOP), until it goes on
 // (SIGCONT).
 import { nameOf, type NodeLike } from '../cluster.ts'
+import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
@@ -30,7 +31,10 @@ export function pauseProcess(node: NodeLike, ...names: string[]): Fault<PausePro
     kind: 'pause-process',
     node: nameOf(node),
     parameters: { names },
-    title: `pause ${sayService({ names })} on ${nameOf(node)}`,
+    title: message('fault.pause-process', 'pause {process} on {node}', {
+      process: nested(sayService({ names })),
+      node: nameOf(node),
+    }),
   }
 }
 

@@ -3,6 +3,7 @@
 import type { Access, Knock, PowerState } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { bootLimitMs } from '../leases/limits.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { proofOf } from './on-node.ts'
@@ -18,7 +19,12 @@ type PowerOff = Record<string, never>
 
 /** Cuts the node's power without warning. Healing powers it on again. */
 export function powerOff(node: NodeLike): Fault<PowerOff> {
-  return { kind: 'power-off', node: nameOf(node), parameters: {}, title: `power off ${nameOf(node)}` }
+  return {
+    kind: 'power-off',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.power-off', 'power off {node}', { node: nameOf(node) }),
+  }
 }
 
 export const powerOffKind: FaultKind<PowerOff> = {

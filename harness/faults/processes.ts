@@ -1,5 +1,6 @@
 // Which processes make up a service: those of its systemd unit, or those with exactly its name, or one of several.
 import { quote } from '../access.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { FaultContext } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
@@ -26,7 +27,7 @@ export interface Service {
 /** For people. */
 export function sayService({ names = [] }: Partial<Pick<Service, 'names'>>): string {
   return names[0] !== undefined && names.length > 1
-    ? `${names[0]} and ${names.length - 1} more`
+    ? message('fault.process-and-more', '{process} and {number} more', { process: names[0], number: names.length - 1 })
     : (names[0] ?? 'a service')
 }
 

@@ -1,6 +1,7 @@
 // A node can be reached by IPv6 as well: products and their certificates then know it by two kinds of address.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
+import { message } from '../message.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
 
 interface SecondFamily {
@@ -19,7 +20,9 @@ export function secondFamily(node: NodeLike): Fault<SecondFamily> {
     kind: 'second-family',
     node: nameOf(node),
     parameters: { address: ownAddress },
-    title: `${nameOf(node)} has an IPv6 address beside its IPv4 address`,
+    title: message('fault.has-ipv6-address-beside-its-ipv4', '{node} has an IPv6 address beside its IPv4 address', {
+      node: nameOf(node),
+    }),
   }
 }
 

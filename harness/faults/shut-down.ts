@@ -3,6 +3,7 @@ import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { bootLimitMs } from '../leases/limits.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { powerOffKind } from './power-off.ts'
 
@@ -15,7 +16,12 @@ type ShutDown = Record<string, never>
 
 /** Shuts the node down gracefully and leaves it powered off. Healing powers it on again. */
 export function shutDown(node: NodeLike): Fault<ShutDown> {
-  return { kind: 'shut-down', node: nameOf(node), parameters: {}, title: `shut down ${nameOf(node)}` }
+  return {
+    kind: 'shut-down',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.shut-down', 'shut down {node}', { node: nameOf(node) }),
+  }
 }
 
 export const shutDownKind: FaultKind<ShutDown> = {

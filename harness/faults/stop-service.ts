@@ -3,6 +3,7 @@
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
@@ -24,7 +25,7 @@ export function stopService(
     kind: 'stop-service',
     node: nameOf(node),
     parameters: { unit, ...options },
-    title: `stop ${unit} on ${nameOf(node)}`,
+    title: message('fault.stop-service', 'stop {service} on {node}', { service: unit, node: nameOf(node) }),
   }
 }
 

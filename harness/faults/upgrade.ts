@@ -3,6 +3,7 @@ import { AccessError, quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { bootLimitMs } from '../leases/limits.ts'
+import { message } from '../message.ts'
 import { runFor } from '../own-commands.ts'
 import type { OwnCommand, OwnUpgrade } from '../target.ts'
 import { eventually, type Look } from '../time/eventually.ts'
@@ -22,7 +23,12 @@ interface Upgrade extends OwnUpgrade {
 }
 
 export function upgrade(node: NodeLike, how: OwnUpgrade): Fault<Upgrade> {
-  return { kind: 'upgrade', node: nameOf(node), parameters: how, title: `upgrade ${nameOf(node)}` }
+  return {
+    kind: 'upgrade',
+    node: nameOf(node),
+    parameters: how,
+    title: message('fault.upgrade-node', 'upgrade {node}', { node: nameOf(node) }),
+  }
 }
 
 export function downgrade(node: NodeLike, how: OwnUpgrade): Fault<Upgrade> {
@@ -30,7 +36,7 @@ export function downgrade(node: NodeLike, how: OwnUpgrade): Fault<Upgrade> {
     kind: 'upgrade',
     node: nameOf(node),
     parameters: { ...how, backwards: true },
-    title: `give ${nameOf(node)} its former version back`,
+    title: message('fault.give-its-former-version-back', 'give {node} its former version back', { node: nameOf(node) }),
   }
 }
 

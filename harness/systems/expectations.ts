@@ -2,6 +2,7 @@
 // and all that ever was is listed.
 import type { Cluster } from '../cluster.ts'
 import type { Duration } from '../duration.ts'
+import { message } from '../message.ts'
 import type { Story } from '../story.ts'
 import type { Load } from './system.ts'
 
@@ -50,7 +51,7 @@ export async function expectAcknowledged(watched: Watched, asked: Acknowledging)
         satisfied: acknowledged > 0 && missing.length === 0,
         observed:
           missing.length === 0
-            ? `all ${acknowledged}`
+            ? message('reason.all-of-them', 'all {number}', { number: acknowledged })
             : `${missing.length} of ${acknowledged} are not listed, the first is ${missing[0]}`,
       }
     },

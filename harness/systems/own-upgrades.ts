@@ -5,6 +5,7 @@ import type { Duration } from '../duration.ts'
 import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
+import { message } from '../message.ts'
 import type { OwnUpgrade, Target } from '../target.ts'
 import { othersThan } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
@@ -64,9 +65,9 @@ export class OwnUpgrades implements Upgrades {
     await lease.heal()
     await this.#driver.expectHealthy()
     const { former } = lease.fault.parameters as typeof another.parameters
-    await story.expect(`the version of ${node}`, {
+    await story.expect(message('step.version', 'the version of {node}', { node }), {
       check: 'every-fault-proven-and-healed',
-      expected: 'another one than before',
+      expected: message('reason.another-one-than-before', 'another one than before'),
       look: async signal => {
         const is = await versionOf(node.name, another.parameters.version, { access: cluster.access, signal })
         return { value: is, satisfied: is !== former, observed: `${is}; before: ${former}` }

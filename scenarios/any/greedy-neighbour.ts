@@ -1,6 +1,6 @@
 // A noisy neighbour starves the primary of CPU, then disk bandwidth, then memory. Memory comes last, because a lack of
 // it also keeps the disk busy.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { diskTraffic, lessMemory, lessProcessor } from 'haywire/faults'
 
 export default scenario(
@@ -21,7 +21,10 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(await shortage())
       t.stage('observe')
-      await t.step(`the cluster is left to itself for ${t.detectionTime}`, () => fault.hold(t.detectionTime, t.signal))
+      await t.step(
+        message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: t.detectionTime }),
+        () => fault.hold(t.detectionTime, t.signal),
+      )
       await t.expectServed(t.cluster.nodes)
 
       t.stage('heal')

@@ -1,5 +1,5 @@
 // Each service of the primary hangs in turn: it keeps its connections, answers nobody, and later resumes.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 
 export default scenario(
   {
@@ -15,7 +15,9 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(hang)
       t.stage('observe')
-      await t.step(`it hangs for ${t.detectionTime}`, () => fault.hold(t.detectionTime, t.signal))
+      await t.step(message('step.it-hangs', 'it hangs for {time}', { time: t.detectionTime }), () =>
+        fault.hold(t.detectionTime, t.signal),
+      )
 
       t.stage('heal')
       await fault.heal()

@@ -1,5 +1,5 @@
 // Each service of the primary is killed in turn.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 
 export default scenario(
   {
@@ -14,7 +14,10 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(kill)
       t.stage('observe')
-      await t.step(`the cluster is left to itself for ${t.detectionTime}`, () => fault.hold(t.detectionTime, t.signal))
+      await t.step(
+        message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: t.detectionTime }),
+        () => fault.hold(t.detectionTime, t.signal),
+      )
 
       t.stage('heal')
       await fault.heal()

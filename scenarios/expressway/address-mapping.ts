@@ -1,6 +1,6 @@
 // Peers with two network cards each know each other by the inner one. The cluster is told another address for a name: all
 // peers go by that, whatever DNS says, also where they verify certificates.
-import type { ClusterNode } from 'haywire'
+import { message, type ClusterNode } from 'haywire'
 import {
   clustered,
   enforce,
@@ -92,7 +92,7 @@ async function expectCertifiedNamesOnly(
   await using enabled = await cluster.inject(clustered(primary, mappingOn))
   // A peer does not take an address that it cannot find.
   await expressway.bySurface(cluster.nodes, {
-    title: node => `${node} has the mapping for ${fqdn}`,
+    title: node => message('step.has-mapping', '{node} has the mapping for {name}', { node, name: fqdn }),
     check: 'configuration-follows-the-primary',
     expected: `On, and ${fqdn}`,
     rows: ['EXP-43'],
@@ -108,26 +108,32 @@ async function expectCertifiedNamesOnly(
       observed: values.filter(value => value !== '').join(', ') || 'nothing',
     }),
   })
-  await story.expect(`the mapping on System > Clustering of ${primary}`, {
-    check: 'gui-as-documented',
-    expected: 'fields for names and addresses, and a link that fills them',
-    rows: ['EXP-43'],
-    look: async signal => {
-      const fields = ['FQDN:', 'IP:']
-      const { labels, links } = await expressway.pagesOf(primary).clusteringLayout(signal, fields)
-      const missing = [
-        ...fields.filter(label => !labels.includes(label)),
-        ...['Suggest mappings based on system information'].filter(link => !links.includes(link)),
-      ]
-      return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'all of it' }
+  await story.expect(
+    message('step.mapping-on-system-clustering', 'the mapping on System > Clustering of {node}', { node: primary }),
+    {
+      check: 'gui-as-documented',
+      expected: 'fields for names and addresses, and a link that fills them',
+      rows: ['EXP-43'],
+      look: async signal => {
+        const fields = ['FQDN:', 'IP:']
+        const { labels, links } = await expressway.pagesOf(primary).clusteringLayout(signal, fields)
+        const missing = [
+          ...fields.filter(label => !labels.includes(label)),
+          ...['Suggest mappings based on system information'].filter(link => !links.includes(link)),
+        ]
+        return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'all of it' }
+      },
     },
-  })
+  )
   const renamed = await readdress(expressway, peer, fqdn)
   await restart(expressway, peer)
   story.stage('observe')
   await expectGreen(expressway, cluster.nodes, { rows: ['EXP-44'] })
   await expectNotSaved(expressway, primary, enforce, {
-    what: 'Enforce with a mapped name that the certificate lacks',
+    what: message(
+      'step.enforce-with-mapped-name-that-certificate',
+      'Enforce with a mapped name that the certificate lacks',
+    ),
     rows: ['EXP-45'],
   })
 

@@ -1,5 +1,5 @@
 // Nonsense that is typed into a form, or sent to a port between peers, changes nothing.
-import type { ClusterNode } from 'haywire'
+import { message, nested, type ClusterNode } from 'haywire'
 import {
   changedCertificate,
   endpoints,
@@ -66,7 +66,9 @@ export default plainScenario(
       [primary, peer],
     ] as const)
       for (const port of ports) await sendGarbage(expressway, { from, to, port })
-    await story.step('what came has time to do harm', () => expressway.wait('10s'))
+    await story.step(message('step.what-came-has-time-to-do', 'what came has time to do harm'), () =>
+      expressway.wait('10s'),
+    )
     // Which lines a real one has for it is not documented.
     for (const [node, lines] of logged) await expectGarbageLogged(expressway, node, lines)
     for (const [node, before] of started) await expectNotRestarted(expressway, node, before)
@@ -82,36 +84,39 @@ async function expectNotInstalled(
   what: string,
   { certificate, key }: { certificate: string; key: string },
 ): Promise<void> {
-  await expressway.story.expect(`${node} does not take ${what}`, {
-    check: 'gui-as-documented',
-    expected: 'the page says why, and no alarm asks for a restart',
-    acts: true,
-    look: async signal => {
-      const said = await expressway
-        .pagesOf(node)
-        .administer(
-          ['Maintenance', 'Security', 'Server certificate'],
-          [
-            { choose: 'Select the server private key file', file: { name: 'server.key', content: key } },
-            { choose: 'Select the server certificate file', file: { name: 'server.pem', content: certificate } },
-            { press: 'Upload server certificate data' },
-          ],
-          signal,
-        )
-      const isInstalled = (await expressway.console.alarms(node, signal)).includes(changedCertificate)
-      return {
-        value: said,
-        satisfied: said !== '' && !isInstalled,
-        observed: `${isInstalled ? 'installed' : 'not installed'}: ${said || 'without a word'}`,
-      }
+  await expressway.story.expect(
+    message('step.does-not-take', '{node} does not take {what}', { node, what: nested(what) }),
+    {
+      check: 'gui-as-documented',
+      expected: 'the page says why, and no alarm asks for a restart',
+      acts: true,
+      look: async signal => {
+        const said = await expressway
+          .pagesOf(node)
+          .administer(
+            ['Maintenance', 'Security', 'Server certificate'],
+            [
+              { choose: 'Select the server private key file', file: { name: 'server.key', content: key } },
+              { choose: 'Select the server certificate file', file: { name: 'server.pem', content: certificate } },
+              { press: 'Upload server certificate data' },
+            ],
+            signal,
+          )
+        const isInstalled = (await expressway.console.alarms(node, signal)).includes(changedCertificate)
+        return {
+          value: said,
+          satisfied: said !== '' && !isInstalled,
+          observed: `${isInstalled ? 'installed' : 'not installed'}: ${said || 'without a word'}`,
+        }
+      },
     },
-  })
+  )
 }
 
 /** By the connections that the kernel of a peer lists. */
 async function expectDocumentedPorts(expressway: Expressway, node: ClusterNode): Promise<void> {
   const database = 4372
-  await expressway.story.expect(`the ports of ${node} for the database`, {
+  await expressway.story.expect(message('step.ports-for-database', 'the ports of {node} for the database', { node }), {
     check: 'console-as-documented',
     expected: `${database} at one end, and 30000 to 35999 at the other`,
     rows: ['EXP-18'],
@@ -154,20 +159,23 @@ async function expectGarbageLogged(
   node: ClusterNode,
   before: Record<string, number>,
 ): Promise<void> {
-  await expressway.story.expect(`the logs of ${node} tell of the garbage`, {
-    check: 'console-as-documented',
-    expected: 'a new line for each port',
-    look: async signal => {
-      const now = await garbageLines(expressway, node, signal)
-      const missing = Object.keys(ignored).filter(port => !((now[port] ?? 0) > (before[port] ?? 0)))
-      return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'just that' }
+  await expressway.story.expect(
+    message('step.logs-report-of-garbage', 'the logs of {node} tell of the garbage', { node }),
+    {
+      check: 'console-as-documented',
+      expected: 'a new line for each port',
+      look: async signal => {
+        const now = await garbageLines(expressway, node, signal)
+        const missing = Object.keys(ignored).filter(port => !((now[port] ?? 0) > (before[port] ?? 0)))
+        return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'just that' }
+      },
     },
-  })
+  )
 }
 
 /** It has not crashed, or it would have started anew. */
 async function expectNotRestarted(expressway: Expressway, node: ClusterNode, before: number): Promise<void> {
-  await expressway.story.expect(`${node} has not restarted`, {
+  await expressway.story.expect(message('step.has-not-restarted', '{node} has not restarted', { node }), {
     check: 'console-as-documented',
     expected: 'it has been up since before',
     look: async signal => {
@@ -185,15 +193,18 @@ async function expectNotRestarted(expressway: Expressway, node: ClusterNode, bef
 
 /** When it started, by this host's clock, in ms. */
 async function startOf(expressway: Expressway, node: ClusterNode): Promise<number> {
-  const started = await expressway.story.expect(`${node} says how long it has been up`, {
-    check: 'console-as-documented',
-    expected: 'a number of seconds',
-    look: async signal => {
-      const uptime = await uptimeMs(expressway, node, signal)
-      const value = performance.now() - uptime
-      return { value, satisfied: Number.isFinite(value), observed: `${value}` }
+  const started = await expressway.story.expect(
+    message('step.says-how-long-it-has-been', '{node} says how long it has been up', { node }),
+    {
+      check: 'console-as-documented',
+      expected: 'a number of seconds',
+      look: async signal => {
+        const uptime = await uptimeMs(expressway, node, signal)
+        const value = performance.now() - uptime
+        return { value, satisfied: Number.isFinite(value), observed: `${value}` }
+      },
     },
-  })
+  )
   return started ?? 0
 }
 
@@ -209,15 +220,22 @@ function sendGarbage(
   const [protocol, number] = port.split('/')
   const device = `/dev/${protocol}/${to.address('public')}/${number}`
   const script = `for length in 1 9 200 1400 1400; do exec 3<>${device} || exit; head -c $length /dev/urandom >&3; exec 3>&-; done; echo sent`
-  return expressway.story.expect(`${from} sends garbage to port ${port} of ${to}`, {
-    check: 'console-as-documented',
-    expected: 'sent',
-    // UDP is sent to a closed port, too.
-    rows: protocol === 'tcp' ? ['EXP-18'] : [],
-    acts: true,
-    look: async signal => {
-      const said = await expressway.enterAsRoot(from, `bash -c '${script}' 2>&1`, signal)
-      return { value: said, satisfied: said.trim().endsWith('sent'), observed: said.trim() }
+  return expressway.story.expect(
+    message('step.sends-garbage-to-port', '{node} sends garbage to port {port} of {other}', {
+      node: from,
+      port,
+      other: to,
+    }),
+    {
+      check: 'console-as-documented',
+      expected: 'sent',
+      // UDP is sent to a closed port, too.
+      rows: protocol === 'tcp' ? ['EXP-18'] : [],
+      acts: true,
+      look: async signal => {
+        const said = await expressway.enterAsRoot(from, `bash -c '${script}' 2>&1`, signal)
+        return { value: said, satisfied: said.trim().endsWith('sent'), observed: said.trim() }
+      },
     },
-  })
+  )
 }

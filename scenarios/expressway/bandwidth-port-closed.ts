@@ -1,5 +1,6 @@
 // A firewall closes the port by which gatekeepers speak of bandwidth. Consoles call the other's gatekeeper failed then,
 // while pages tell of the database, which replicates as before.
+import { message } from 'haywire'
 import { expectFollowing, expectLogged, logsFrom, plainScenario, silence } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
@@ -30,7 +31,11 @@ export default plainScenario(
       expressway,
       log,
       [/Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/],
-      { what: 'that the other’s gatekeeper timed out', rows: ['EXP-57'], within: patience.silence },
+      {
+        what: message('step.that-other-gatekeeper-timed-out', 'that the other’s gatekeeper timed out'),
+        rows: ['EXP-57'],
+        within: patience.silence,
+      },
     )
     const change = await expressway.change(primary, 'without-bandwidth')
     await expressway.expectToHave(cluster.nodes, change, { rows: ['EXP-20'] })

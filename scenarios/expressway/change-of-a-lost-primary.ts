@@ -1,5 +1,6 @@
 // The primary has no power, and another peer takes its place. When the former one is back it still calls itself primary:
 // it must be told, and must not have overwritten anybody until then.
+import { message } from 'haywire'
 import {
   administeredScenario,
   expectFollowing,
@@ -53,7 +54,10 @@ export default administeredScenario(
       rows: ['EXP-41'],
       within: patience.copy,
     })
-    await story.step('the former primary has time to overwrite the others', () => expressway.wait(patience.copy))
+    await story.step(
+      message('step.former-primary-has-time-to-overwrite', 'the former primary has time to overwrite the others'),
+      () => expressway.wait(patience.copy),
+    )
     await expressway.expectToHave(others, after, { rows: ['EXP-39'] })
     const told = await makePrimary(expressway, next, [former])
     await expressway.expectToHave(cluster.nodes, after, { rows: ['EXP-40'] })

@@ -1,4 +1,5 @@
 // What a healthy cluster shows of itself, by page, REST and console. Nothing is changed.
+import { message } from 'haywire'
 import {
   expectClusteringPage,
   expectPeersByRest,
@@ -27,16 +28,19 @@ export default plainScenario(
     }
     await expectSameFields(expressway, cluster.nodes)
     await expectStars(expressway, primary, { rows: ['EXP-75'] })
-    await story.expect(`commands in upper and lower case on ${primary}`, {
-      check: 'console-as-documented',
-      expected: 'the same answer',
-      rows: ['EXP-70'],
-      look: async signal => {
-        const names = ['xConfiguration Alternates', 'XCONFIGURATION ALTERNATES', 'xconfiguration alternates']
-        const answers = await Promise.all(names.map(name => console.enter(primary, name, signal)))
-        const satisfied = new Set(answers.map(answer => answer.trim())).size === 1 && answers[0] !== ''
-        return { value: answers, satisfied, observed: satisfied ? 'just that' : answers.join('\n') }
+    await story.expect(
+      message('step.commands-in-upper-and-lower-case', 'commands in upper and lower case on {node}', { node: primary }),
+      {
+        check: 'console-as-documented',
+        expected: 'the same answer',
+        rows: ['EXP-70'],
+        look: async signal => {
+          const names = ['xConfiguration Alternates', 'XCONFIGURATION ALTERNATES', 'xconfiguration alternates']
+          const answers = await Promise.all(names.map(name => console.enter(primary, name, signal)))
+          const satisfied = new Set(answers.map(answer => answer.trim())).size === 1 && answers[0] !== ''
+          return { value: answers, satisfied, observed: satisfied ? 'just that' : answers.join('\n') }
+        },
       },
-    })
+    )
   },
 )

@@ -1,5 +1,5 @@
 // New machines become a cluster as the document has it: first a cluster of one, then one more peer at a time, up to six.
-import type { ClusterNode } from 'haywire'
+import { message, type ClusterNode } from 'haywire'
 import {
   addressFields,
   backUp,
@@ -54,7 +54,7 @@ export default plainScenario(
 
     story.stage('steady')
     await expectNotSaved(expressway, primary, addressFields([primary, others[0] ?? primary].map(addressOf)), {
-      what: 'a cluster of two from none',
+      what: message('step.cluster-of-two-from-none', 'a cluster of two from none'),
       rows: ['EXP-23'],
     })
     await save(expressway, primary, { ...common, 'Peer 1 address': addressOf(primary) })
@@ -63,7 +63,7 @@ export default plainScenario(
       primary,
       { 'Peer 2 address': addressOf(others[0] ?? primary) },
       {
-        what: 'a second peer before the restart',
+        what: message('step.second-peer-before-restart', 'a second peer before the restart'),
         rows: ['EXP-23'],
       },
     )
@@ -89,7 +89,10 @@ export default plainScenario(
       await expectState(expressway, primary, addressOf(node), /^(Unknown|Failed)/, { rows: ['EXP-25'] })
       for (const peer of [...joined.slice(1), node]) await save(expressway, peer, fields)
       // A peer that joins before its restart has copied by then. A copy takes minutes, so only the first peer is given it.
-      if (node === others[0]) await story.step('a copy has time to come', () => expressway.wait(patience.copy))
+      if (node === others[0])
+        await story.step(message('step.copy-has-time-to-come', 'a copy has time to come'), () =>
+          expressway.wait(patience.copy),
+        )
       await expectState(expressway, primary, addressOf(node), /^Failed/, { rows: ['EXP-25'] })
       await expressway.expectToLack(node, change, { rows: ['EXP-25'] })
       await expressway.expectAlarms(node, ['20004', restartAlarm], {

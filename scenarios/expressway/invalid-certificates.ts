@@ -1,5 +1,6 @@
 // A peer with a wrong certificate: as long as nobody verifies it that is a note on a page; once certificates are verified
 // the peer stays outside.
+import { message } from 'haywire'
 import {
   certified,
   clustered,
@@ -43,7 +44,7 @@ export default plainScenario(
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-34'] })
       await expectCertificate(expressway, primary, peer, judgement, { rows: ['EXP-34'] })
       await expectNotSaved(expressway, primary, enforce, {
-        what: 'Enforce with an invalid certificate',
+        what: message('step.enforce-with-invalid-certificate', 'Enforce with an invalid certificate'),
         rows: ['EXP-36'],
       })
       story.stage('heal')
@@ -64,7 +65,9 @@ export default plainScenario(
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
       const change = await expressway.change(primary, `without-the-peer-${which}`)
       // One that has just restarted has these alarms anyway, until it has joined.
-      await story.step('the peer has time to join', () => expressway.wait(patience.whole))
+      await story.step(message('step.peer-has-time-to-join', 'the peer has time to join'), () =>
+        expressway.wait(patience.whole),
+      )
       // Its XML would come with the wrong certificate.
       await expressway.expectToLack(peer, change, { by: ['console'], rows: ['EXP-38'] })
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })

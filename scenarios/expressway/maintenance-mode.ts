@@ -1,5 +1,6 @@
 // Before an administrator works on a peer it goes into maintenance mode: its endpoints move to the others, and come back
 // to it as they like.
+import { message } from 'haywire'
 import {
   administeredScenario,
   expectEndpointsElsewhere,
@@ -33,7 +34,7 @@ export default administeredScenario(
       story.stage('observe')
       await expressway.expectAlarms(node, [maintenanceAlarm], { rows: ['EXP-66'] })
       await expectEndpointsElsewhere(expressway, [node], others)
-      await story.expect('who is in maintenance mode', {
+      await story.expect(message('step.who-in-maintenance-mode', 'who is in maintenance mode'), {
         check: 'alarms-as-documented',
         expected: `${node} alone, whatever is copied`,
         rows: ['EXP-66'],

@@ -1,6 +1,6 @@
 // A peer loses power ten times in a row: each time the cluster is whole again as soon as the first time, and nothing adds up
 // on the others, which run on.
-import { again } from 'haywire'
+import { again, message } from 'haywire'
 import {
   expectFollowing,
   expectGreen,
@@ -38,7 +38,9 @@ export default expresswayScenario(
       story.stage('settle')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-58'] })
       changes.push(await expressway.change(primary, `after-loss-${index + 1}`))
-      await story.step('the cluster has time to be seen so', () => expressway.wait(`${unseenMs}ms`))
+      await story.step(message('step.cluster-has-time-to-be-seen', 'the cluster has time to be seen so'), () =>
+        expressway.wait(`${unseenMs}ms`),
+      )
     })
     await expectFollowing(expressway, primary, { changes })
   },

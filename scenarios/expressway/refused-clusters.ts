@@ -1,4 +1,5 @@
 // Which clusters System > Clustering does not save. Only pages that are known to refuse them are asked to.
+import { message } from 'haywire'
 import { enforce, expectNotSaved, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
@@ -16,12 +17,15 @@ export default plainScenario(
 
     expressway.story.stage('observe')
     const refused = { ...enforce, [`Peer ${number} address`]: peer.address('public') }
-    await expectNotSaved(expressway, primary, refused, { what: 'Enforce with an IP address', rows: ['EXP-24'] })
+    await expectNotSaved(expressway, primary, refused, {
+      what: message('step.enforce-with-ip-address', 'Enforce with an IP address'),
+      rows: ['EXP-24'],
+    })
     await expectNotSaved(
       expressway,
       primary,
       { [`Peer ${number} address`]: '', 'Peer 6 address': peer.address('public') },
-      { what: 'a gap between peers', rows: ['EXP-02'] },
+      { what: message('step.gap-between-peers', 'a gap between peers'), rows: ['EXP-02'] },
     )
   },
 )

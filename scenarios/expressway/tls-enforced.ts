@@ -1,4 +1,5 @@
 // Peers are made to verify each other's certificates: it is set once, told to all, and takes effect with a restart of each.
+import { message } from 'haywire'
 import {
   clustered,
   enforce,
@@ -54,13 +55,17 @@ export default plainScenario(
           /alternatesConfiguration - Changed/,
           /Event="Alarm Raised" Id="20007" UUID="e2b8e3d1-b731-4d7d-b606-4682a8f0c2e6"/,
         ],
-        { what: 'the new mode, and the alarm', rows: ['EXP-35', 'EXP-67'], within: patience.alarms },
+        {
+          what: message('step.new-mode-and-alarm', 'the new mode, and the alarm'),
+          rows: ['EXP-35', 'EXP-67'],
+          within: patience.alarms,
+        },
       )
     await expectLogged(
       expressway,
       saving,
       [/configuration\/cluster\/tls_verify - changed from: 'Permissive' to: 'Enforcing'" Src-ip="[^"]+".* User="/],
-      { what: 'who changed the mode', rows: ['EXP-35'] },
+      { what: message('step.who-changed-mode', 'who changed the mode'), rows: ['EXP-35'] },
     )
     await restartInOrder(expressway, primary, { rows: ['EXP-37'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-37'] })

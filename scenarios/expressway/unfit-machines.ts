@@ -1,5 +1,6 @@
 // Machines that do not meet a requirement are added to a cluster of one, each by itself: none of them may get what is set
 // there, and both sides say what is wrong for as long as they are together.
+import { message } from 'haywire'
 import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type Unfit } from 'haywire/expressway'
 
 /** What it breaks, which row says so, and the alarms that both have. */
@@ -49,7 +50,9 @@ export default plainScenario(
         besides: ['20003', '20012', '20016', '20017', '20021'],
         rows: [row],
       })
-      await story.step('the machine has time to join', () => expressway.wait(patience.whole))
+      await story.step(message('step.machine-has-time-to-join', 'the machine has time to join'), () =>
+        expressway.wait(patience.whole),
+      )
       await expressway.expectToLack(node, change, { rows: [row], within: '1s' })
       await removePeer(expressway, [primary], expressway.fullName(node))
       await expressway.expectAlarms(primary, [], { rows: [row] })

@@ -1,5 +1,6 @@
 // All links of the active server, and then of the standby, fail for 5 to 500 ms, ten times in a row: too short for
 // anybody to take over.
+import { message } from 'haywire'
 import { blips } from 'haywire/faults'
 import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -32,7 +33,9 @@ export default standbyScenario(
       // Longer than T2: whoever were to take over because of it would have done so.
       await ssm.expectVipServedBy(active, { for: '10s' })
       await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.rejoin })
-      await ssm.expectAcknowledged('accounts are acknowledged', { within: ssm.patience.writing })
+      await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {
+        within: ssm.patience.writing,
+      })
     }
     story.stage('settle')
     await ssm.expectSteady({ within: ssm.patience.rejoin })

@@ -1,5 +1,6 @@
 // The active server's network card goes, with its addresses, and comes back sooner than anybody hands over: somebody
 // has to see that the VIP is not there.
+import { message } from 'haywire'
 import { engineDisconnect } from 'haywire/faults'
 import { cardTaken, masterOf, normalPage, outOfReach, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
@@ -34,7 +35,9 @@ export default ssmScenario(
     await loss.heal()
     story.stage('observe')
     await ssm.expectVipServedByOneOf([active, standby], { within: ssm.patience.takeover })
-    await ssm.expectAcknowledged('accounts are acknowledged again', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(message('step.accounts-acknowledged-again', 'accounts are acknowledged again'), {
+      within: ssm.patience.service,
+    })
     story.stage('settle')
     await ssm.expectSteady({ within: ssm.patience.mended })
     const serving = await ssm.active()

@@ -1,4 +1,5 @@
 // An active server that is cut off from every network, but runs on, lets go of everything before the other takes over.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import {
   giveUp,
@@ -47,10 +48,13 @@ export default ssmScenario(
     // A switch or a hypervisor takes longer than that to cut a port and to mend it.
     if (hasFirewall(cluster.target)) {
       story.stage('fault')
-      await story.step('a cut shorter than the token moves nothing', async () => {
-        await using blip = await cluster.inject(isolate(first))
-        await blip.hold('1500ms', story.signal) // half of the token of 3 s: no membership change can come of it
-      })
+      await story.step(
+        message('step.cut-shorter-than-token-moves-nothing', 'a cut shorter than the token moves nothing'),
+        async () => {
+          await using blip = await cluster.inject(isolate(first))
+          await blip.hold('1500ms', story.signal) // half of the token of 3 s: no membership change can come of it
+        },
+      )
       story.stage('settle')
       // At once: a server that gave up and came back would need seconds.
       await ssm.expectVipServedBy(first, { within: ssm.patience.atOnce })
@@ -59,10 +63,16 @@ export default ssmScenario(
     }
 
     story.stage('fault')
-    await story.step('a cut longer than T1 and shorter than T2: one of them serves in the end', async () => {
-      await using cut = await cluster.inject(isolate(first))
-      await cut.hold('6500ms', story.signal) // T1 5 s, T2 8 s
-    })
+    await story.step(
+      message(
+        'step.cut-longer-than-t1-and-shorter',
+        'a cut longer than T1 and shorter than T2: one of them serves in the end',
+      ),
+      async () => {
+        await using cut = await cluster.inject(isolate(first))
+        await cut.hold('6500ms', story.signal) // T1 5 s, T2 8 s
+      },
+    )
     story.stage('settle')
     await ssm.expectSteady({ within: ssm.patience.rejoin })
 

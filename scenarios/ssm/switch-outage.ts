@@ -1,6 +1,6 @@
 // The switch fails under both servers: the clients' network alone, then every network. Nobody can serve meanwhile, and
 // nobody is the better one.
-import type { Duration } from 'haywire'
+import { listed, message, type Duration } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { guardGivesUp, hasFirewall, masterOf, normalPage, ssmScenario, switchAway, underLoad } from 'haywire/ssm'
 
@@ -37,8 +37,12 @@ export default ssmScenario(
       story.stage('fault')
       const direction = hasFirewall(cluster.target) ? 'out' : 'both'
       const cuts = await Promise.all(cluster.nodes.map(node => cluster.inject(isolate(node, { from, direction }))))
-      await story.step(`neither hears anybody on the network ${from.join(' and ')} for ${lasts}`, () =>
-        Promise.all(cuts.map(cut => cut.hold(lasts, story.signal))),
+      await story.step(
+        message('step.neither-hears-anybody-on-network', 'neither hears anybody on the network {network} for {time}', {
+          network: listed(from),
+          time: lasts,
+        }),
+        () => Promise.all(cuts.map(cut => cut.hold(lasts, story.signal))),
       )
       await meanwhile?.()
       story.stage('heal')
@@ -56,7 +60,9 @@ export default ssmScenario(
       cluster.target.capabilities.sql ? ssm.expectTakesWrites(active) : undefined,
     )
     await ssm.expectVipServedBy(active, { within: ssm.patience.atOnce })
-    await ssm.expectAcknowledged('accounts are acknowledged again', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(message('step.accounts-acknowledged-again', 'accounts are acknowledged again'), {
+      within: ssm.patience.writing,
+    })
     await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.page })
     await ssm.expectWhole(active)
 
@@ -64,7 +70,10 @@ export default ssmScenario(
     await bothLose(['public', 'heartbeat'], '20s')
     await ssm.expectSteady({ within: ssm.patience.rejoin })
     const serving = await ssm.active()
-    await ssm.expectAcknowledged('accounts are acknowledged once more', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-once-more', 'accounts are acknowledged once more'),
+      { within: ssm.patience.service },
+    )
     await ssm.expectFollows(cluster.otherThan(serving), serving)
     await ssm.expectNoGui(cluster.otherThan(serving))
   },

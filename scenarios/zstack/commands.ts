@@ -1,4 +1,5 @@
 // The console of a healthy cluster: what it says of itself, and what it refuses. Nothing is broken, and nothing changes.
+import { message } from 'haywire'
 import {
   currentConfiguration,
   diskGrowth,
@@ -122,15 +123,18 @@ export default plainScenario(
       rows: ['ZST-17'],
     })
 
-    await story.expect('the API, asked without a log-in and with a wrong password', {
-      check: 'gui-as-documented',
-      expected: 'it lets in neither',
-      look: async signal => {
-        // A real platform may lock an account for that.
-        const account = cluster.target.twin ? cluster.target.managementVm.username : 'haywire-nobody'
-        return shows(await zstack.api.letsIn(account, signal), { stranger: false, wrongPassword: false })
+    await story.expect(
+      message('step.api-asked-without-log', 'the API, asked without a log-in and with a wrong password'),
+      {
+        check: 'gui-as-documented',
+        expected: 'it lets in neither',
+        look: async signal => {
+          // A real platform may lock an account for that.
+          const account = cluster.target.twin ? cluster.target.managementVm.username : 'haywire-nobody'
+          return shows(await zstack.api.letsIn(account, signal), { stranger: false, wrongPassword: false })
+        },
       },
-    })
+    )
     await expectImage(zstack, present, { rows: ['ZST-08', 'ZST-11'] })
     // Some versions print less.
     if (cluster.target.twin)

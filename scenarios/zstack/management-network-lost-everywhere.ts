@@ -1,4 +1,5 @@
 // The switch of the management network restarts: no node is better off than another, so nothing may move or end.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { managementNetwork, zstackScenario } from 'haywire/zstack'
 
@@ -34,7 +35,7 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(losses.map(loss => loss.heal()))
     story.stage('settle')
-    await zstack.expectAcknowledged('zones are acknowledged again')
+    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'zones are acknowledged again'))
     await zstack.expectStaysOn(holder, { for: patience.takenOver })
     await zstack.expectHostsConnected({ within: patience.hosts })
   },

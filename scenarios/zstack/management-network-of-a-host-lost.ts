@@ -1,5 +1,6 @@
 // The platform cannot reach a host that is well and has its storage: the business VMs go on there, so they must not be
 // started on another host.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectPlatform, managementNetwork, vmsOn, zstackScenario } from 'haywire/zstack'
 
@@ -33,7 +34,7 @@ export default zstackScenario(
     await zstack.expectHostsConnected({ within: patience.hosts })
     await expectPlatform(
       zstack,
-      'the business VMs are where they were',
+      message('step.business-vms-where-they-were', 'the business VMs are where they were'),
       { vms: Object.fromEntries(vms.map(({ name }) => [name, { state: 'Running', node: lost.name }])) },
       { within: patience.hosts, check: 'business-vms-run-once' },
     )

@@ -1,5 +1,6 @@
 // What cannot be done is refused with nothing moved: the management VM goes to no stranger, to no node that is off, and not
 // to where it is.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { addressedAs, expectMigrationRefused, zstackScenario } from 'haywire/zstack'
 
@@ -24,13 +25,13 @@ export default zstackScenario(
     story.stage('steady')
     await expectMigrationRefused(zstack, holder, {
       target: () => named(holder.name),
-      called: 'the node that runs it',
+      called: message('step.node-that-runs-it', 'the node that runs it'),
       words: /domain '.*' is already active/,
       rows: ['ZST-38'],
     })
     await expectMigrationRefused(zstack, holder, {
       target: async () => stranger,
-      called: 'a stranger',
+      called: message('step.stranger', 'a stranger'),
       rows: ['ZST-39'],
     })
 
@@ -39,7 +40,7 @@ export default zstackScenario(
     story.stage('observe')
     await expectMigrationRefused(zstack, holder, {
       target: async () => (await addressedAs(cluster.access, holder.name, lost.name, story.signal)).address,
-      called: 'a node that is off',
+      called: message('step.node-that-off', 'a node that is off'),
       rows: ['ZST-40'],
     })
     story.stage('heal')

@@ -1,5 +1,6 @@
 // The server of the shared volume restarts: the management VM is nowhere better off, and has to keep zones again as soon as
 // the volume is back.
+import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
@@ -23,7 +24,7 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(failures.map(failure => failure.heal()))
     story.stage('settle')
-    await zstack.expectAcknowledged('zones are acknowledged again')
+    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'zones are acknowledged again'))
     await zstack.expectSteady({ within: patience.rejoined })
     const holder = await zstack.holder()
     await zstack.expectWhole(holder)

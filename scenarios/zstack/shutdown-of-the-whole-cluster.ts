@@ -1,5 +1,6 @@
 // The whole cluster is shut down for maintenance and started again, in the order that the manual has; what comes too early
 // is refused.
+import { message } from 'haywire'
 import { shutDown, stopService } from 'haywire/faults'
 import {
   byHand,
@@ -40,7 +41,12 @@ export default zstackScenario(
     await using hands = await cluster.inject(byHand(cluster))
     await setHaSwitchByHand(zstack, false, { rows: ['ZST-54'] })
     await setHostsByHand(zstack, nodes, 'Maintenance', { rows: ['ZST-55'] })
-    await expectPlatform(zstack, 'maintenance mode has stopped all VMs', both('Stopped'), { rows: ['ZST-55'] })
+    await expectPlatform(
+      zstack,
+      message('step.maintenance-mode-has-stopped-all-vms', 'maintenance mode has stopped all VMs'),
+      both('Stopped'),
+      { rows: ['ZST-55'] },
+    )
     await expectStartRefused(zstack, none)
     await using stop = await cluster.inject(zshaStop(first), { for: '60min' })
     // Consul goes on.
@@ -82,9 +88,14 @@ export default zstackScenario(
     await zstack.expectHosts(Object.fromEntries(maintained), { within: patience.hosts, rows: ['ZST-59'] })
     for (const node of nodes) await setHostsByHand(zstack, [node], 'Enabled', { rows: ['ZST-60'] })
     await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-60'] })
-    await expectPlatform(zstack, 'no VM starts while the HA switch is off', both('Stopped'), {
-      for: patience.untouched,
-    })
+    await expectPlatform(
+      zstack,
+      message('step.no-vm-starts-while-ha-switch', 'no VM starts while the HA switch is off'),
+      both('Stopped'),
+      {
+        for: patience.untouched,
+      },
+    )
     await setHaSwitchByHand(zstack, true, { rows: ['ZST-61'] })
     await expectVm(zstack, neverStop, 'runs again', { within: patience.restarted, rows: ['ZST-62'] })
     await expectVm(zstack, none, 'stays stopped', { for: patience.untouched, rows: ['ZST-63'] })

@@ -1,5 +1,6 @@
 // The HA suite is installed over the one that runs, as for an upgrade: while everything runs, and as the document has it,
 // after `zsha stop`. Where one node is not fit for it nothing is installed, and everything is as it was.
+import { message } from 'haywire'
 import {
   configured,
   convergence,
@@ -58,18 +59,20 @@ export default plainScenario(
     const holder = await zstack.holder()
     const [node, other] = zstack.othersThan(holder)
     const configuration = await currentConfiguration(zstack, node)
-    await zstack.expectAcknowledged('zones are acknowledged before', { check: kept })
+    await zstack.expectAcknowledged(message('step.zones-acknowledged-before', 'zones are acknowledged before'), {
+      check: kept,
+    })
 
     const refused = async (what: string, change: ClusterConfiguration, rows: string[]) => {
       const { command, called } = installer(zstack)
       story.stage('observe')
       await expectRefused(zstack, node, command, { called, files: { [what]: { ...configuration, ...change } }, rows })
     }
-    await refused('too small', { CPU: 3 }, ['ZST-15'])
+    await refused(message('step.too-small', 'too small'), { CPU: 3 }, ['ZST-15'])
 
     story.stage('fault')
     await using gone = await cluster.inject(sharedVolume(other, 'gone'))
-    await refused(`no image on ${other}`, {}, ['ZST-09'])
+    await refused(message('step.no-image', 'no image on {node}', { node: other }), {}, ['ZST-09'])
     story.stage('heal')
     await gone.heal()
     await zstack.expectWhole(holder, { by: other, within: patience.rejoined, rows: ['ZST-09'] })
@@ -78,9 +81,11 @@ export default plainScenario(
     await using bridges = new AsyncDisposableStack()
     for (const each of cluster.nodes)
       bridges.use(await cluster.inject(spareBridge(each, { linked: each.name !== other.name })))
-    await refused(`a bridge that has no link on ${other}`, { Network: onBridge(configuration, spareBridgeName) }, [
-      'ZST-27',
-    ])
+    await refused(
+      message('step.bridge-that-has-no-link', 'a bridge that has no link on {node}', { node: other }),
+      { Network: onBridge(configuration, spareBridgeName) },
+      ['ZST-27'],
+    )
     story.stage('heal')
     await bridges.disposeAsync()
     await zstack.expectWhole(holder, { by: node, rows: ['ZST-27'] })

@@ -1,5 +1,6 @@
 // The times in which a node's own endpoint need not answer.
 import type { ScenarioView } from '../../check.ts'
+import { message } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { nodesOf } from './evidence.ts'
 import { ended, faultsOf, type FaultStory } from './faults.ts'
@@ -25,7 +26,12 @@ export function withItsNode(view: ScenarioView, { door: { node }, readings }: Su
     .filter(fault => fault.node === node && takesDoorAway(fault))
     .map(fault => {
       const to = ended(fault)
-      const excuse = { from: fault.began, to, tolerance: nodeIsDown, until: `${node} was back` }
+      const excuse = {
+        from: fault.began,
+        to,
+        tolerance: nodeIsDown,
+        until: message('reason.was-back', '{node} was back', { node: fault.node }),
+      }
       if (fault.effect !== 'restarted') return excuse
       const answered = readings.findLast(({ end, value }) => end <= to && value?.ok)?.end ?? -Infinity
       return { ...excuse, from: Math.max(answered, to - powerCycleMs) }
@@ -38,5 +44,10 @@ export function inMinority(view: ScenarioView, { door: { node } }: Surface): Exc
   return faultsOf(view)
     .filter(fault => fault.node === node && fault.effect === 'cut-apart')
     .filter(({ drops }) => 2 * (nodes - (drops?.peers?.length ?? nodes - 1)) <= nodes)
-    .map(fault => ({ from: fault.began, to: ended(fault), tolerance: minorityMayRefuse, until: `${node} was back` }))
+    .map(fault => ({
+      from: fault.began,
+      to: ended(fault),
+      tolerance: minorityMayRefuse,
+      until: message('reason.was-back', '{node} was back', { node: fault.node }),
+    }))
 }

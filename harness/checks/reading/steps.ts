@@ -2,6 +2,7 @@
 import { unknown, type Check, type ScenarioView, type Verdict } from '../../check.ts'
 import { milliseconds } from '../../duration.ts'
 import type { StepEvent } from '../../history.ts'
+import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import { evidenceOf } from './evidence.ts'
 import { conclude, finding, type Finding } from './findings.ts'
@@ -17,7 +18,9 @@ export function fromSteps(name: string, statement: string, needs?: Need[]): Chec
     ...(needs ? { needs } : {}),
     unwatched: view => unwatchedIn(view, name),
     applies: view => asserted(view, name).length > 0,
-    judge: view => stepsVerdict(view, name) ?? unknown('the scenario did not come to look at that'),
+    judge: view =>
+      stepsVerdict(view, name) ??
+      unknown(message('reason.scenario-did-not-come-to-look', 'the scenario did not come to look at that')),
   }
 }
 

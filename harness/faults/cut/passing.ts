@@ -1,5 +1,6 @@
 // After a cut: whether packets pass again, or why that is not ours to bring about.
 import { AccessError, quote } from '../../access.ts'
+import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { FaultContext, Proof } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
@@ -49,7 +50,8 @@ async function passes(
   const { code } = await context.access
     .root(node)
     .run(`ping -n -q -c1 -W1 ${quote(address)}`, { signal: context.signal, timeoutMs: askLimitMs })
-  if (code === 0) return { satisfied: true, observed: `${address} answers` }
+  if (code === 0)
+    return { satisfied: true, observed: message('fault.node-answers', '{node} answers', { node: address }) }
   const excuse = (await cutStill(node, context)) ?? (await cutStill(peer, context))
   return excuse
     ? { satisfied: true, observed: `${address} does not answer: ${excuse}` }

@@ -3,6 +3,7 @@ import type { Cluster, ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
+import { message } from '../../message.ts'
 import type { Story } from '../../story.ts'
 import { eventually } from '../../time/eventually.ts'
 import { othersThan } from '../any-cluster.ts'
@@ -60,7 +61,7 @@ export class Described implements ClusterDriver, ServiceFaults {
   async expectServed(by: readonly ClusterNode[]): Promise<void> {
     const { target, access } = this.cluster
     if (target.onNodes.holds !== undefined)
-      await this.story.expect('who holds the service', {
+      await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
         check: 'service-is-held',
         expected: by.join(' or '),
         within: this.#patience.held,
@@ -70,9 +71,9 @@ export class Described implements ClusterDriver, ServiceFaults {
           return { value: holding, satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
         },
       })
-    await this.story.expect('clients are answered', {
+    await this.story.expect(message('step.clients-answered', 'clients are answered'), {
       check: 'outage-shorter-than-bound',
-      expected: 'an answer at every door',
+      expected: message('reason.answer-at-every-endpoint', 'an answer at every door'),
       within: this.#patience.held,
       every: '500ms',
       look: async () => {
@@ -83,14 +84,14 @@ export class Described implements ClusterDriver, ServiceFaults {
     // What a cluster lists while it is broken may be old: whether anything is lost shows in the end.
     if (target.workload)
       await expectWritten(this, {
-        title: 'records are acknowledged',
+        title: message('step.records-acknowledged', 'records are acknowledged'),
         thing: 'record',
         within: this.#patience.writing,
       })
   }
 
   async expectPrimaryStays(holder: ClusterNode): Promise<void> {
-    await this.story.expect('who holds the service', {
+    await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
       check: 'service-stays',
       expected: holder.name,
       for: this.#patience.noticed,
@@ -107,9 +108,12 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   async expectHealthy(): Promise<void> {
-    await this.story.expect('the cluster is whole', {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is whole'), {
       check: 'cluster-converges',
-      expected: 'no node finds anything missing, one holds the service, and every door answers',
+      expected: message(
+        'reason.no-node-finds-anything-missing-one',
+        'no node finds anything missing, one holds the service, and every door answers',
+      ),
       within: this.#patience.whole,
       every: '1s',
       look: signal => health(this.cluster.access, signal),

@@ -1,5 +1,6 @@
 // How any cluster reads in reports and in the live view.
 import type { SampleEvent } from '../../history.ts'
+import { message } from '../../message.ts'
 import { endpointProbe, presentDoor, type Lane, type Presentation } from '../../presentation.ts'
 import type { NodeWord } from './on-nodes.ts'
 import { records } from './writes.ts'
@@ -31,8 +32,13 @@ function told({ node = '', value, error }: SampleEvent, by: string): Lane {
   const { holds, whole } = value as NodeWord
   if (holds === null || whole === null) return { ...lane, style: 'down', text: 'no answer' }
   const lacking = whole === false ? { more: 'finds something missing' } : {}
-  if (holds === undefined) return { ...lane, style: whole ? 'good' : 'warning', text: whole ? 'whole' : 'not whole' }
+  if (holds === undefined)
+    return {
+      ...lane,
+      style: whole ? 'good' : 'warning',
+      text: whole ? message('state.healthy', 'whole') : message('state.not-healthy', 'not whole'),
+    }
   return holds
-    ? { ...lane, ...lacking, style: 'active', text: 'holds', marked: true }
-    : { ...lane, ...lacking, style: 'standby', text: 'waits' }
+    ? { ...lane, ...lacking, style: 'active', text: message('state.primary', 'holds'), marked: true }
+    : { ...lane, ...lacking, style: 'standby', text: message('state.waits', 'waits') }
 }

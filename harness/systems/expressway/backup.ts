@@ -1,5 +1,6 @@
 // A peer's backup as an administrator makes and restores it, by its pages.
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import { addressFields, restart, save } from './clustering.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
@@ -14,7 +15,7 @@ const password = 'haywire'
 /** Downloads a backup of a peer from its web interface. */
 export function backUp(expressway: Expressway, node: ClusterNode): Promise<FileToSend> {
   const { story } = expressway
-  return story.step(`back up ${node}`, () =>
+  return story.step(message('step.back-up', 'back up {node}', { node }), () =>
     expressway.pagesOf(node).download(
       page,
       passwords.map(fill => ({ fill, value: password })),
@@ -28,12 +29,16 @@ export function backUp(expressway: Expressway, node: ClusterNode): Promise<FileT
 export async function expectStars(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
   const { cluster, story } = expressway
   const pages = expressway.pagesOf(node)
-  const starred = await story.step(`which fields of ${page.join(' > ')} have a star on ${node}`, () =>
-    pages.starred(page, passwords, story.signal),
+  const starred = await story.step(
+    message('step.which-fields-have-star', 'which fields of {page} have a star on {node}', {
+      page: page.join(' > '),
+      node,
+    }),
+    () => pages.starred(page, passwords, story.signal),
   )
   // No document says on which pages there are stars.
   if (starred.length === 0 && !cluster.target.twin) return
-  await story.expect(`a backup of ${node} without a password`, {
+  await story.expect(message('step.backup-without-password', 'a backup of {node} without a password', { node }), {
     check: 'gui-as-documented',
     expected: 'the fields for the password have a star, and there is no backup',
     acts: true,
@@ -67,7 +72,7 @@ export async function rejoin(
 /** The peer restarts with it by itself, and answers again in the end. */
 export async function restore(expressway: Expressway, node: ClusterNode, file: FileToSend): Promise<void> {
   const { story } = expressway
-  await story.step(`restore the backup of ${node}`, () =>
+  await story.step(message('step.restore-backup', 'restore the backup of {node}', { node }), () =>
     expressway
       .pagesOf(node)
       .administer(

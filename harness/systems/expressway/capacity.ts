@@ -2,6 +2,7 @@
 // carry no more than one.
 import type { ClusterNode } from '../../cluster.ts'
 import { randomBytes } from 'node:crypto'
+import { message } from '../../message.ts'
 import { limited } from '../../time/limit.ts'
 import { capacityTold } from './capacity-told.ts'
 import { agentAt, expiresS } from './endpoints.ts'
@@ -48,21 +49,24 @@ export async function expectCapacity(
   { rows, peers = cluster.nodes }: { rows: string[]; peers?: readonly ClusterNode[] },
 ): Promise<void> {
   for (const node of peers)
-    await story.expect(`what ${node} says that the cluster carries`, {
-      check: 'console-as-documented',
-      needs: ['capacity'],
-      expected: `what the document’s table has for ${peers.length} peers`,
-      rows,
-      look: async signal => {
-        const { platform, registrations, calls } = await capacityTold(console, node, signal)
-        const promised = capacityOf(platform, peers.length)
-        return {
-          value: registrations,
-          satisfied: registrations === promised.registrations && calls === promised['audio calls'],
-          observed: `${registrations} registrations and ${calls} calls; by the table ${promised.registrations} and ${promised['audio calls']}`,
-        }
+    await story.expect(
+      message('step.what-says-that-cluster-carries', 'what {node} says that the cluster carries', { node }),
+      {
+        check: 'console-as-documented',
+        needs: ['capacity'],
+        expected: `what the document’s table has for ${peers.length} peers`,
+        rows,
+        look: async signal => {
+          const { platform, registrations, calls } = await capacityTold(console, node, signal)
+          const promised = capacityOf(platform, peers.length)
+          return {
+            value: registrations,
+            satisfied: registrations === promised.registrations && calls === promised['audio calls'],
+            observed: `${registrations} registrations and ${calls} calls; by the table ${promised.registrations} and ${promised['audio calls']}`,
+          }
+        },
       },
-    })
+    )
 }
 
 /** Each peer in turn gets calls until it refuses them. The first takes what one does, and all together what the table has. */

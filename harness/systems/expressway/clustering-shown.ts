@@ -1,6 +1,7 @@
 // What peers show of their cluster: who is primary, whether all is green, what System > Clustering says, and what it does
 // not save.
 import type { ClusterNode } from '../../cluster.ts'
+import { listed, message, nested } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import { chosen, type BySome, type Expressway, type Nodes, type Surface } from './expectations.ts'
 import { documentedFields, modeField, primaryField } from './clustering-fields.ts'
@@ -21,7 +22,11 @@ export async function expectPrimary(
   const { cluster, console, patience } = expressway
   const wanted = await expressway.numberOf(primary)
   await expressway.bySurface(nodes, {
-    title: node => `${node} calls ${primary} the configuration primary`,
+    title: node =>
+      message('step.calls-configuration-primary', '{node} calls {other} the configuration primary', {
+        node,
+        other: primary,
+      }),
     check: 'configuration-follows-the-primary',
     expected: `peer ${wanted}`,
     within: patience.copy,
@@ -56,9 +61,11 @@ export async function expectGreen(
 ): Promise<void> {
   const { cluster, console, patience } = expressway
   await expressway.bySurface(nodes, {
-    title: node => `${node} is in touch with every peer`,
+    title: node => message('step.in-touch-with-every-peer', '{node} is in touch with every peer', { node }),
     check: 'configuration-follows-the-primary',
-    expected: `${nodes.length} peers, all of them active`,
+    expected: message('reason.peers-all-of-them-active', '{number} peers, all of them active', {
+      number: nodes.length,
+    }),
     within: patience.whole,
     ...promised,
     surfaces: {
@@ -97,7 +104,11 @@ export async function expectOutOfTouch(
 ): Promise<void> {
   const { cluster, console, patience } = expressway
   await expressway.bySurface(nodes, {
-    title: node => `${node} is out of touch with ${lost.join(' and ')}`,
+    title: node =>
+      message('step.out-of-touch', '{node} is out of touch with {others}', {
+        node,
+        others: listed(lost),
+      }),
     check: 'configuration-follows-the-primary',
     expected: 'none of them is called active',
     within: patience.silence,
@@ -135,7 +146,8 @@ export async function expectModeEverywhere(
   promised: Promised,
 ): Promise<void> {
   await expressway.bySurface(expressway.cluster.nodes, {
-    title: node => `${node} has the TLS verification mode ${mode}`,
+    title: node =>
+      message('step.has-tls-verification-mode', '{node} has the TLS verification mode {mode}', { node, mode }),
     check: 'configuration-follows-the-primary',
     expected: mode,
     within: expressway.patience.copy,
@@ -158,7 +170,7 @@ export async function expectState(
   state: RegExp,
   promised: Promised,
 ): Promise<void> {
-  await expressway.story.expect(`what ${node} says of ${address}`, {
+  await expressway.story.expect(message('step.what-says', 'what {node} says of {other}', { node, other: address }), {
     check: 'gui-as-documented',
     needs: ['clustering-page'],
     expected: state.source,
@@ -181,19 +193,22 @@ export async function expectCertificate(
   promised: Promised,
 ): Promise<void> {
   const { cluster, patience, story } = expressway
-  await story.expect(`what ${node} says of the certificate of ${other}`, {
-    check: 'gui-as-documented',
-    needs: ['clustering-page'],
-    expected: judgement.source,
-    within: patience.whole,
-    ...promised,
-    every: '500ms',
-    look: async signal => {
-      const { certificates } = await expressway.pagesOf(node).clustering(signal)
-      const address = Object.keys(certificates).find(each => nodeAt(each, cluster.target) === other.name)
-      return matched(certificates[address ?? ''], judgement)
+  await story.expect(
+    message('step.what-says-of-certificate', 'what {node} says of the certificate of {other}', { node, other }),
+    {
+      check: 'gui-as-documented',
+      needs: ['clustering-page'],
+      expected: judgement.source,
+      within: patience.whole,
+      ...promised,
+      every: '500ms',
+      look: async signal => {
+        const { certificates } = await expressway.pagesOf(node).clustering(signal)
+        const address = Object.keys(certificates).find(each => nodeAt(each, cluster.target) === other.name)
+        return matched(certificates[address ?? ''], judgement)
+      },
     },
-  })
+  )
 }
 
 function matched(seen: string | undefined, wanted: RegExp) {
@@ -205,7 +220,7 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
   const { target } = expressway.cluster
   const stateOf = (address: string): RegExp =>
     nodeAt(address, target) === node.name ? /^This system/ : /^Active as \S+/
-  await expressway.story.expect(`System > Clustering of ${node}`, {
+  await expressway.story.expect(message('step.system-clustering', 'System > Clustering of {node}', { node }), {
     check: 'gui-as-documented',
     needs: ['clustering-page'],
     expected: 'the fields of the document, six peers, and beside each set one its certificate and its state',
@@ -233,38 +248,46 @@ export async function expectSameFields(
   promised: Promised = {},
 ): Promise<void> {
   const { story, patience } = expressway
-  await story.expect(`the fields of System > Clustering on ${nodes.join(' and ')}`, {
-    check: 'configuration-follows-the-primary',
-    needs: ['clustering-page'],
-    expected: 'the same in each of them',
-    within: patience.copy,
-    rows: ['EXP-26'],
-    ...promised,
-    every: '500ms',
-    look: async signal => {
-      const pages = await Promise.all(
-        nodes.map(node => expressway.pagesOf(node).clusteringFields(documentedFields, signal)),
-      )
-      const [first = {}] = pages
-      const others = documentedFields.filter(label => pages.some(page => page[label] !== first[label]))
-      const said = others.map(label => `${label}: ${pages.map(page => page[label] || 'nothing').join(' and ')}`)
-      return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'just that' }
+  await story.expect(
+    message('step.fields-of-system-clustering', 'the fields of System > Clustering on {nodes}', {
+      nodes: listed(nodes),
+    }),
+    {
+      check: 'configuration-follows-the-primary',
+      needs: ['clustering-page'],
+      expected: 'the same in each of them',
+      within: patience.copy,
+      rows: ['EXP-26'],
+      ...promised,
+      every: '500ms',
+      look: async signal => {
+        const pages = await Promise.all(
+          nodes.map(node => expressway.pagesOf(node).clusteringFields(documentedFields, signal)),
+        )
+        const [first = {}] = pages
+        const others = documentedFields.filter(label => pages.some(page => page[label] !== first[label]))
+        const said = others.map(label => `${label}: ${pages.map(page => page[label] || 'nothing').join(' and ')}`)
+        return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'just that' }
+      },
     },
-  })
+  )
 }
 
 /** REST lists the addresses that the peer has, in their order. */
 export async function expectPeersByRest(expressway: Expressway, node: ClusterNode): Promise<void> {
   const expected = await expressway.addresses(node)
-  await expressway.story.expect(`the peers that REST lists on ${node}`, {
-    check: 'console-as-documented',
-    needs: ['peers-by-rest'],
-    expected: expected.join(', '),
-    look: async signal => {
-      const found = await peersByRest(node, expressway.cluster.target, signal)
-      return { value: found, satisfied: found.join() === expected.join(), observed: found.join(', ') || 'none' }
+  await expressway.story.expect(
+    message('step.peers-that-rest-lists', 'the peers that REST lists on {node}', { node }),
+    {
+      check: 'console-as-documented',
+      needs: ['peers-by-rest'],
+      expected: expected.join(', '),
+      look: async signal => {
+        const found = await peersByRest(node, expressway.cluster.target, signal)
+        return { value: found, satisfied: found.join() === expected.join(), observed: found.join(', ') || 'none' }
+      },
     },
-  })
+  )
 }
 
 /**
@@ -286,22 +309,25 @@ export async function expectNotSaved(
   }
   const pages = expressway.pagesOf(node)
   const labels = Object.keys(fields)
-  await expressway.story.expect(`${what} cannot be saved on ${node}`, {
-    check: 'gui-as-documented',
-    expected: 'the fields are as before, and the page says why',
-    rows,
-    acts: true,
-    look: async signal => {
-      const before = await pages.clusteringFields(labels, signal)
-      const said = await pages.saveClustering(fields, signal)
-      const after = await pages.clusteringFields(labels, signal)
-      const kept = labels.every(label => after[label] === before[label])
-      if (!kept) await pages.saveClustering(before, signal)
-      return {
-        value: said,
-        satisfied: kept && said !== '',
-        observed: kept ? `not saved: ${said || 'without a word'}` : 'it was saved',
-      }
+  await expressway.story.expect(
+    message('step.cannot-be-saved', '{what} cannot be saved on {node}', { what: nested(what), node }),
+    {
+      check: 'gui-as-documented',
+      expected: 'the fields are as before, and the page says why',
+      rows,
+      acts: true,
+      look: async signal => {
+        const before = await pages.clusteringFields(labels, signal)
+        const said = await pages.saveClustering(fields, signal)
+        const after = await pages.clusteringFields(labels, signal)
+        const kept = labels.every(label => after[label] === before[label])
+        if (!kept) await pages.saveClustering(before, signal)
+        return {
+          value: said,
+          satisfied: kept && said !== '',
+          observed: kept ? `not saved: ${said || 'without a word'}` : 'it was saved',
+        }
+      },
     },
-  })
+  )
 }

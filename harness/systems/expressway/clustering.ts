@@ -3,6 +3,7 @@
 import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../duration.ts'
 import type { Lease } from '../../leases/lease.ts'
+import { message } from '../../message.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { lookWhetherAway } from './console.ts'
 import type { Promised } from '../expectations.ts'
@@ -39,8 +40,12 @@ async function saveOnEach(
 /** What an administrator changes for good, as when a cluster is formed. */
 export async function save(expressway: Expressway, node: ClusterNode, fields: ClusteringFields): Promise<void> {
   const said = Object.entries(fields).map(([label, value]) => `${label} = ${value}`)
-  await expressway.story.step(`save on System > Clustering of ${node}: ${said.join(', ')}`, () =>
-    expressway.pagesOf(node).saveClustering(fields, expressway.story.signal),
+  await expressway.story.step(
+    message('fault.save-on-system-clustering', 'save on System > Clustering of {node}: {fields}', {
+      node,
+      fields: said.join(', '),
+    }),
+    () => expressway.pagesOf(node).saveClustering(fields, expressway.story.signal),
   )
 }
 
@@ -111,10 +116,11 @@ export async function restartByPage(
 ): Promise<void> {
   const { patience, story } = expressway
   const pages = expressway.pagesOf(node)
-  await story.step(`Maintenance > Restart options of ${node}: ${way}, OK`, () =>
-    pages.administer(['Maintenance', 'Restart options'], [{ press: way }, { confirm: 'OK' }], story.signal),
+  await story.step(
+    message('step.maintenance-restart-options-ok', 'Maintenance > Restart options of {node}: {way}, OK', { node, way }),
+    () => pages.administer(['Maintenance', 'Restart options'], [{ press: way }, { confirm: 'OK' }], story.signal),
   )
-  await story.expect(`${node} after ${way} on its page`, {
+  await story.expect(message('step.after-on-its-page', '{node} after {way} on its page', { node, way }), {
     check: 'gui-as-documented',
     expected: 'it is away for a while',
     within: patience.whole,
@@ -143,6 +149,9 @@ export async function restartEach(
   for (const node of nodes) {
     await restart(expressway, node)
     await expectGreen(expressway, cluster.nodes, promised)
-    if (pause) await story.step(`leave the cluster alone for ${pause}`, () => expressway.wait(pause))
+    if (pause)
+      await story.step(message('step.leave-cluster-alone', 'leave the cluster alone for {time}', { time: pause }), () =>
+        expressway.wait(pause),
+      )
   }
 }

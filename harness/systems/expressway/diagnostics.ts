@@ -1,6 +1,7 @@
 // Files that a peer makes for somebody who looks into a failure.
 import { gunzipSync } from 'node:zlib'
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { loggingPage } from './faults/diagnostic-logging.ts'
@@ -17,10 +18,10 @@ const logLine = /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/m
 export async function expectLogsOf(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
   const { story, patience } = expressway
   const pages = expressway.pagesOf(node)
-  await story.step(`collect the diagnostic log of ${node}`, () =>
+  await story.step(message('step.collect-diagnostic-log', 'collect the diagnostic log of {node}', { node }), () =>
     pages.administer(loggingPage, [{ press: 'Collect log' }], story.signal),
   )
-  await story.expect(`the diagnostic log of ${node}`, {
+  await story.expect(message('step.diagnostic-log', 'the diagnostic log of {node}', { node }), {
     check: 'gui-as-documented',
     expected: 'lines of a log, and packets',
     within: patience.whole,
@@ -41,10 +42,10 @@ export async function expectLogsOf(expressway: Expressway, node: ClusterNode, pr
 /** What the vendor wants to see first. */
 export async function expectSnapshot(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
   const { story, patience } = expressway
-  await story.step(`create a status snapshot of ${node}`, () =>
+  await story.step(message('step.create-status-snapshot', 'create a status snapshot of {node}', { node }), () =>
     expressway.pagesOf(node).administer(snapshotPage, [{ press: 'Create status snapshot' }], story.signal),
   )
-  await story.expect(`the snapshot of ${node}`, {
+  await story.expect(message('step.snapshot', 'the snapshot of {node}', { node }), {
     check: 'gui-as-documented',
     expected: 'a file with something in it',
     within: patience.whole,

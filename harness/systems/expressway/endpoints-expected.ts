@@ -1,6 +1,7 @@
 // What endpoints find of the peers that a scenario has in hand: whom they are registered with, and that a peer which is back
 // takes them again.
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import type { Look } from '../../time/eventually.ts'
 import { lonerAt, type Endpoint } from './endpoints.ts'
 import type { Promised } from '../expectations.ts'
@@ -18,19 +19,22 @@ export async function expectEndpointsElsewhere(
   const { sip } = cluster.target
   if (!sip) return
   for (const node of lost)
-    await story.expect(`where the endpoint of ${node} is registered`, {
-      check,
-      needs: ['registration'],
-      expected: `with ${running.join(' or ')}`,
-      rows: ['EXP-66'],
-      within: patience.endpoints,
-      every: '500ms',
-      look: async signal => {
-        const told = await Promise.all(running.map(peer => console.enter(peer, 'xStatus Registrations', signal)))
-        const at = running.filter((_, index) => told[index]?.includes(`${sip.prefix}-${node.name}-`))
-        return { value: at, satisfied: at.length > 0, observed: at.join(' and ') || 'nowhere' }
+    await story.expect(
+      message('step.where-endpoint-registered', 'where the endpoint of {node} is registered', { node }),
+      {
+        check,
+        needs: ['registration'],
+        expected: `with ${running.join(' or ')}`,
+        rows: ['EXP-66'],
+        within: patience.endpoints,
+        every: '500ms',
+        look: async signal => {
+          const told = await Promise.all(running.map(peer => console.enter(peer, 'xStatus Registrations', signal)))
+          const at = running.filter((_, index) => told[index]?.includes(`${sip.prefix}-${node.name}-`))
+          return { value: at, satisfied: at.length > 0, observed: at.join(' and ') || 'nowhere' }
+        },
       },
-    })
+    )
 }
 
 /**
@@ -40,7 +44,10 @@ export async function expectEndpointsElsewhere(
 export async function expectToServe(expressway: Expressway, nodes: readonly ClusterNode[]): Promise<void> {
   await expectOfLoner(expressway, nodes, {
     check,
-    expected: 'it is registered there, called through it, and told when the call is over',
+    expected: message(
+      'reason.it-registered-there-called-through',
+      'it is registered there, called through it, and told when the call is over',
+    ),
     within: expressway.patience.whole,
     look: async (endpoint, signal) => {
       await endpoint.register(signal)
@@ -133,7 +140,7 @@ export async function registerAndVanish(
   const { sip, nodes } = target
   const own = nodes.find(({ name }) => name === node.name)
   if (!sip || !own) return undefined
-  return story.expect(`an endpoint that vanishes, at ${node}`, {
+  return story.expect(message('step.endpoint-that-vanishes', 'an endpoint that vanishes, at {node}', { node }), {
     check: follows,
     needs: ['registration'],
     expected: 'it is listed there before',
@@ -160,16 +167,22 @@ export async function expectForgotten(
   promised: Promised,
 ): Promise<void> {
   if (alias === undefined) return
-  await story.expect(`the registration of ${alias}, which has vanished, at ${node}`, {
-    check: follows,
-    expected: 'it has ended',
-    ...promised,
-    every: '500ms',
-    look: async signal => {
-      const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(alias)
-      return { value: isListed, satisfied: !isListed, observed: isListed ? 'it is listed' : 'it has' }
+  await story.expect(
+    message('step.registration-which-has-vanished', 'the registration of {name}, which has vanished, at {node}', {
+      name: alias,
+      node,
+    }),
+    {
+      check: follows,
+      expected: 'it has ended',
+      ...promised,
+      every: '500ms',
+      look: async signal => {
+        const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(alias)
+        return { value: isListed, satisfied: !isListed, observed: isListed ? 'it is listed' : 'it has' }
+      },
     },
-  })
+  )
 }
 
 /** Of each peer, what an endpoint finds that knows no other one: a new one for each look. */
@@ -190,17 +203,20 @@ async function expectOfLoner(
   const { sip } = target
   if (!sip) return
   for (const node of target.nodes.filter(({ name }) => nodes.some(each => each.name === name)))
-    await story.expect(`an endpoint that knows only ${node.name}`, {
-      needs: ['registration'],
-      ...expectation,
-      every: '500ms',
-      look: async signal => {
-        const endpoint = lonerAt(node, sip, alias)
-        try {
-          return await look(endpoint, signal)
-        } finally {
-          await endpoint.leave()
-        }
+    await story.expect(
+      message('step.endpoint-that-knows-only', 'an endpoint that knows only {node}', { node: node.name }),
+      {
+        needs: ['registration'],
+        ...expectation,
+        every: '500ms',
+        look: async signal => {
+          const endpoint = lonerAt(node, sip, alias)
+          try {
+            return await look(endpoint, signal)
+          } finally {
+            await endpoint.leave()
+          }
+        },
       },
-    })
+    )
 }

@@ -3,6 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
+import { message } from '../../message.ts'
 import type { Story } from '../../story.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Promised } from '../expectations.ts'
@@ -134,7 +135,7 @@ export class Expressway {
 
   /** Waits for a peer that was told to reboot: until it is away, and then until it is back. */
   async comesBack(node: ClusterNode): Promise<void> {
-    await this.story.step(`${node} is away`, () =>
+    await this.story.step(message('fault.node-away', '{node} is away', { node }), () =>
       eventually(`${node} is away`, signal => lookWhetherAway(this.console, node, signal), {
         within: this.patience.whole,
         signal: this.story.signal,
@@ -147,7 +148,7 @@ export class Expressway {
   async answers(nodes: Nodes): Promise<void> {
     await all(
       [nodes].flat().map(node => {
-        const title = `${node} answers`
+        const title = message('fault.node-answers', '{node} answers', { node })
         const look = async (signal: AbortSignal) => ({
           value: await this.console.enter(node, 'xStatus SystemUnit', signal),
           satisfied: true,
@@ -164,25 +165,38 @@ export class Expressway {
   async change(node: ClusterNode, what: string): Promise<string> {
     const { unique, willMake } = this.#parts
     const name = `${this.cluster.target.workload?.prefix ?? 'hw'}-${unique}-${what}`
-    await this.story.step(`change the configuration on ${node}: ${name} may not register`, async () => {
-      willMake(name)
-      await deny(this.console, node, name, this.story.signal)
-    })
+    await this.story.step(
+      message(
+        'step.change-configuration-may-not-register',
+        'change the configuration on {node}: {name} may not register',
+        { node, name },
+      ),
+      async () => {
+        willMake(name)
+        await deny(this.console, node, name, this.story.signal)
+      },
+    )
     return name
   }
 
   /** Takes such a change back on one of them, which need not be where it was made. */
   async withdraw(node: ClusterNode, name: string): Promise<void> {
-    await this.story.expect(`take back on ${node} that ${name} may not register`, {
-      check: 'configuration-follows-the-primary',
-      expected: 'it was there, and the console deletes it',
-      acts: true,
-      look: async signal => {
-        const { found, left } = await allow(this.console, node, each => each === name, signal)
-        const observed = found === 0 ? 'it was not there' : left > 0 ? 'it is still there' : 'just that'
-        return { value: found, satisfied: found > 0 && left === 0, observed }
+    await this.story.expect(
+      message('step.take-back-that-may-not-register', 'take back on {node} that {name} may not register', {
+        node,
+        name,
+      }),
+      {
+        check: 'configuration-follows-the-primary',
+        expected: 'it was there, and the console deletes it',
+        acts: true,
+        look: async signal => {
+          const { found, left } = await allow(this.console, node, each => each === name, signal)
+          const observed = found === 0 ? 'it was not there' : left > 0 ? 'it is still there' : 'just that'
+          return { value: found, satisfied: found > 0 && left === 0, observed }
+        },
       },
-    })
+    )
   }
 
   /**
@@ -205,7 +219,10 @@ export class Expressway {
       ],
     }
     await this.bySurface(nodes, {
-      title: node => (wanted === '' ? `${node} has no alarm of the cluster's` : `${node} has the alarms ${wanted}`),
+      title: node =>
+        wanted === ''
+          ? message('step.has-no-alarm-of-cluster', "{node} has no alarm of the cluster's", { node })
+          : message('step.has-alarms', '{node} has the alarms {alarms}', { node, alarms: wanted }),
       check: 'alarms-as-documented',
       expected: wanted || 'none',
       within: this.patience.whole,
@@ -262,13 +279,18 @@ export class Expressway {
     await this.bySurface(nodes, {
       title: node => `${node} ${isThere ? 'has' : 'does not have'} what was changed elsewhere: ${said}`,
       check: 'configuration-follows-the-primary',
-      expected: isThere ? 'all of it is there' : 'nothing of it is there',
+      expected: isThere
+        ? message('reason.all-of-it-there', 'all of it is there')
+        : message('reason.nothing-of-it-there', 'nothing of it is there'),
       within: this.patience.copy,
       ...promised,
       surfaces: chosen(surfaces, by),
       judge: there => ({
         satisfied: there.length === (isThere ? names.length : 0),
-        observed: there.length === 0 ? 'nothing of it is there' : `${there.join(' and ')} is there`,
+        observed:
+          there.length === 0
+            ? message('reason.nothing-of-it-there', 'nothing of it is there')
+            : `${there.join(' and ')} is there`,
       }),
     })
   }

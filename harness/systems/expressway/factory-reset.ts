@@ -6,6 +6,7 @@ import { quote } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
 import type { ExpectedLine } from '../../logs.ts'
+import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from './parse/xstatus.ts'
@@ -60,7 +61,7 @@ export async function expectAnnounced(
 ): Promise<void> {
   // The document has the banner without its words.
   const words = /factory[ -](?:reset|setting|default)/i
-  await expressway.story.expect(`what the pages of ${node} announce`, {
+  await expressway.story.expect(message('step.what-pages-announce', 'what the pages of {node} announce', { node }), {
     check: 'gui-as-documented',
     expected: `${isThere ? 'a' : 'no'} factory reset`,
     within: '10s',
@@ -84,21 +85,24 @@ export async function putImage(expressway: Expressway, node: ClusterNode, promis
   const { cluster, story } = expressway
   const { file = '' } = cluster.target.upgrade ?? {}
   const there = quote(`${imageFolder}/${basename(file)}`)
-  await story.expect(`put ${basename(file)} into ${imageFolder} of ${node}`, {
-    check: 'console-as-documented',
-    expected: 'the whole file is there',
-    acts: true,
-    ...promised,
-    look: async signal => {
-      await expressway.enterAsRoot(node, `mkdir -p ${imageFolder} && : > ${there}`, signal)
-      for await (const piece of createReadStream(file, { highWaterMark: pieceBytes }))
-        await expressway.enterAsRoot(node, `base64 -d >> ${there}`, signal, {
-          stdin: (piece as Buffer).toString('base64'),
-        })
-      const size = Number(await expressway.enterAsRoot(node, `wc -c < ${there}`, signal))
-      return { value: size, satisfied: size === (await stat(file)).size, observed: `${size} bytes` }
+  await story.expect(
+    message('step.put-into', 'put {file} into {folder} of {node}', { file: basename(file), folder: imageFolder, node }),
+    {
+      check: 'console-as-documented',
+      expected: 'the whole file is there',
+      acts: true,
+      ...promised,
+      look: async signal => {
+        await expressway.enterAsRoot(node, `mkdir -p ${imageFolder} && : > ${there}`, signal)
+        for await (const piece of createReadStream(file, { highWaterMark: pieceBytes }))
+          await expressway.enterAsRoot(node, `base64 -d >> ${there}`, signal, {
+            stdin: (piece as Buffer).toString('base64'),
+          })
+        const size = Number(await expressway.enterAsRoot(node, `wc -c < ${there}`, signal))
+        return { value: size, satisfied: size === (await stat(file)).size, observed: `${size} bytes` }
+      },
     },
-  })
+  )
 }
 
 /** Where a peer of a twin has none it is given one, of the form that they have. A real one keeps those that were bought. */
@@ -125,7 +129,7 @@ export async function expectReset(
   }: { before: Before; change: string; set?: { path: string; value: string }; rows?: string[] },
 ): Promise<void> {
   const { cluster, console, patience, story } = expressway
-  await story.expect(`what ${node} has after the reset`, {
+  await story.expect(message('step.what-has-after-reset', 'what {node} has after the reset', { node }), {
     check: 'console-as-documented',
     expected:
       'its logins, the address of LAN 1 and its option keys, and no LAN 2, no name, no peer, no setting of the cluster',
@@ -152,7 +156,7 @@ export async function expectReset(
       return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'just that' }
     },
   })
-  await story.expect(`the certificates of ${node} after the reset`, {
+  await story.expect(message('step.certificates-after-reset', 'the certificates of {node} after the reset', { node }), {
     check: 'gui-as-documented',
     expected: before.keepsCertificates
       ? 'pages over HTTPS, with the same certificate as before, and all authorities that it trusted'

@@ -1,6 +1,7 @@
 // After whatever was done to a cluster its peers follow the primary again.
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds } from '../../duration.ts'
+import { message } from '../../message.ts'
 import type { Expressway } from './expectations.ts'
 import { deniedOn } from './settings.ts'
 
@@ -23,18 +24,21 @@ export async function expectFollowing(
   if (changes.length > 0) await expressway.expectToHave(nodes, changes, { rows: ['EXP-33'] })
   const last = nodes.findLast(node => node !== primary) ?? primary
   const again = await expressway.change(last, 'on-a-subordinate-again')
-  await story.expect(`what was changed on ${last} goes to no other peer`, {
-    check: 'configuration-follows-the-primary',
-    expected: 'none of the others has it at any time',
-    rows: ['EXP-32'],
-    for: `${milliseconds(patience.copy) + unseenMs}ms`,
-    every: '1s',
-    look: async signal => {
-      const others = nodes.filter(node => node !== last)
-      const denied = await Promise.all(others.map(node => deniedOn(console, node, signal)))
-      const having = others.filter((_, index) => denied[index]?.some(({ name }) => name === again))
-      return { value: having, satisfied: having.length === 0, observed: having.join(' and ') || 'none has it' }
+  await story.expect(
+    message('step.what-was-changed-goes-to-no', 'what was changed on {node} goes to no other peer', { node: last }),
+    {
+      check: 'configuration-follows-the-primary',
+      expected: message('reason.none-of-others', 'none of the others has it at any time'),
+      rows: ['EXP-32'],
+      for: `${milliseconds(patience.copy) + unseenMs}ms`,
+      every: '1s',
+      look: async signal => {
+        const others = nodes.filter(node => node !== last)
+        const denied = await Promise.all(others.map(node => deniedOn(console, node, signal)))
+        const having = others.filter((_, index) => denied[index]?.some(({ name }) => name === again))
+        return { value: having, satisfied: having.length === 0, observed: having.join(' and ') || 'none has it' }
+      },
     },
-  })
+  )
   await expressway.expectToLack(nodes, [...own, again], { rows: ['EXP-32'] })
 }

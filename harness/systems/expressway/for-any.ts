@@ -1,4 +1,5 @@
 // How Expressway is judged in a scenario for any cluster: every peer serves, and the primary holds the configuration.
+import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, losesThePrimary, mixesVersions } from '../../disruption.ts'
 import type { ClusterDriver } from '../scenario-context.ts'
@@ -57,7 +58,10 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
           await expressway.expectToHave(upgrades.behind.length > 0 ? primary : by, changes)
         },
         // The role is set by hand, and goes to no other peer.
-        expectPrimaryStays: () => story.step('the others have time to notice', () => expressway.wait(patience.notice)),
+        expectPrimaryStays: () =>
+          story.step(message('step.others-have-time-to-notice', 'the others have time to notice'), () =>
+            expressway.wait(patience.notice),
+          ),
         async expectHealthy() {
           await expressway.answers(cluster.nodes)
           await (upgrades.behind.length > 0

@@ -1,5 +1,6 @@
 // What a peer's logs say since a moment: lines that the documents print, in their order.
 import type { ClusterNode } from '../../cluster.ts'
+import { message, nested } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 
@@ -34,24 +35,27 @@ export async function expectLogged(
   { what, ...promised }: Promised & { what: string },
 ): Promise<void> {
   let seen: string[] = []
-  await expressway.story.expect(`the ${log} log of ${node} tells ${what}`, {
-    check: 'console-as-documented',
-    ...(log === 'event' ? { needs: ['event-log'] } : {}),
-    expected: lines.map(({ source }) => source).join(' … '),
-    ...promised,
-    every: '500ms',
-    look: async signal => {
-      const all = await linesOf(expressway, node, log, signal)
-      seen = all.slice(after === undefined ? 0 : all.lastIndexOf(after) + 1)
-      const missing = firstMissing(seen, lines)
-      return {
-        value: seen,
-        satisfied: missing === undefined,
-        observed: missing === undefined ? 'all of them' : `${seen.length} new lines, none of them ${missing.source}`,
-      }
+  await expressway.story.expect(
+    message('step.log-reports', 'the {log} log of {node} tells {what}', { log, node, what: nested(what) }),
+    {
+      check: 'console-as-documented',
+      ...(log === 'event' ? { needs: ['event-log'] } : {}),
+      expected: lines.map(({ source }) => source).join(' … '),
+      ...promised,
+      every: '500ms',
+      look: async signal => {
+        const all = await linesOf(expressway, node, log, signal)
+        seen = all.slice(after === undefined ? 0 : all.lastIndexOf(after) + 1)
+        const missing = firstMissing(seen, lines)
+        return {
+          value: seen,
+          satisfied: missing === undefined,
+          observed: missing === undefined ? 'all of them' : `${seen.length} new lines, none of them ${missing.source}`,
+        }
+      },
+      evidence: async () => [expressway.story.keepText(`the ${log} log of ${node}`, seen.join('\n'))],
     },
-    evidence: async () => [expressway.story.keepText(`the ${log} log of ${node}`, seen.join('\n'))],
-  })
+  )
 }
 
 /** The first that does not match a line after those of the ones before it. */

@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
+import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { expectOutOfTouch } from './clustering-shown.ts'
@@ -120,13 +121,17 @@ export function lostPeers(
       await Promise.all(
         logs.flatMap(log =>
           lostPeerLines.map(line =>
-            expectLogged(expressway, log, [line], { what: 'that a peer was lost', rows, within: patience.alarms }),
+            expectLogged(expressway, log, [line], {
+              what: message('step.that-peer-was-lost', 'that a peer was lost'),
+              rows,
+              within: patience.alarms,
+            }),
           ),
         ),
       )
       for (const log of databaseLogs)
         await expectLogged(expressway, log, lostDatabaseLines, {
-          what: 'what became of the lost peer',
+          what: message('step.what-became-of-lost-peer', 'what became of the lost peer'),
           rows,
           within: patience.whole,
         })
@@ -158,14 +163,22 @@ export function lostPeers(
             [
               /Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/,
             ],
-            { what: 'that the lost gatekeeper timed out', rows: ['EXP-57'], within: patience.silence },
+            {
+              what: message('step.that-lost-gatekeeper-timed-out', 'that the lost gatekeeper timed out'),
+              rows: ['EXP-57'],
+              within: patience.silence,
+            },
           )
         for (const log of networkLogs)
           await expectLogged(
             expressway,
             log,
             [/Sending RAS \w+ SeqNum=\d+ Retransmit=True/, /Sending RAS \w+ SeqNum=\d+ Timeout=True/],
-            { what: 'that it was asked again before', rows: ['EXP-81'], within: patience.silence },
+            {
+              what: message('step.that-it-was-asked-again-before', 'that it was asked again before'),
+              rows: ['EXP-81'],
+              within: patience.silence,
+            },
           )
       }
 
@@ -173,7 +186,10 @@ export function lostPeers(
         story.stage('heal')
         await losses[0]?.heal()
         await expressway.answers(first)
-        await story.step(`the return of ${first} has time to be noticed`, () => expressway.wait(patience.notice))
+        await story.step(
+          message('step.return-has-time-to-be-noticed', 'the return of {node} has time to be noticed', { node: first }),
+          () => expressway.wait(patience.notice),
+        )
         story.stage('observe')
         // Another one is still away.
         await expressway.expectAlarms(running, lostPeerAlarms, { besides: followingAlarms, rows })

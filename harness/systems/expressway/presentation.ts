@@ -1,5 +1,6 @@
 // How an Expressway cluster reads in reports and in the live view.
 import type { SampleEvent } from '../../history.ts'
+import { message } from '../../message.ts'
 import { settings } from './writes.ts'
 import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
 import type { CallLook } from './endpoints.ts'
@@ -46,14 +47,15 @@ function flight({ node = '', value, error }: SampleEvent): Lane {
 
 function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by console' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no console', more: error }
+  if (error !== undefined)
+    return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
   const { alarms, peers } = value as ConsoleLook
   return { ...lane, ...said(alarms, peers) }
 }
 
 function page({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by page' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no page', more: error }
+  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-page', 'no page'), more: error }
   const { alarms, peers } = value as PageLook
   return { ...lane, ...said(alarms, peers) }
 }
@@ -62,29 +64,36 @@ function page({ node = '', value, error }: SampleEvent): Lane {
 function registration({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by its endpoint' } as const
   return error === undefined
-    ? { ...lane, style: 'good', text: `registered with ${(value as RegistrationLook).at}` }
-    : { ...lane, style: 'bad', text: 'not registered', more: error }
+    ? {
+        ...lane,
+        style: 'good',
+        text: message('state.registered', 'registered with {node}', { node: (value as RegistrationLook).at }),
+      }
+    : { ...lane, style: 'bad', text: message('state.not-registered', 'not registered'), more: error }
 }
 
 function call({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by a call' } as const
-  if (error !== undefined) return { ...lane, style: 'bad', text: 'no call', more: error }
+  if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-call', 'no call'), more: error }
   const { status, through, to } = value as CallLook
   return {
     ...lane,
     style: status === 200 ? 'good' : 'bad',
-    text: status === 200 ? 'takes calls' : `answered ${status}`,
+    text:
+      status === 200
+        ? message('state.takes-calls', 'takes calls')
+        : message('state.answered', 'answered {status}', { status }),
     more: `through ${through} to ${to}`,
   }
 }
 
 function longCall({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by a long call' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no call', more: error }
+  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-call', 'no call'), more: error }
   const { state, by } = value as LongCallLook
   return state === 'over'
-    ? { ...lane, style: 'bad', text: 'the call is over', more: by ?? '' }
-    : { ...lane, style: 'good', text: 'the call goes on' }
+    ? { ...lane, style: 'bad', text: message('state.call-over', 'the call is over'), more: by ?? '' }
+    : { ...lane, style: 'good', text: message('state.call-goes', 'the call goes on') }
 }
 
 function said(alarms: string[], peers: Record<string, boolean>): Pick<Lane, 'style' | 'text' | 'more'> {
@@ -92,7 +101,12 @@ function said(alarms: string[], peers: Record<string, boolean>): Pick<Lane, 'sty
   const troubled = clusterAlarms(alarms).length > 0
   return {
     style: lost.length > 0 || troubled ? 'warning' : 'good',
-    text: lost.length > 0 ? `without ${lost.join(', ')}` : troubled ? 'with an alarm' : 'with all peers',
+    text:
+      lost.length > 0
+        ? message('state.without', 'without {peer}', { peer: lost.join(', ') })
+        : troubled
+          ? message('state.with-alarm', 'with an alarm')
+          : message('state.with-all-peers', 'with all peers'),
     more: alarms.length > 0 ? `alarms ${alarms.join(', ')}` : 'no alarm',
   }
 }

@@ -1,6 +1,7 @@
 // A cluster is restarted one peer after the other: whichever comes first, copying goes on from the primary.
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds } from '../../duration.ts'
+import { message } from '../../message.ts'
 import { restartEach } from './clustering.ts'
 import { expectFollowing } from './following.ts'
 import { expectLogged, logsFrom } from './logged.ts'
@@ -48,7 +49,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
             /Detail="Synchronisation completed successfully"/,
           ],
           {
-            what: 'each copy',
+            what: message('step.each-copy', 'each copy'),
             rows: [isPrimary ? 'EXP-54' : 'EXP-55'],
             within: `${2 * milliseconds(patience.copy)}ms`,
           },

@@ -1,5 +1,6 @@
 // A peer gets new software by its page, and reboots into it.
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import type { SoftwarePackage } from '../../target.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
@@ -11,7 +12,9 @@ import { systemUnit } from './system-unit.ts'
 export function upgrade(expressway: Expressway, node: ClusterNode, promised: Promised = {}): Promise<void> {
   const { story } = expressway
   return expectUpgraded(expressway, node, promised, async ({ file, version }) => {
-    await story.step(`upgrade ${node} to ${version}`, () => installByPage(expressway.pagesOf(node), file, story.signal))
+    await story.step(message('fault.upgrade-node-to-version', 'upgrade {node} to {version}', { node, version }), () =>
+      installByPage(expressway.pagesOf(node), file, story.signal),
+    )
     await expressway.comesBack(node)
   })
 }
@@ -39,7 +42,7 @@ async function expectUpgraded(
   await install({ file, version })
   // What its page shows leads nowhere any more.
   await expressway.pagesOf(node).close()
-  await story.expect(`the version of ${node}`, {
+  await story.expect(message('step.version', 'the version of {node}', { node }), {
     check: 'console-as-documented',
     expected: version,
     within: patience.whole,
@@ -50,7 +53,7 @@ async function expectUpgraded(
       return { value: found, satisfied: found === version, observed: found ?? 'none' }
     },
   })
-  await story.expect(`the own settings of ${node}`, {
+  await story.expect(message('step.own-settings', 'the own settings of {node}', { node }), {
     check: 'console-as-documented',
     expected: `those of before: ${pathsOf(before)}`,
     ...promised,

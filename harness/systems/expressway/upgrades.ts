@@ -1,6 +1,7 @@
 // Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing,
 // and say so by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import type { Upgrades } from '../scenario-context.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { expectToServe } from './endpoints-expected.ts'
@@ -55,8 +56,9 @@ export class PeerUpgrades implements Upgrades {
     const { cluster, story } = this.#expressway
     await expectGreen(this.#expressway, cluster.nodes)
     if (this.behind.length > 0)
-      await story.step('peers of two versions copy no configuration, and say so', () =>
-        this.#expressway.expectAlarms(this.behind, ['20008'], { besides: ['20012', '40055'] }),
+      await story.step(
+        message('step.peers-of-two-versions-copy-no', 'peers of two versions copy no configuration, and say so'),
+        () => this.#expressway.expectAlarms(this.behind, ['20008'], { besides: ['20012', '40055'] }),
       )
   }
 }

@@ -1,6 +1,7 @@
 // A subordinate is upgraded before the primary: the two have other system keys then, and nothing can be copied until one of
 // the document's remedies is applied.
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import { repaired } from './bounds.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { ownAlarms, type Expressway } from './expectations.ts'
@@ -40,7 +41,7 @@ export function wrongOrder(id: `expressway/${string}`, { title, row, remedy }: W
       story.stage('observe')
       await expressway.expectAlarms(peer, ['20011', '40055'], { besides: ['20012'], rows: ['EXP-59', row] })
       await expressway.expectAlarms(primary, [], { by: ownAlarms, rows: [row] })
-      await story.expect(`what the alarm of ${peer} asks for`, {
+      await story.expect(message('step.what-alarm-asks', 'what the alarm of {node} asks for', { node: peer }), {
         check: 'console-as-documented',
         expected: 'a manual synchronization',
         rows: ['EXP-59'],

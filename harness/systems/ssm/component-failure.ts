@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
+import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { Bound } from '../../scenario.ts'
 import { atLeast, convergence, writeOutage } from './bounds.ts'
@@ -101,7 +102,10 @@ export function componentFailure(
         await using loss = await cluster.inject(fault(first))
         story.stage('observe')
         const left = atLeast(lasts, cluster.target.bounds.outageMs ?? 0)
-        await story.step(`the cluster is left to itself for ${left}`, () => loss.hold(left, story.signal))
+        await story.step(
+          message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: left }),
+          () => loss.hold(left, story.signal),
+        )
         // Whether it is mended in place or moved is the product's affair.
         await ssm.expectVipServedByOneOf([first, second], { within: ssm.patience.atOnce })
         await ssm.expectAcknowledged('accounts are acknowledged while it lasts', { within: ssm.patience.service })

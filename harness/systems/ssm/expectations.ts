@@ -2,6 +2,7 @@
 // can write down.
 import { NoPage, type Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
+import { message, nested } from '../../message.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { Duration } from '../../duration.ts'
 import { say, shows, type Partially } from '../../matching.ts'
@@ -154,7 +155,10 @@ export class Ssm {
   /** Whether its link may go down; where not, the history says why that is left out. */
   async comesBackFromLinkDown(node: ClusterNode): Promise<boolean> {
     const why = await brokenByLinkDown(node.name, { access: this.cluster.access, signal: this.story.signal })
-    if (why !== undefined) await this.story.step(`the link stays up: ${why}`, () => Promise.resolve())
+    if (why !== undefined)
+      await this.story.step(message('step.link-stays-up', 'the link stays up: {why}', { why: nested(why) }), () =>
+        Promise.resolve(),
+      )
     return why === undefined
   }
 
@@ -181,15 +185,21 @@ export class Ssm {
     const account = withOwnVirtualAccount(wanted)
     this.#willMake(account.name)
     this.#virtualAccounts.set(account.name, account.virtualAccount)
-    await this.story.step(`create and activate ${account.name} on the active server`, () =>
-      this.gui.createAccount(account, this.story.signal),
+    await this.story.step(
+      message('step.create-and-activate-on-active-server', 'create and activate {account} on the active server', {
+        account: account.name,
+      }),
+      () => this.gui.createAccount(account, this.story.signal),
     )
   }
 
   /** By the GUI, on the active server. */
   async deleteAccount(name: string): Promise<void> {
     if (!this.mayMakeAccounts) return
-    await this.story.step(`delete ${name} on the active server`, () => this.gui.deleteAccount(name, this.story.signal))
+    await this.story.step(
+      message('step.delete-on-active-server', 'delete {account} on the active server', { account: name }),
+      () => this.gui.deleteAccount(name, this.story.signal),
+    )
   }
 
   /** A console command that is no fault, since nothing undoes it, with the answer to its question; what was printed. */
@@ -224,7 +234,10 @@ export class Ssm {
     await this.story.expect(`${saidOf(node, entered)}, prints what the document shows`, {
       check: 'console-as-documented',
       expected: destroyed
-        ? 'the warning, the question, and each step of the teardown in its order'
+        ? message(
+            'reason.warning-question-and-each-step',
+            'the warning, the question, and each step of the teardown in its order',
+          )
         : 'the warning and the question, and nothing else',
       rows,
       look: async () => shows(parseHaTeardown(transcript), { destroyed }),
@@ -234,16 +247,19 @@ export class Ssm {
 
   /** A newly installed machine in the place of that server. */
   async reinstall(node: ClusterNode): Promise<void> {
-    await this.story.step(`a newly installed server in the place of ${node}`, async () => {
-      const power = this.cluster.access.power(node.name)
-      if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
-      await power.reinstall(this.story.signal)
-    })
+    await this.story.step(
+      message('step.newly-installed-server-in-place', 'a newly installed server in the place of {node}', { node }),
+      async () => {
+        const power = this.cluster.access.power(node.name)
+        if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
+        await power.reinstall(this.story.signal)
+      },
+    )
   }
 
   /** What TAB offers on the console after that text: just that, in any order. */
   async expectCompletions(node: ClusterNode, text: string, promised: string[], wait: Promised = {}): Promise<void> {
-    await this.story.expect(`TAB after ${text} on ${node}`, {
+    await this.story.expect(message('step.tab-after', 'TAB after {text} on {node}', { text, node }), {
       check: 'console-as-documented',
       expected: promised.toSorted().join(' '),
       ...wait,
@@ -282,10 +298,12 @@ export class Ssm {
   }
 
   async #expectHealth(check: 'cluster-converges' | 'console-as-documented', wait: Promised): Promise<void> {
-    await this.story.expect('the cluster is steady', {
+    await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
       check,
-      expected:
+      expected: message(
+        'reason.one-master-and-its-streaming-slave',
         'one master and its streaming slave on the consoles, nothing under way, Normal on the page, and the VIP served by the master',
+      ),
       every: '500ms',
       ...wait,
       look: signal => health(this.cluster, this.console, this.gui, signal),
@@ -324,7 +342,7 @@ export class Ssm {
     await expectAcknowledged(this, {
       title,
       thing: 'account',
-      list: 'the list of accounts at the VIP',
+      list: message('step.list-of-accounts-at-vip', 'the list of accounts at the VIP'),
       lossCheck: 'no-acknowledged-account-lost',
       within,
       rows,
@@ -335,46 +353,51 @@ export class Ssm {
   /** Whoever acknowledges also shows: page after page, not one in between fails. */
   async #expectEveryPage(): Promise<void> {
     const wanted = Array.from({ length: rounds }, () => windows).flat()
-    await this.story.expect(`${wanted.length} pages in a row at the VIP`, {
-      check: 'gui-as-documented',
-      expected: `${windows.map(nameOf).join(', ')}: each time`,
-      look: async signal => {
-        const missing: string[] = []
-        const read = ({ way, shows }: (typeof windows)[number]): Promise<true> =>
-          this.gui.read(way, (seen, words) => shows.some(word => seen.shows(anyOf(words[word]))) || undefined, signal)
-        for (const window of wanted)
-          await read(window)
-            .catch((error: unknown) => {
-              // A busy host makes healthy pages late: one that comes the next time was not missing.
-              if (error instanceof NoPage && isLate(error)) return read(window)
-              throw error
-            })
-            .catch((error: unknown) => {
-              if (!(error instanceof NoPage)) throw error
-              missing.push(`${nameOf(window)}: ${error.message}`)
-            })
-        return {
-          value: missing,
-          satisfied: missing.length === 0,
-          observed:
-            missing.length === 0
-              ? `all ${wanted.length}`
-              : `${missing.length} of ${wanted.length} did not come: ${missing.join('; ')}`,
-        }
+    await this.story.expect(
+      message('step.pages-in-row-at-vip', '{number} pages in a row at the VIP', { number: wanted.length }),
+      {
+        check: 'gui-as-documented',
+        expected: `${windows.map(nameOf).join(', ')}: each time`,
+        look: async signal => {
+          const missing: string[] = []
+          const read = ({ way, shows }: (typeof windows)[number]): Promise<true> =>
+            this.gui.read(way, (seen, words) => shows.some(word => seen.shows(anyOf(words[word]))) || undefined, signal)
+          for (const window of wanted)
+            await read(window)
+              .catch((error: unknown) => {
+                // A busy host makes healthy pages late: one that comes the next time was not missing.
+                if (error instanceof NoPage && isLate(error)) return read(window)
+                throw error
+              })
+              .catch((error: unknown) => {
+                if (!(error instanceof NoPage)) throw error
+                missing.push(`${nameOf(window)}: ${error.message}`)
+              })
+          return {
+            value: missing,
+            satisfied: missing.length === 0,
+            observed:
+              missing.length === 0
+                ? message('reason.all-of-them', 'all {number}', { number: wanted.length })
+                : `${missing.length} of ${wanted.length} did not come: ${missing.join('; ')}`,
+          }
+        },
       },
-    })
+    )
   }
 
   /** Somebody logs in beside everybody else, and out again; what is left are cookies that are good for nothing. */
   async logInAndOut(): Promise<Cookies> {
-    return this.story.step('a person logs in and out', () => this.gui.logInAndOut(this.story.signal))
+    return this.story.step(message('step.person-logs-in-and-out', 'a person logs in and out'), () =>
+      this.gui.logInAndOut(this.story.signal),
+    )
   }
 
   /** Who has logged out stays out, whichever server is asked with the old cookies. */
   async expectLoggedOut(cookies: Cookies): Promise<void> {
-    await this.story.expect('a session that was ended', {
+    await this.story.expect(message('step.session-that-was-ended', 'a session that was ended'), {
       check: 'gui-as-documented',
-      expected: 'no page with its cookies, but the log-in',
+      expected: message('reason.no-page-with-its-cookies-but', 'no page with its cookies, but the log-in'),
       look: async signal => {
         const asked = await this.gui.asksToLogIn(cookies, signal)
         return { value: asked, satisfied: asked, observed: asked ? 'the log-in' : 'the workspace' }
@@ -383,7 +406,7 @@ export class Ssm {
   }
 
   async expectNoStrangers(): Promise<void> {
-    await this.story.expect('a log-in by a name that nobody has', {
+    await this.story.expect(message('step.log-in-by-name-that-nobody', 'a log-in by a name that nobody has'), {
       check: 'gui-as-documented',
       expected: 'the log-in again',
       within: this.patience.view,
@@ -397,12 +420,14 @@ export class Ssm {
   /** What the tab Event Logs of High Availability has told so far, newest first. */
   async events(): Promise<string[]> {
     if (this.cluster.target.unwatched?.['event-log'] !== undefined) return []
-    return this.story.step('read the Event Logs', () => this.gui.read(eventLogs, readEvents, this.story.signal))
+    return this.story.step(message('step.read-event-logs', 'read the Event Logs'), () =>
+      this.gui.read(eventLogs, readEvents, this.story.signal),
+    )
   }
 
   /** What the Event Logs told before is told still. */
   async expectEvents(before: string[]): Promise<void> {
-    await this.story.expect('Event Logs at the VIP', {
+    await this.story.expect(message('step.event-logs-at-vip', 'Event Logs at the VIP'), {
       check: 'gui-as-documented',
       needs: ['event-log'],
       expected: `the ${before.length} latest events of before, the last of them: ${before[0] ?? 'there was none'}`,
@@ -456,7 +481,7 @@ export class Ssm {
    * else could tell. Needs SQL.
    */
   async expectTakesWrites(node: ClusterNode): Promise<void> {
-    await this.story.expect(`the database of ${node} takes writes`, {
+    await this.story.expect(message('step.database-takes-writes', 'the database of {node} takes writes', { node }), {
       check: 'writes-stall-shorter-than-bound',
       expected: 'a running database that commits',
       look: async signal => {
@@ -479,17 +504,20 @@ export class Ssm {
     promised: RegExp,
     rows: string[],
   ): Promise<void> {
-    await this.story.expect(`${command} on ${node} prints what is expected`, {
-      check: 'console-as-documented',
-      expected: String(promised),
-      rows,
-      look: async () => ({
-        value: transcript,
-        satisfied: promised.test(transcript),
-        observed: JSON.stringify(transcript),
-      }),
-      evidence: async () => [this.story.keepText(`${command} on ${node}`, transcript)],
-    })
+    await this.story.expect(
+      message('step.prints-what-expected', '{command} on {node} prints what is expected', { command, node }),
+      {
+        check: 'console-as-documented',
+        expected: String(promised),
+        rows,
+        look: async () => ({
+          value: transcript,
+          satisfied: promised.test(transcript),
+          observed: JSON.stringify(transcript),
+        }),
+        evidence: async () => [this.story.keepText(`${command} on ${node}`, transcript)],
+      },
+    )
   }
 
   /** The High Availability Status page at the VIP shows that. */
@@ -499,7 +527,7 @@ export class Ssm {
     const parts = Object.entries(whole).map(([part, value]) => ({ part, value, reading: readingOf[part] ?? 'ha-page' }))
     const watched = parts.filter(({ reading }) => unwatched[reading] === undefined)
     const promised: Partially<HaPage> = Object.fromEntries(watched.map(({ part, value }) => [part, value]))
-    return this.story.expect('High Availability Status at the VIP', {
+    return this.story.expect(message('step.high-availability-status-at-vip', 'High Availability Status at the VIP'), {
       check: 'gui-as-documented',
       needs: (watched.length > 0 ? watched : parts).map(({ reading }) => reading),
       expected: say(promised),
@@ -511,9 +539,12 @@ export class Ssm {
 
   /** Somebody whom the product does not know is let in: a session from before a failover says nothing of that. */
   async expectLogIn(wait: Promised = {}): Promise<void> {
-    await this.story.expect('a person logs in at the VIP', {
+    await this.story.expect(message('step.person-logs-in-at-vip', 'a person logs in at the VIP'), {
       check: 'gui-as-documented',
-      expected: 'the admin workspace with its tile High Availability Status, after the log-in page',
+      expected: message(
+        'reason.admin-workspace-with-its-tile-high',
+        'the admin workspace with its tile High Availability Status, after the log-in page',
+      ),
       ...wait,
       look: async signal => {
         const { title, tiles } = await this.gui.logInAnew(signal)
@@ -573,7 +604,7 @@ export class Ssm {
   /** The web application answers at the VIP, and it is one of those servers'. */
   async expectVipServedByOneOf(nodes: ClusterNode[], wait: Promised): Promise<void> {
     const names = nodes.map(({ name }) => name).join(' or ')
-    await this.story.expect(`the VIP is served by ${names}`, {
+    await this.story.expect(message('step.vip-served', 'the VIP is served by {nodes}', { nodes: nested(names) }), {
       check: 'gui-as-documented',
       expected: `https://${this.cluster.vip} answered by ${names}`,
       ...wait,
@@ -586,13 +617,13 @@ export class Ssm {
 
   /** Nobody answers at the VIP, and that is what the check promises. */
   async expectVipUnserved(check: 'nothing-stale-promoted' | 'gui-as-documented', wait: Promised): Promise<void> {
-    await this.#expectSilence('nobody serves the VIP', this.cluster.vip, check, wait)
+    await this.#expectSilence(message('step.nobody-serves-vip', 'nobody serves the VIP'), this.cluster.vip, check, wait)
   }
 
   /** No web application on the node's own address: a standby serves none, healthy or not. */
   async expectNoGui(node: ClusterNode, wait: Promised = {}): Promise<void> {
     await this.#expectSilence(
-      `${node} serves no GUI on its own address`,
+      message('step.serves-no-gui-on-its-own', '{node} serves no GUI on its own address', { node }),
       node.address('public'),
       'standby-serves-no-gui',
       wait,

@@ -1,4 +1,5 @@
 // How SSM On-Prem is judged in a scenario for any cluster: one server serves, and the other one stands by.
+import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, losesThePrimary, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
@@ -101,7 +102,9 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
           primary: () => ssm.active(),
           async expectServed(by) {
             await ssm.expectVipServedByOneOf([...by], { within: patience.takeover })
-            await ssm.expectAcknowledged('accounts are acknowledged', { within: patience.service })
+            await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {
+              within: patience.service,
+            })
           },
           expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: patience.alone }),
           async expectHealthy() {

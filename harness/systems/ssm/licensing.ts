@@ -1,6 +1,7 @@
 // What SSM On-Prem promises of accounts at Cisco Software Central, certificates, products and licences, as expectations
 // that a scenario can write down: here of licences, and of the others as it inherits them.
 import { say, shows, type Partially } from '../../matching.ts'
+import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import type { SsmGui } from './gui.ts'
 import { Products } from './licensing/products.ts'
@@ -78,40 +79,43 @@ export class Licensing extends Products {
     { on = this.parts.target.nodes, ...wait }: Promised & { on?: { name: string }[] } = {},
   ): Promise<void> {
     const promised = usageOf(products)
-    await this.parts.story.expect('licences add up, and are the same on page, REST and in the databases', {
-      check: 'licences-add-up',
-      expected: say(promised),
-      every: '500ms',
-      ...wait,
-      look: async signal => {
-        const seen = await this.#everywhere(account, on, signal)
-        const wrong = seen.filter(
-          ({ inUse }) =>
-            !shows(sorted(inUse), sorted(promised)).satisfied ||
-            Object.keys(inUse).length !== Object.keys(promised).length,
-        )
-        return {
-          value: seen,
-          satisfied: wrong.length === 0,
-          observed:
-            wrong.length === 0
-              ? `${seen.map(({ by }) => by).join(', ')}: ${say(promised)}`
-              : wrong.map(({ by, inUse }) => `${by}: ${say(sorted(inUse))}`).join('; '),
-        }
+    await this.parts.story.expect(
+      message('step.licences-add-up-and-same', 'licences add up, and are the same on page, REST and in the databases'),
+      {
+        check: 'licences-add-up',
+        expected: say(promised),
+        every: '500ms',
+        ...wait,
+        look: async signal => {
+          const seen = await this.#everywhere(account, on, signal)
+          const wrong = seen.filter(
+            ({ inUse }) =>
+              !shows(sorted(inUse), sorted(promised)).satisfied ||
+              Object.keys(inUse).length !== Object.keys(promised).length,
+          )
+          return {
+            value: seen,
+            satisfied: wrong.length === 0,
+            observed:
+              wrong.length === 0
+                ? `${seen.map(({ by }) => by).join(', ')}: ${say(promised)}`
+                : wrong.map(({ by, inUse }) => `${by}: ${say(sorted(inUse))}`).join('; '),
+          }
+        },
       },
-    })
+    )
   }
 
-  async expectAlert(account: string, message: string, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect(`REST tells the alert ${message}`, {
+  async expectAlert(account: string, text: string, wait: Promised = {}): Promise<void> {
+    await this.parts.story.expect(message('step.rest-reports-alert', 'REST tells the alert {alert}', { alert: text }), {
       check,
-      expected: `Major: ${message}`,
+      expected: `Major: ${text}`,
       ...wait,
       look: async signal => {
         const alerts = await this.parts.rest.alerts(await this.#apiClient(), account, signal)
         return {
           value: alerts,
-          satisfied: alerts.some(alert => alert.severity === 'Major' && alert.message === message),
+          satisfied: alerts.some(alert => alert.severity === 'Major' && alert.message === text),
           observed: alerts.map(alert => `${alert.severity}: ${alert.message}`).join(', ') || 'none',
         }
       },

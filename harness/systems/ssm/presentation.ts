@@ -1,5 +1,6 @@
 // How SSM On-Prem reads in reports and in the live view.
 import type { SampleEvent } from '../../history.ts'
+import { message } from '../../message.ts'
 import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './doors.ts'
 import { accounts, registrations } from './writes.ts'
@@ -37,7 +38,8 @@ function flight({ node = '', value, error }: SampleEvent): Lane {
 
 function sql({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by SQL' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no database', more: error }
+  if (error !== undefined)
+    return { ...lane, style: 'down', text: message('state.no-database', 'no database'), more: error }
   const { inRecovery, senders, receiver, timeline } = value as {
     inRecovery: boolean
     senders?: { clientAddr: string; state: string }[]
@@ -55,8 +57,8 @@ function sql({ node = '', value, error }: SampleEvent): Lane {
 }
 
 function gui({ value, error }: SampleEvent): Lane {
-  const lane = { about: 'cluster', name: 'page', by: '' } as const
-  if (error !== undefined) return { ...lane, style: 'bad', text: 'no page', more: error }
+  const lane = { about: 'cluster', name: message('state.page', 'page'), by: '' } as const
+  if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-page', 'no page'), more: error }
   const { cluster, heartbeat } = value as { cluster: string; heartbeat?: string }
   return { ...lane, style: cluster === 'Normal' ? 'good' : 'warning', text: cluster, more: heartbeat }
 }

@@ -2,6 +2,7 @@
 // acknowledged meanwhile.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
+import { message } from '../../message.ts'
 import { writeStall } from './bounds.ts'
 import { cutOffPage, masterAlone, masterOf, normalPage } from './shown.ts'
 import { cardTaken } from './expected-lines.ts'
@@ -76,7 +77,10 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
       await ssm.expectVipServedBy(active, { within: ssm.patience.rejoin })
       if (!backAlone) await cut.heal()
       story.stage('settle')
-      await ssm.expectAcknowledged('accounts are acknowledged once more', { within: ssm.patience.rejoin })
+      await ssm.expectAcknowledged(
+        message('step.accounts-acknowledged-once-more', 'accounts are acknowledged once more'),
+        { within: ssm.patience.rejoin },
+      )
       await ssm.expectFollows(standby, active)
       await ssm.expectNoGui(standby, { for: '5s' })
     },

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import { recoveryWatch } from './bounds.ts'
 import { ssmTargetSchema } from './target-schema.ts'
 import { mayMakeAccounts, portOf, type SsmTarget } from './target.ts'
@@ -194,7 +195,10 @@ class RehearsedSsm extends Ssm {
   }
 
   override async reinstall(node: ClusterNode): Promise<void> {
-    await this.story.step(`a newly installed server in the place of ${node}`, nothing)
+    await this.story.step(
+      message('step.newly-installed-server-in-place', 'a newly installed server in the place of {node}', { node }),
+      nothing,
+    )
   }
 
   override async forgetsFailures(): Promise<boolean> {
@@ -206,11 +210,11 @@ class RehearsedSsm extends Ssm {
   }
 
   override async logInAndOut(): Promise<Cookies> {
-    return this.story.step('a person logs in and out', async () => [])
+    return this.story.step(message('step.person-logs-in-and-out', 'a person logs in and out'), async () => [])
   }
 
   override async events(): Promise<string[]> {
-    return this.story.step('read the Event Logs', async () => [])
+    return this.story.step(message('step.read-event-logs', 'read the Event Logs'), async () => [])
   }
 
   override active(): Promise<ClusterNode> {

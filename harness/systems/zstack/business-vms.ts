@@ -2,6 +2,7 @@
 // API as second witness.
 import { quote } from '../../access.ts'
 import { patient } from '../../access/exchange.ts'
+import { listed, message, nested } from '../../message.ts'
 import { movingMs } from './api.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../duration.ts'
@@ -29,7 +30,7 @@ interface OfEachLevel {
 export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
   const { api, cluster, story } = zstack
   const look = platformOf(cluster.target, api)
-  const found = await story.expect<Partial<OfEachLevel>>('business VMs', {
+  const found = await story.expect<Partial<OfEachLevel>>(message('step.business-vms', 'business VMs'), {
     check: byLevel,
     expected: 'one of the level NeverStop, which runs, and one of the level None, each with a name of its own',
     within: foundWithin,
@@ -46,7 +47,13 @@ export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
     },
   })
   const unknown = (level: string): BusinessVm => {
-    return { uuid: '', name: `the VM of the level ${level}`, level, state: '', node: null }
+    return {
+      uuid: '',
+      name: message('step.vm-of-level-level', 'the VM of the level {level}', { level }),
+      level,
+      state: '',
+      node: null,
+    }
   }
   const { neverStop = unknown('NeverStop'), none = unknown('None') } = found ?? {}
   // It may have been stopped before, and the platform does not start it.
@@ -98,7 +105,7 @@ export function expectVm(
 /** The platform's word is not enough: one that died unnoticed still runs by it. */
 export async function expectProcess({ api, cluster, story, patience }: Zstack, vm: BusinessVm): Promise<void> {
   const look = platformOf(cluster.target, api)
-  await story.expect(`the process of ${vm.name}`, {
+  await story.expect(message('step.process', 'the process of {vm}', { vm: nested(vm.name) }), {
     check: byLevel,
     expected: 'it is on the host that the platform names',
     within: patience.restarted,
@@ -121,7 +128,10 @@ export async function expectGoOn(
   vms: readonly BusinessVm[],
   meanwhile: () => Promise<void>,
 ): Promise<void> {
-  const title = `the processes of ${vms.map(({ name }) => name).join(' and ')} on ${host}`
+  const title = message('step.processes', 'the processes of {vms} on {node}', {
+    vms: listed(vms),
+    node: host,
+  })
   const look = async (signal: AbortSignal): Promise<string> => {
     const uuids = vms.map(({ uuid }) => withDashes(uuid)).join('|')
     const { stdout } = await cluster.access.root(host.name).run(`pgrep -f '[-]uuid (${uuids})'`, { signal })
@@ -150,23 +160,28 @@ export async function expectGoOn(
 
 /** What the platform acknowledges as a VM's level is that from then on; in the end it has none again. */
 export async function expectLevelTaken({ api, story }: Zstack, { uuid, name }: BusinessVm): Promise<void> {
-  await story.expect(`the level of ${name} is set to NeverStop, and taken away again`, {
-    check: byLevel,
-    expected: 'NeverStop, then None',
-    acts: true,
-    look: async signal => {
-      const path = `/vm-instances/${uuid}/ha-levels`
-      const found: string[] = []
-      try {
-        await api.change('POST', path, { params: { level: 'NeverStop' } }, patient)
+  await story.expect(
+    message('step.level-set-to-neverstop-and-taken', 'the level of {vm} is set to NeverStop, and taken away again', {
+      vm: nested(name),
+    }),
+    {
+      check: byLevel,
+      expected: 'NeverStop, then None',
+      acts: true,
+      look: async signal => {
+        const path = `/vm-instances/${uuid}/ha-levels`
+        const found: string[] = []
+        try {
+          await api.change('POST', path, { params: { level: 'NeverStop' } }, patient)
+          found.push(await api.levelOf(uuid, patient, signal))
+        } finally {
+          await api.change('DELETE', path, undefined, patient)
+        }
         found.push(await api.levelOf(uuid, patient, signal))
-      } finally {
-        await api.change('DELETE', path, undefined, patient)
-      }
-      found.push(await api.levelOf(uuid, patient, signal))
-      return { value: found, satisfied: found.join() === 'NeverStop,None', observed: found.join(', then ') }
+        return { value: found, satisfied: found.join() === 'NeverStop,None', observed: found.join(', then ') }
+      },
     },
-  })
+  )
 }
 
 /** As QEMU is told it. */
@@ -176,23 +191,26 @@ export function withDashes(uuid: string): string {
 
 /** An administrator who logs in to the web UI finds the storages that the platform was set up with. */
 export async function expectStorages({ gui, story, patience }: Zstack, { rows }: { rows: string[] }): Promise<void> {
-  await story.expect('image server and primary storage in the web UI', {
-    check: 'gui-as-documented',
-    needs: [storagesPageRead],
-    rows,
-    expected: 'both are connected',
-    within: patience.shown,
-    every: '1s',
-    look: async signal => {
-      const found = await storagesIn(gui, signal)
-      return {
-        value: found,
-        satisfied:
-          found.length > 1 && found.every(({ ready }) => wordIn(statusesIn(gui.wording), ready) === 'Connected'),
-        observed: found.map(({ url, ready }) => `${url} ${ready}`).join(', '),
-      }
+  await story.expect(
+    message('step.image-server-and-primary-storage', 'image server and primary storage in the web UI'),
+    {
+      check: 'gui-as-documented',
+      needs: [storagesPageRead],
+      rows,
+      expected: 'both are connected',
+      within: patience.shown,
+      every: '1s',
+      look: async signal => {
+        const found = await storagesIn(gui, signal)
+        return {
+          value: found,
+          satisfied:
+            found.length > 1 && found.every(({ ready }) => wordIn(statusesIn(gui.wording), ready) === 'Connected'),
+          observed: found.map(({ url, ready }) => `${url} ${ready}`).join(', '),
+        }
+      },
     },
-  })
+  )
 }
 
 /** Both are folders of the server that the nodes have the management VM's image from, as the manual sets them up. */
@@ -201,26 +219,29 @@ export async function expectStoragesShared(
   { ImageFolder }: ClusterConfiguration,
   { rows }: { rows: string[] },
 ): Promise<void> {
-  await story.expect('the URLs of image server and primary storage in the web UI', {
-    check: 'gui-as-documented',
-    needs: [storagesPageRead, 'manual-setup'],
-    rows,
-    expected: 'both are on the shared file system',
-    within: patience.shown,
-    every: '1s',
-    async look(signal) {
-      const { stdout } = await cluster.access
-        .console(cluster.nodes[0]?.name ?? '')
-        .run(`findmnt -n -o SOURCE --target ${quote(String(ImageFolder))}`, { signal, timeoutMs: 20_000 })
-      const server = /^(\S+):\//.exec(stdout)?.[1]
-      const found = (await storagesIn(gui, signal)).map(({ url }) => url)
-      return {
-        value: found,
-        satisfied: server !== undefined && found.length > 1 && found.every(url => url.startsWith(`${server}:/`)),
-        observed: `${found.join(', ')}; the image is on ${stdout.trim()}`,
-      }
+  await story.expect(
+    message('step.urls-of-image-server-and-primary', 'the URLs of image server and primary storage in the web UI'),
+    {
+      check: 'gui-as-documented',
+      needs: [storagesPageRead, 'manual-setup'],
+      rows,
+      expected: 'both are on the shared file system',
+      within: patience.shown,
+      every: '1s',
+      async look(signal) {
+        const { stdout } = await cluster.access
+          .console(cluster.nodes[0]?.name ?? '')
+          .run(`findmnt -n -o SOURCE --target ${quote(String(ImageFolder))}`, { signal, timeoutMs: 20_000 })
+        const server = /^(\S+):\//.exec(stdout)?.[1]
+        const found = (await storagesIn(gui, signal)).map(({ url }) => url)
+        return {
+          value: found,
+          satisfied: server !== undefined && found.length > 1 && found.every(url => url.startsWith(`${server}:/`)),
+          observed: `${found.join(', ')}; the image is on ${stdout.trim()}`,
+        }
+      },
     },
-  })
+  )
 }
 
 /** Moves it there while it runs, where it is not yet. */
@@ -228,9 +249,9 @@ async function bringTo(zstack: Zstack, { uuid, name }: BusinessVm, node: Cluster
   const { api, cluster, story } = zstack
   const look = async (signal: AbortSignal) =>
     (await platformOf(cluster.target, api)(signal)).vms.find(vm => vm.uuid === uuid)
-  await story.expect(`${name} is moved to ${node}`, {
+  await story.expect(message('step.moved', '{vm} is moved to {node}', { vm: nested(name), node }), {
     check: byLevel,
-    expected: `it runs on ${node}`,
+    expected: message('reason.it-runs-on-node', 'it runs on {node}', { node }),
     acts: true,
     look: async signal => {
       if ((await look(signal))?.node !== node.name) {
@@ -264,7 +285,7 @@ export function expectRunsWithout(
 ): Promise<void> {
   return expectPlatform(
     zstack,
-    `${name} runs on another host`,
+    message('step.runs-on-another-host', '{vm} runs on another host', { vm: nested(name) }),
     { vms: { [name]: { state: 'Running', node: new RegExp(`^(?!${lost}$)`) } } },
     { within: zstack.patience.restarted, rows },
   )
@@ -297,7 +318,7 @@ export async function setHostsByHand(
   await zstack.expectHosts(promised, { within: patience.hosts, rows })
   await expectPlatform(
     zstack,
-    'the hosts by the API',
+    message('step.hosts-by-api', 'the hosts by the API'),
     { hosts: promised },
     { check: 'gui-as-documented', within: zstack.patience.shown, rows },
   )
@@ -311,7 +332,7 @@ export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows 
   })
   await expectPlatform(
     zstack,
-    'the HA switch by the API',
+    message('step.ha-switch-by-api', 'the HA switch by the API'),
     { haEnabled: wanted },
     { check: 'gui-as-documented', within: zstack.patience.shown, rows },
   )
@@ -319,26 +340,34 @@ export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows 
 
 /** With no host in use there is none to start it on: the platform says no, and leaves it as it is. */
 export async function expectStartRefused({ api, story }: Zstack, { uuid, name }: BusinessVm): Promise<void> {
-  await story.expect(`${name} is to be started while no host is in use`, {
-    check: byLevel,
-    expected: 'the platform refuses',
-    acts: true,
-    look: async () => {
-      const path = `/vm-instances/${uuid}/actions`
-      const outcome = await api.change('PUT', path, { startVmInstance: {} }, patient)
-      const done = outcome.state === 'done'
-      return { value: outcome, satisfied: !done, observed: done ? 'it starts the VM' : outcome.why }
+  await story.expect(
+    message('step.to-be-started-while-no-host', '{vm} is to be started while no host is in use', { vm: nested(name) }),
+    {
+      check: byLevel,
+      expected: 'the platform refuses',
+      acts: true,
+      look: async () => {
+        const path = `/vm-instances/${uuid}/actions`
+        const outcome = await api.change('PUT', path, { startVmInstance: {} }, patient)
+        const done = outcome.state === 'done'
+        return { value: outcome, satisfied: !done, observed: done ? 'it starts the VM' : outcome.why }
+      },
     },
-  })
+  )
 }
 
 /** In the web UI, on the page of business VMs; then the platform says that it runs. */
 export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: Promised = {}): Promise<void> {
-  await act(zstack, `${vm.name} is started by hand in the web UI`, vmsPageRead, {
-    action: { name: startVmAction, on: vm.uuid },
-    onPage: signal => startVm(zstack.gui, vm.name, signal),
-    byApi: async () => [[`/vm-instances/${vm.uuid}`, { startVmInstance: {} }]],
-  })
+  await act(
+    zstack,
+    message('step.started-by-hand-in-web-ui', '{vm} is started by hand in the web UI', { vm: nested(vm.name) }),
+    vmsPageRead,
+    {
+      action: { name: startVmAction, on: vm.uuid },
+      onPage: signal => startVm(zstack.gui, vm.name, signal),
+      byApi: async () => [[`/vm-instances/${vm.uuid}`, { startVmInstance: {} }]],
+    },
+  )
   await expectVm(zstack, vm, 'runs', { within: zstack.patience.shown, rows })
 }
 

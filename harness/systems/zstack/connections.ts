@@ -1,5 +1,6 @@
 // Whether the nodes reach each other, each asked as its administrator would: ping, and a connection to consul's port.
 import { quote } from '../../access.ts'
+import { message } from '../../message.ts'
 import { storageNetwork } from './networks.ts'
 import type { Zstack } from './expectations.ts'
 
@@ -26,26 +27,31 @@ export async function expectPeersReached({ cluster, story }: Zstack): Promise<vo
       const missed = (stdout + stderr).trim()
       return { value: missed, satisfied: missed === '', observed: missed || 'all of them' }
     }
-    await story.expect(`whom ${node} reaches`, {
+    await story.expect(message('step.whom-reaches', 'whom {node} reaches', { node }), {
       check: 'console-as-documented',
       expected: `an answer from ${addresses.join(', ')}, unfragmented`,
       rows: ['ZST-05', 'ZST-07'],
       look: signal =>
         asked([`command -v ping >/dev/null || exit ${withoutPing}`, ...addresses.map(ping)].join('\n'), signal),
     })
-    await story.expect(`the size of frames between ${node} and the storage network`, {
-      check: 'console-as-documented',
-      // Nobody can tell from here what the switches of another cluster can.
-      needs: ['manual-setup'],
-      expected: `${jumboBytes} bytes`,
-      rows: ['ZST-07'],
-      async look(signal) {
-        const size = `cat /sys/class/net/${cardTo(others[0]?.addresses[storageNetwork] ?? '')}/mtu`
-        const { stdout } = await cluster.access.root(node.name).run(size, { signal, timeoutMs: 20_000 })
-        return { value: stdout, satisfied: Number(stdout) === jumboBytes, observed: `${stdout.trim()} bytes` }
+    await story.expect(
+      message('step.size-of-frames-between-and-storage', 'the size of frames between {node} and the storage network', {
+        node,
+      }),
+      {
+        check: 'console-as-documented',
+        // Nobody can tell from here what the switches of another cluster can.
+        needs: ['manual-setup'],
+        expected: `${jumboBytes} bytes`,
+        rows: ['ZST-07'],
+        async look(signal) {
+          const size = `cat /sys/class/net/${cardTo(others[0]?.addresses[storageNetwork] ?? '')}/mtu`
+          const { stdout } = await cluster.access.root(node.name).run(size, { signal, timeoutMs: 20_000 })
+          return { value: stdout, satisfied: Number(stdout) === jumboBytes, observed: `${stdout.trim()} bytes` }
+        },
       },
-    })
-    await story.expect(`with whose consul ${node} is connected`, {
+    )
+    await story.expect(message('step.with-whose-consul-connected', 'with whose consul {node} is connected', { node }), {
       check: 'console-as-documented',
       expected: `ports ${consulPorts.join(' and ')} of each other node, of which the first is in use`,
       rows: ['ZST-02'],

@@ -1,6 +1,7 @@
 // What clients have deleted stays deleted, whoever runs the management VM then: its image has to tell of that as well.
 import { AccessError } from '../../access.ts'
 import { patient } from '../../access/exchange.ts'
+import { message } from '../../message.ts'
 import type { Zstack } from './expectations.ts'
 
 const check = 'no-acknowledged-zone-lost'
@@ -8,7 +9,7 @@ const check = 'no-acknowledged-zone-lost'
 /** Makes a zone and deletes it again; its name. */
 export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<string> {
   const name = newZone('deleted')
-  await story.expect(`${name} is made and deleted`, {
+  await story.expect(message('step.made-and-deleted', '{zone} is made and deleted', { zone: name }), {
     check,
     expected: 'both are acknowledged',
     acts: true,
@@ -32,7 +33,7 @@ export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<st
 
 /** Expects a deleted zone to stay deleted. */
 export async function expectStillDeleted({ api, story }: Zstack, name: string): Promise<void> {
-  await story.expect(`${name}, which was deleted`, {
+  await story.expect(message('step.which-was-deleted', '{zone}, which was deleted', { zone: name }), {
     check,
     expected: 'it is not listed',
     look: async signal => {

@@ -4,6 +4,7 @@ import { AccessError } from '../../access.ts'
 import { brisk } from '../../access/exchange.ts'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import { say, shows, type Partially } from '../../matching.ts'
+import { message } from '../../message.ts'
 import type { Story } from '../../story.ts'
 import { expectAcknowledged, type Promised } from '../expectations.ts'
 import type { Load, Parts } from '../system.ts'
@@ -122,29 +123,34 @@ export class Zstack {
     rows,
   }: Place & Pick<Promised, 'rows'>): Promise<ClusterNode> {
     const names = among.map(({ name }) => name)
-    const seen = await this.story.expect(`the management VM, by zsha status on ${by}`, {
-      check: 'console-as-documented',
-      expected: `it runs on ${names.join(' or ')}`,
-      rows,
-      within: this.patience.moved,
-      every: '500ms',
-      look: async signal => {
-        const { runsOn } = await askConsole(this.cluster.access, by, signal)
-        const [only, ...more] = runsOn
-        return {
-          value: only,
-          satisfied: only !== undefined && more.length === 0 && names.includes(only),
-          observed: `it runs on ${runsOn.join(' and ') || 'no node'}`,
-        }
+    const seen = await this.story.expect(
+      message('step.management-vm-by-zsha-status', 'the management VM, by zsha status on {node}', { node: by }),
+      {
+        check: 'console-as-documented',
+        expected: message('reason.it-runs-on-node', 'it runs on {node}', { node: names.join(' or ') }),
+        rows,
+        within: this.patience.moved,
+        every: '500ms',
+        look: async signal => {
+          const { runsOn } = await askConsole(this.cluster.access, by, signal)
+          const [only, ...more] = runsOn
+          return {
+            value: only,
+            satisfied: only !== undefined && more.length === 0 && names.includes(only),
+            observed: message('reason.it-runs-on-node', 'it runs on {node}', {
+              node: runsOn.join(' and ') || 'no node',
+            }),
+          }
+        },
       },
-    })
+    )
     // Nothing is seen in a rehearsal, or where the check is taken out.
     return seen === undefined ? (on ?? by) : this.cluster.node(seen)
   }
 
   /** The web UI shows each node's host so. */
   async expectHosts(promised: Record<string, Partially<Host>>, wait: Promised = {}): Promise<void> {
-    await this.story.expect('the hosts in the web UI', {
+    await this.story.expect(message('step.hosts-in-web-ui', 'the hosts in the web UI'), {
       check: 'gui-as-documented',
       needs: [hostsPageRead],
       expected: say(promised),
@@ -179,22 +185,27 @@ export class Zstack {
     { by, check = 'console-as-documented', ...wait }: Promised & { by: ClusterNode; check?: string },
   ): Promise<void> {
     const expected = holder?.name ?? 'nowhere'
-    await this.story.expect(`where the management VM runs, by zsha status on ${by}`, {
-      check,
-      expected,
-      every: '500ms',
-      ...wait,
-      look: async signal => {
-        const { runsOn } = await askConsole(this.cluster.access, by, signal)
-        const observed = runsOn.join(' and ') || 'nowhere'
-        return { value: runsOn, satisfied: observed === expected, observed }
+    await this.story.expect(
+      message('step.where-management-vm-runs-by-zsha', 'where the management VM runs, by zsha status on {node}', {
+        node: by,
+      }),
+      {
+        check,
+        expected,
+        every: '500ms',
+        ...wait,
+        look: async signal => {
+          const { runsOn } = await askConsole(this.cluster.access, by, signal)
+          const observed = runsOn.join(' and ') || 'nowhere'
+          return { value: runsOn, satisfied: observed === expected, observed }
+        },
       },
-    })
+    )
   }
 
   /** Nobody answers at the VM's address; an API that says no is an answer. */
   async expectNoApi(wait: Promised): Promise<void> {
-    await this.story.expect("the API at the VM's address", {
+    await this.story.expect(message('step.api-at-vm-address', "the API at the VM's address"), {
       check: 'minority-holds-nothing',
       expected: 'no answer',
       every: '1s',
@@ -214,7 +225,7 @@ export class Zstack {
     await expectAcknowledged(this, {
       title,
       thing: 'zone',
-      list: 'the list of zones',
+      list: message('step.list-of-zones', 'the list of zones'),
       lossCheck: 'no-acknowledged-zone-lost',
       check,
       within: this.patience.writing,
@@ -224,9 +235,12 @@ export class Zstack {
 
   /** All consoles agree that nobody is missing, and the platform has connected all hosts. */
   async expectSteady(wait: Promised): Promise<void> {
-    await this.story.expect('the cluster is steady', {
+    await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
       check: 'cluster-converges',
-      expected: 'all consoles name one node that runs the VM, and all nodes; all hosts are connected',
+      expected: message(
+        'reason.all-consoles-name-one-node',
+        'all consoles name one node that runs the VM, and all nodes; all hosts are connected',
+      ),
       every: '1s',
       ...wait,
       look: signal => health(this.cluster, this.api, signal),

@@ -1,4 +1,5 @@
 // How ZStack's management-node HA is judged in a scenario for any cluster: one node runs the management VM.
+import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
@@ -54,7 +55,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
         async expectServed(by) {
           const [asked] = by
           if (asked) await zstack.expectRuns({ among: by, by: asked })
-          await zstack.expectAcknowledged('zones are acknowledged')
+          await zstack.expectAcknowledged(message('step.zones-acknowledged', 'zones are acknowledged'))
         },
         expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: patience.takenOver }),
         async expectHealthy() {

@@ -1,6 +1,7 @@
 // The HA suite is installed on all nodes, removed from them, and a node is replaced by a newly installed machine.
 import type { ClusterNode } from '../../cluster.ts'
 import { patient } from '../../access/exchange.ts'
+import { message } from '../../message.ts'
 import type { ClusterConfiguration } from './cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
 import { hostAt, hostsIn } from './hosts.ts'
@@ -44,24 +45,29 @@ export async function expectOneVersion(
     ...cluster.nodes.map(node => ({ node, program: 'zsha' })),
     ...(suite && twin ? [{ node: from, program: suite.file }] : []),
   ]
-  await story.expect('the version of the HA suite, by zsha -v on each node', {
-    check: 'console-as-documented',
-    expected: `the same on all${twin ? ", and the installer's" : ''}`,
-    rows,
-    async look(signal) {
-      const found = await Promise.all(
-        asked.map(async ({ node, program }) => {
-          const { stdout } = await cluster.access.console(node.name).run(`${program} -v`, { signal, timeoutMs: 20_000 })
-          return { who: `${program} on ${node}`, version: parseVersion(stdout).version }
-        }),
-      )
-      return {
-        value: found,
-        satisfied: new Set(found.map(({ version }) => version)).size === 1,
-        observed: found.map(({ who, version }) => `${version} by ${who}`).join(', '),
-      }
+  await story.expect(
+    message('step.version-of-ha-suite-by-zsha', 'the version of the HA suite, by zsha -v on each node'),
+    {
+      check: 'console-as-documented',
+      expected: `the same on all${twin ? ", and the installer's" : ''}`,
+      rows,
+      async look(signal) {
+        const found = await Promise.all(
+          asked.map(async ({ node, program }) => {
+            const { stdout } = await cluster.access
+              .console(node.name)
+              .run(`${program} -v`, { signal, timeoutMs: 20_000 })
+            return { who: `${program} on ${node}`, version: parseVersion(stdout).version }
+          }),
+        )
+        return {
+          value: found,
+          satisfied: new Set(found.map(({ version }) => version)).size === 1,
+          observed: found.map(({ who, version }) => `${version} by ${who}`).join(', '),
+        }
+      },
     },
-  })
+  )
 }
 
 /** Removes the HA suite from all nodes with `zsha uninstall`. */
@@ -75,18 +81,21 @@ export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { r
 
 /** A machine with the same addresses, and nothing of the HA suite. */
 export async function replace(zstack: Zstack, node: ClusterNode, rows: string[]): Promise<void> {
-  await zstack.story.expect(`a newly installed machine in the place of ${node}`, {
-    check: 'console-as-documented',
-    expected: 'it is made',
-    rows,
-    acts: true,
-    look: async signal => {
-      const power = zstack.cluster.access.power(node.name)
-      if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
-      await power.reinstall(signal)
-      return { value: true, satisfied: true, observed: 'made' }
+  await zstack.story.expect(
+    message('step.newly-installed-machine-in-place', 'a newly installed machine in the place of {node}', { node }),
+    {
+      check: 'console-as-documented',
+      expected: 'it is made',
+      rows,
+      acts: true,
+      look: async signal => {
+        const power = zstack.cluster.access.power(node.name)
+        if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
+        await power.reinstall(signal)
+        return { value: true, satisfied: true, observed: 'made' }
+      },
     },
-  })
+  )
   await expectNoSuite(zstack, node, rows)
 }
 
@@ -103,18 +112,23 @@ export async function expectNoSuite(
   node: ClusterNode,
   rows: string[],
 ): Promise<void> {
-  await story.expect(`the HA suite, its services and the management VM on ${node}`, {
-    check: 'console-as-documented',
-    expected: 'none of them',
-    rows,
-    within: patience.rejoined,
-    every: '500ms',
-    look: async signal => {
-      const { code, stdout } = await cluster.access.console(node.name).run(left, { signal, timeoutMs: 10_000 })
-      const found = stdout.trim().replaceAll('\n', ', ')
-      return { value: found, satisfied: code === 0 && found === '', observed: found || 'none of them' }
+  await story.expect(
+    message('step.ha-suite-its-services-and-management', 'the HA suite, its services and the management VM on {node}', {
+      node,
+    }),
+    {
+      check: 'console-as-documented',
+      expected: 'none of them',
+      rows,
+      within: patience.rejoined,
+      every: '500ms',
+      look: async signal => {
+        const { code, stdout } = await cluster.access.console(node.name).run(left, { signal, timeoutMs: 10_000 })
+        const found = stdout.trim().replaceAll('\n', ', ')
+        return { value: found, satisfied: code === 0 && found === '', observed: found || 'none of them' }
+      },
     },
-  })
+  )
 }
 
 /** The platform connects the node's host anew (重连), and says that it has. */
@@ -123,7 +137,7 @@ export async function reconnect(
   node: ClusterNode,
   rows: string[],
 ): Promise<void> {
-  await story.expect(`the platform reconnects the host ${node}`, {
+  await story.expect(message('step.platform-reconnects-host', 'the platform reconnects the host {node}', { node }), {
     check: 'gui-as-documented',
     expected: 'it is connected',
     rows,

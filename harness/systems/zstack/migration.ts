@@ -2,6 +2,7 @@
 import { AccessError } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { sayMs } from '../../duration.ts'
+import { message, nested } from '../../message.ts'
 import type { Look } from '../../time/eventually.ts'
 import { addressedAs, nodeAt } from './console.ts'
 import type { Zstack } from './expectations.ts'
@@ -58,23 +59,26 @@ export async function expectMigrationRefused(
   { target, called, words, rows }: { target: () => Promise<string>; called: string; words?: RegExp; rows: string[] },
 ): Promise<void> {
   const { cluster, story } = zstack
-  await story.expect(`zsha migrate on ${holder} to ${called}`, {
-    check: 'console-as-documented',
-    expected: `refused${words ? `: ${words.source}` : ''}`,
-    rows,
-    acts: true,
-    async look(signal) {
-      const { code, stdout, stderr } = await cluster.access
-        .console(holder.name)
-        .run(`zsha migrate ${await target()}`, { signal, timeoutMs: refusalLimitMs })
-      const transcript = stdout + stderr
-      return {
-        value: transcript,
-        satisfied: code !== 0 && !transcript.includes('[100 %]') && (!words || words.test(transcript)),
-        observed: `${transcript.trim()} (exit code ${code})`,
-      }
+  await story.expect(
+    message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: holder, to: nested(called) }),
+    {
+      check: 'console-as-documented',
+      expected: `refused${words ? `: ${words.source}` : ''}`,
+      rows,
+      acts: true,
+      async look(signal) {
+        const { code, stdout, stderr } = await cluster.access
+          .console(holder.name)
+          .run(`zsha migrate ${await target()}`, { signal, timeoutMs: refusalLimitMs })
+        const transcript = stdout + stderr
+        return {
+          value: transcript,
+          satisfied: code !== 0 && !transcript.includes('[100 %]') && (!words || words.test(transcript)),
+          observed: `${transcript.trim()} (exit code ${code})`,
+        }
+      },
     },
-  })
+  )
   await zstack.expectOn(holder, { by: holder, rows })
 }
 
@@ -89,7 +93,7 @@ export async function beginToMove(
   from: ClusterNode,
   to: ClusterNode,
 ): Promise<Moving | undefined> {
-  return story.expect(`zsha migrate on ${from} to ${to}`, {
+  return story.expect(message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: from, to: to }), {
     check: 'console-as-documented',
     expected: 'it begins',
     acts: true,
@@ -116,23 +120,27 @@ export async function beginToMove(
 export async function expectStays(zstack: Zstack, holder: ClusterNode, moving: Moving | undefined): Promise<void> {
   const { story } = zstack
   let transcript = ''
-  await story.expect(`zsha migrate on ${holder}, with its target gone`, {
-    check: 'console-as-documented',
-    expected: 'it fails',
-    rows: ['ZST-40'],
-    within: '60s',
-    async look() {
-      if (!moving) throw new Error('it has not begun')
-      const { code, ...said } = await moving.ended
-      transcript = said.transcript
-      if (transcript.includes('[100 %]')) throw new AccessError('broken', 'the VM had moved before the power was lost')
-      return {
-        value: code,
-        satisfied: code !== 0,
-        observed: `${transcript.split(/[\r\n]+/).at(-1)} (exit code ${code})`,
-      }
+  await story.expect(
+    message('step.zsha-migrate-with-its-target-gone', 'zsha migrate on {node}, with its target gone', { node: holder }),
+    {
+      check: 'console-as-documented',
+      expected: 'it fails',
+      rows: ['ZST-40'],
+      within: '60s',
+      async look() {
+        if (!moving) throw new Error('it has not begun')
+        const { code, ...said } = await moving.ended
+        transcript = said.transcript
+        if (transcript.includes('[100 %]'))
+          throw new AccessError('broken', 'the VM had moved before the power was lost')
+        return {
+          value: code,
+          satisfied: code !== 0,
+          observed: `${transcript.split(/[\r\n]+/).at(-1)} (exit code ${code})`,
+        }
+      },
+      evidence: async () => [story.keepText('zsha migrate with its target gone', transcript)],
     },
-    evidence: async () => [story.keepText('zsha migrate with its target gone', transcript)],
-  })
+  )
   await zstack.expectOn(holder, { by: holder, within: zstack.patience.shown, rows: ['ZST-40'] })
 }

@@ -1,5 +1,6 @@
 // What hangs on each network of a ZStack cluster, by the names that they have in its target file.
 import type { ClusterNode } from '../../cluster.ts'
+import { message } from '../../message.ts'
 import { withAddress, withNodes, type Capability } from '../capability.ts'
 import { askConsole } from './console.ts'
 import type { Zstack } from './expectations.ts'
@@ -49,20 +50,25 @@ export async function expectCopyEnded(
   node: ClusterNode,
   { rows, needs = [] }: { rows: string[]; needs?: string[] },
 ): Promise<void> {
-  await story.expect(`copies of the management VM on ${node}, by its own console`, {
-    check: 'one-management-vm-at-a-time',
-    expected: 'none',
-    needs,
-    rows,
-    within: patience.ended,
-    every: '500ms',
-    look: async signal => {
-      const { runsOn } = await askConsole(cluster.access, node, signal)
-      return {
-        value: runsOn,
-        satisfied: !runsOn.includes(node.name),
-        observed: runsOn.includes(node.name) ? 'one runs' : 'none',
-      }
+  await story.expect(
+    message('step.copies-of-management-vm-by-its', 'copies of the management VM on {node}, by its own console', {
+      node,
+    }),
+    {
+      check: 'one-management-vm-at-a-time',
+      expected: 'none',
+      needs,
+      rows,
+      within: patience.ended,
+      every: '500ms',
+      look: async signal => {
+        const { runsOn } = await askConsole(cluster.access, node, signal)
+        return {
+          value: runsOn,
+          satisfied: !runsOn.includes(node.name),
+          observed: runsOn.includes(node.name) ? 'one runs' : 'none',
+        }
+      },
     },
-  })
+  )
 }

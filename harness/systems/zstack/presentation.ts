@@ -1,5 +1,6 @@
 // How a ZStack cluster reads in reports and in the live view.
 import type { SampleEvent } from '../../history.ts'
+import { message } from '../../message.ts'
 import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './doors.ts'
 import type { ZshaWord } from './console.ts'
@@ -21,24 +22,31 @@ function flight({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: '' } as const
   if (error !== undefined) return { ...lane, style: 'bad', text: error }
   const { copies } = value as { copies: number }
-  if (copies === 0) return { ...lane, style: 'standby', text: 'no VM' }
+  if (copies === 0) return { ...lane, style: 'standby', text: message('state.no-vm', 'no VM') }
   return {
     ...lane,
     style: copies > 1 ? 'warning' : 'active',
-    text: copies > 1 ? `${copies} VMs` : 'VM',
+    text: copies > 1 ? message('state.several-vms', '{number} VMs', { number: copies }) : message('state.vm', 'VM'),
     marked: true,
   }
 }
 
 /** Each node is asked where the one management VM runs. */
 function console({ node = '', value, error }: SampleEvent): Lane {
-  const lane = { about: 'cluster', name: 'management VM', by: `by zsha on ${node}` } as const
+  const lane = {
+    about: 'cluster',
+    name: message('state.management-vm', 'management VM'),
+    by: `by zsha on ${node}`,
+  } as const
   if (error !== undefined) return { ...lane, style: 'down', text: 'no answer', more: error }
   const { runsOn, services, alive } = value as ZshaWord
   return {
     ...lane,
     style: runsOn.length === 1 ? 'good' : 'bad',
-    text: runsOn.length === 0 ? 'nowhere' : `on ${runsOn.join(' and ')}`,
+    text:
+      runsOn.length === 0
+        ? message('state.nowhere', 'nowhere')
+        : message('state.on-node', 'on {node}', { node: runsOn.join(' and ') }),
     ...(runsOn.length === 1 ? { holder: runsOn[0] } : {}),
     more: `HA services on ${services.join(', ') || 'no node'}${alive ? `; alive: ${alive.join(', ')}` : ''}`,
   }
@@ -46,7 +54,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
 
 /** Where business VMs run. One that is stopped may be so by its level. */
 function platform({ value, error }: SampleEvent): Lane {
-  const lane = { about: 'cluster', name: 'business VMs', by: 'by the platform' } as const
+  const lane = { about: 'cluster', name: message('step.business-vms', 'business VMs'), by: 'by the platform' } as const
   if (error !== undefined) return { ...lane, style: 'down', text: 'no answer', more: error }
   const { vms, haEnabled } = value as PlatformWord
   const places = vms.map(
@@ -55,7 +63,7 @@ function platform({ value, error }: SampleEvent): Lane {
   return {
     ...lane,
     style: vms.some(({ state }) => state === 'Unknown') ? 'warning' : 'good',
-    text: places.join(', ') || 'none',
+    text: places.join(', ') || message('state.none', 'none'),
     more: `HA switch ${haEnabled ? 'on' : 'off'}`,
   }
 }

@@ -4,6 +4,7 @@ import { quote } from '../../access.ts'
 import { readSecret } from '../../access/secrets.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { say, shows, type Partially } from '../../matching.ts'
+import { message } from '../../message.ts'
 import { shownBy, withFile, type ClusterConfiguration } from './cluster-configuration.ts'
 import type { Promised } from '../expectations.ts'
 import type { Zstack } from './expectations.ts'
@@ -78,7 +79,7 @@ export async function expectRefused(
     `${called} on ${node}${Object.keys(files).length > 0 ? `: ${Object.keys(files).join(', ')}` : ''}`,
     {
       check,
-      expected: 'refused, with a reason',
+      expected: message('reason.refused-with-reason', 'refused, with a reason'),
       rows,
       acts: true,
       look: async signal => {
@@ -120,17 +121,23 @@ export async function expectConfiguration(
   promised: ClusterConfiguration,
   wait: Promised,
 ): Promise<void> {
-  await story.expect('the configuration, by zsha status-conf on each node', {
-    check: 'one-configuration',
-    expected: say(promised),
-    ...wait,
-    look: async signal => {
-      const found = await Promise.all(
-        cluster.nodes.map(async ({ name }) => [name, await shownBy(cluster.access, name, signal)] as const),
-      )
-      return shows(Object.fromEntries(found), Object.fromEntries(found.map(([name]) => [name, promised])))
+  await story.expect(
+    message(
+      'step.configuration-by-zsha-status-conf-on-each-node',
+      'the configuration, by zsha status-conf on each node',
+    ),
+    {
+      check: 'one-configuration',
+      expected: say(promised),
+      ...wait,
+      look: async signal => {
+        const found = await Promise.all(
+          cluster.nodes.map(async ({ name }) => [name, await shownBy(cluster.access, name, signal)] as const),
+        )
+        return shows(Object.fromEntries(found), Object.fromEntries(found.map(([name]) => [name, promised])))
+      },
     },
-  })
+  )
 }
 
 /** `zsha import-config` on that node: then each node shows it. */
@@ -165,14 +172,17 @@ export async function currentConfiguration(
   node: ClusterNode,
 ): Promise<ClusterConfiguration> {
   return (
-    (await story.expect(`the configuration, by zsha status-conf on ${node}`, {
-      check,
-      expected: 'a configuration',
-      look: async signal => {
-        const value = await shownBy(cluster.access, node.name, signal)
-        return { value, satisfied: Object.keys(value).length > 0, observed: `${Object.keys(value).length} fields` }
+    (await story.expect(
+      message('step.configuration-by-zsha-status-conf', 'the configuration, by zsha status-conf on {node}', { node }),
+      {
+        check,
+        expected: 'a configuration',
+        look: async signal => {
+          const value = await shownBy(cluster.access, node.name, signal)
+          return { value, satisfied: Object.keys(value).length > 0, observed: `${Object.keys(value).length} fields` }
+        },
       },
-    })) ?? {}
+    )) ?? {}
   )
 }
 
@@ -184,31 +194,36 @@ export async function expectImage(
 ): Promise<void> {
   const folder = String(ImageFolder).replace(/\/$/, '')
   const [first, ...others] = cluster.nodes
-  await story.expect(`the shared volume, at ${folder} on each node`, {
-    check,
-    expected: 'mnvm.img, and a file that another node wrote',
-    rows,
-    acts: true,
-    look: async signal => {
-      const on = async (node: ClusterNode | undefined, command: string): Promise<string> => {
-        const { stdout, stderr } = await cluster.access
-          .console(node?.name ?? '')
-          .run(`cd ${quote(folder)} && ${command}`, { signal, timeoutMs: 20_000 })
-        return (stdout + stderr).trim()
-      }
-      const file = (await on(first, 'ls mnvm.img && mktemp haywire-XXXXXXXX')).split('\n').at(-1) ?? ''
-      const seen = await Promise.all(
-        others.map(async node => ({ node, said: await on(node, `ls mnvm.img ${quote(file)}`) })),
-      )
-      await on(first, `rm -f ${quote(file)}`)
-      const blind = seen.find(({ said }) => !said.includes('mnvm.img') || !said.includes(file) || said.includes('ls:'))
-      return {
-        value: seen,
-        satisfied: file.startsWith('haywire-') && !blind,
-        observed: blind ? `${blind.node}: ${blind.said}` : file.startsWith('haywire-') ? 'both' : file,
-      }
+  await story.expect(
+    message('step.shared-volume-on-each-node', 'the shared volume, at {folder} on each node', { folder }),
+    {
+      check,
+      expected: 'mnvm.img, and a file that another node wrote',
+      rows,
+      acts: true,
+      look: async signal => {
+        const on = async (node: ClusterNode | undefined, command: string): Promise<string> => {
+          const { stdout, stderr } = await cluster.access
+            .console(node?.name ?? '')
+            .run(`cd ${quote(folder)} && ${command}`, { signal, timeoutMs: 20_000 })
+          return (stdout + stderr).trim()
+        }
+        const file = (await on(first, 'ls mnvm.img && mktemp haywire-XXXXXXXX')).split('\n').at(-1) ?? ''
+        const seen = await Promise.all(
+          others.map(async node => ({ node, said: await on(node, `ls mnvm.img ${quote(file)}`) })),
+        )
+        await on(first, `rm -f ${quote(file)}`)
+        const blind = seen.find(
+          ({ said }) => !said.includes('mnvm.img') || !said.includes(file) || said.includes('ls:'),
+        )
+        return {
+          value: seen,
+          satisfied: file.startsWith('haywire-') && !blind,
+          observed: blind ? `${blind.node}: ${blind.said}` : file.startsWith('haywire-') ? 'both' : file,
+        }
+      },
     },
-  })
+  )
 }
 
 /** An address for documentation (RFC 5737): the VM asks it last, and misses nothing. */
@@ -224,23 +239,26 @@ export async function expectNameServer(
   { cluster, story, patience }: Zstack,
   { rows, asked }: { rows: string[]; asked: boolean },
 ): Promise<void> {
-  await story.expect('the name servers of the management VM, by its /etc/resolv.conf', {
-    check: 'one-configuration',
-    expected: `${unusedNameServer} is ${asked ? 'one' : 'none'} of them`,
-    rows,
-    within: patience.moved,
-    every: '500ms',
-    look: async signal => {
-      const through = { access: cluster.access, signal }
-      if ((await bootOf(through)) === undefined) return { value: '', satisfied: false, observed: 'nobody can log in' }
-      const value = await inVm('cat /etc/resolv.conf', through)
-      return {
-        value,
-        satisfied: new RegExp(`^nameserver ${RegExp.escape(unusedNameServer)}$`, 'm').test(value) === asked,
-        observed: value.trim().replaceAll('\n', ', '),
-      }
+  await story.expect(
+    message('step.name-servers-of-management-vm', 'the name servers of the management VM, by its /etc/resolv.conf'),
+    {
+      check: 'one-configuration',
+      expected: `${unusedNameServer} is ${asked ? 'one' : 'none'} of them`,
+      rows,
+      within: patience.moved,
+      every: '500ms',
+      look: async signal => {
+        const through = { access: cluster.access, signal }
+        if ((await bootOf(through)) === undefined) return { value: '', satisfied: false, observed: 'nobody can log in' }
+        const value = await inVm('cat /etc/resolv.conf', through)
+        return {
+          value,
+          satisfied: new RegExp(`^nameserver ${RegExp.escape(unusedNameServer)}$`, 'm').test(value) === asked,
+          observed: value.trim().replaceAll('\n', ', '),
+        }
+      },
     },
-  })
+  )
 }
 
 /** Root's in the management VM, until it is changed and when it is reset, as the manual has it. */
@@ -255,7 +273,7 @@ export async function expectFirstPassword(
   const options =
     'PubkeyAuthentication=no StrictHostKeyChecking=no UserKnownHostsFile=/dev/null NumberOfPasswordPrompts=1'
   const ssh = `ssh ${options.replace(/(^| )/g, '$1-o ')} root@${cluster.target.managementVm.address} true`
-  await story.expect('a log-in of root to the management VM', {
+  await story.expect(message('step.log-in-of-root-to-management', 'a log-in of root to the management VM'), {
     check,
     expected: `the password that it came with is ${accepted ? 'accepted' : 'refused'}`,
     rows,

@@ -3,6 +3,7 @@ import { doorsOf, type DoorFacts } from '../../../checks/reading/availability.ts
 import { isRecord, lacks } from '../../../checks/reading/evidence.ts'
 import { withoutMajority } from '../../../checks/reading/majority.ts'
 import type { ScenarioView } from '../../../check.ts'
+import { message } from '../../../message.ts'
 
 /** Ten connections in vain to ask in time, and ten requests. In ms. */
 const gapMs = { tcp: 1000, http: 5000 }
@@ -36,7 +37,7 @@ export const doors = doorsOf(
   doorsIn,
   {
     when: view => (byMajority(view) ? withoutMajority(view) : []),
-    until: 'a majority of the nodes was back',
+    until: message('reason.majority-of-nodes-was-back', 'a majority of the nodes was back'),
   },
   { nodesNeedEachOther: true },
 )

@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/processes.ts'
+import { message } from '../../../message.ts'
 import { runFor } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { askNode } from '../on-nodes.ts'
@@ -19,7 +20,12 @@ interface StopNode {
 }
 
 export function stopNode(node: NodeLike, parameters: StopNode): Fault<StopNode> {
-  return { kind: 'stop-node', node: nameOf(node), parameters, title: `stop ${nameOf(node)} in good order` }
+  return {
+    kind: 'stop-node',
+    node: nameOf(node),
+    parameters,
+    title: message('fault.stop-in-good-order', 'stop {node} in good order', { node: nameOf(node) }),
+  }
 }
 
 export const stopNodeKind: FaultKind<StopNode> = {

@@ -3,12 +3,21 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { isolate, isolateKind } from '../../../faults/isolate.ts'
+import { message } from '../../../message.ts'
 
 type Isolation = ReturnType<typeof isolate>['parameters']
 
 export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
   const { node, parameters } = isolate(by, { peers: [lost], direction: 'in' })
-  return { kind: 'unheard-node', node, parameters, title: `let ${nameOf(by)} hear nothing of ${nameOf(lost)}` }
+  return {
+    kind: 'unheard-node',
+    node,
+    parameters,
+    title: message('fault.drop-packets-from-node', 'let {node} hear nothing of {lost}', {
+      node: nameOf(by),
+      lost: nameOf(lost),
+    }),
+  }
 }
 
 export const unheardNodeKind: FaultKind<Isolation> = {

@@ -5,6 +5,7 @@ import { readSecret } from '../../../access/secrets.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
+import { message, nested } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { ExpresswayConsole } from '../console.ts'
 import type { ExpresswayTarget, NodeCertificates, ServerCertificate } from '../target.ts'
@@ -17,9 +18,9 @@ export const changedCertificate = '15028'
 
 const what: Record<keyof NodeCertificates, string> = {
   valid: 'its valid certificate',
-  otherName: 'a certificate with another name',
-  expired: 'a certificate that has expired',
-  unknownCa: 'a certificate of an unknown authority',
+  otherName: message('fault.certificate-with-another-name', 'a certificate with another name'),
+  expired: message('fault.certificate-that-has-expired', 'a certificate that has expired'),
+  unknownCa: message('fault.certificate-of-unknown-authority', 'a certificate of an unknown authority'),
 }
 
 interface Certified {
@@ -32,7 +33,7 @@ export function certified(node: NodeLike, which: keyof NodeCertificates): Fault<
     kind: 'certified',
     node: nameOf(node),
     parameters: { which },
-    title: `upload ${what[which]} to ${nameOf(node)}`,
+    title: message('fault.upload', 'upload {what} to {node}', { what: nested(what[which]), node: nameOf(node) }),
   }
 }
 

@@ -2,6 +2,7 @@
 // ones.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import { ExpresswayConsole } from '../console.ts'
 import { restartAlarm } from '../peers.ts'
 import { restarted } from './restarted.ts'
@@ -23,7 +24,10 @@ export function clustered(node: NodeLike, fields: ClusteringFields): Fault<Clust
     kind: 'clustered',
     node: nameOf(node),
     parameters: { fields },
-    title: `save on System > Clustering of ${nameOf(node)}: ${values.join(', ')}`,
+    title: message('fault.save-on-system-clustering', 'save on System > Clustering of {node}: {fields}', {
+      node: nameOf(node),
+      fields: values.join(', '),
+    }),
   }
 }
 

@@ -2,6 +2,7 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { patienceWith } from '../bounds.ts'
 import { ExpresswayConsole, lookWhetherAway } from '../console.ts'
@@ -19,7 +20,7 @@ export function databaseDamaged(node: NodeLike): Fault<Record<string, never>> {
     kind: 'database-damaged',
     node: nameOf(node),
     parameters: {},
-    title: `damage the database of ${nameOf(node)}`,
+    title: message('fault.damage-database', 'damage the database of {node}', { node: nameOf(node) }),
   }
 }
 

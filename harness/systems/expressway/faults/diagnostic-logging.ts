@@ -1,6 +1,7 @@
 // All peers write a diagnostic log for a while, with what goes over the network, in place of their last one.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import { withPages } from './with-pages.ts'
 
 export const loggingPage = ['Maintenance', 'Diagnostics', 'Diagnostic logging']
@@ -15,7 +16,11 @@ export function diagnosticLogging(node: NodeLike): Fault<DiagnosticLogging> {
     kind: 'diagnostic-logging',
     node: nameOf(node),
     parameters: {},
-    title: `start diagnostic logging with a network dump on ${nameOf(node)}, in place of the last log`,
+    title: message(
+      'fault.start-diagnostic-logging-with-network-dump',
+      'start diagnostic logging with a network dump on {node}, in place of the last log',
+      { node: nameOf(node) },
+    ),
   }
 }
 

@@ -1,6 +1,7 @@
 // The cluster is told which address a peer's name means, before it would ask DNS; in the end it is told nothing again.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import { ExpresswayConsole, Refused } from '../console.ts'
 
 interface Mapped {
@@ -14,7 +15,11 @@ export function mapped(primary: NodeLike, mapping: Mapped): Fault<Mapped> {
     kind: 'mapped',
     node: nameOf(primary),
     parameters: mapping,
-    title: `map ${mapping.fqdn} to ${mapping.address} on ${nameOf(primary)}`,
+    title: message('fault.map-name-to-address-on-node', 'map {name} to {address} on {node}', {
+      name: mapping.fqdn,
+      address: mapping.address,
+      node: nameOf(primary),
+    }),
   }
 }
 

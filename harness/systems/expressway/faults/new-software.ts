@@ -1,6 +1,7 @@
 // A peer gets new software by Maintenance > Upgrade, and reboots into it.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import type { SoftwarePackage } from '../../../target.ts'
 import { patienceWith } from '../bounds.ts'
 import type { PeerPages } from '../pages.ts'
@@ -12,7 +13,15 @@ const upgradeLimitMs = 1_200_000
 
 export function newSoftware(node: NodeLike, software: SoftwarePackage): Fault<SoftwarePackage> {
   const name = nameOf(node)
-  return { kind: 'new-software', node: name, parameters: software, title: `upgrade ${name} to ${software.version}` }
+  return {
+    kind: 'new-software',
+    node: name,
+    parameters: software,
+    title: message('fault.upgrade-node-to-version', 'upgrade {node} to {version}', {
+      node: name,
+      version: software.version,
+    }),
+  }
 }
 
 export const newSoftwareKind: FaultKind<SoftwarePackage> = {

@@ -1,36 +1,40 @@
 // The certificate that products see, and the name that it is for.
 import { NoPage } from '../../../access/tab.ts'
 import { say, shows, type Partially } from '../../../matching.ts'
+import { message } from '../../../message.ts'
 import type { Promised } from '../../expectations.ts'
 import { readSecurityPage, security, setHostCommonName, type SecurityPage } from '../pages/security.ts'
 import { check, LicensingShown } from './shown.ts'
 
 export class Certificates extends LicensingShown {
   async setHostCommonName(name: string): Promise<void> {
-    await this.parts.story.step(`set Host Common Name to ${name}`, () =>
+    await this.parts.story.step(message('step.set-host-common-name', 'set Host Common Name to {name}', { name }), () =>
       this.parts.gui.on(security, (reader, signal) => setHostCommonName(reader, name, signal), this.parts.story.signal),
     )
   }
 
   /** The form says no, and why. */
   async expectCommonNameRefused(name: string, complaint: RegExp, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect(`Host Common Name ${name} is refused`, {
-      check,
-      expected: String(complaint),
-      ...wait,
-      look: async signal => {
-        const said = await this.parts.gui
-          .on(security, (reader, signal) => setHostCommonName(reader, name, signal), signal)
-          .then(
-            () => 'accepted',
-            (error: Error) => {
-              if (error instanceof NoPage) return error.message
-              throw error
-            },
-          )
-        return { value: said, satisfied: complaint.test(said), observed: said }
+    await this.parts.story.expect(
+      message('step.host-common-name-refused', 'Host Common Name {name} is refused', { name }),
+      {
+        check,
+        expected: String(complaint),
+        ...wait,
+        look: async signal => {
+          const said = await this.parts.gui
+            .on(security, (reader, signal) => setHostCommonName(reader, name, signal), signal)
+            .then(
+              () => 'accepted',
+              (error: Error) => {
+                if (error instanceof NoPage) return error.message
+                throw error
+              },
+            )
+          return { value: said, satisfied: complaint.test(said), observed: said }
+        },
       },
-    })
+    )
   }
 
   async expectCertificate(promised: Partially<SecurityPage>, wait: Promised = {}): Promise<void> {

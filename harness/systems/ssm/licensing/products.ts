@@ -1,6 +1,7 @@
 // Products register with a token, by their consoles or their own pages, and report in from then on.
 import { brisk } from '../../../access/exchange.ts'
 import { say, shows, unlike, type Partially } from '../../../matching.ts'
+import { message } from '../../../message.ts'
 import type { Look } from '../../../time/eventually.ts'
 import type { Promised } from '../../expectations.ts'
 import type { Load } from '../../system.ts'
@@ -49,15 +50,19 @@ export class Products extends Synchronizations {
 
   /** A token of that account, to register products with. */
   newToken(account: string, description: string): Promise<string> {
-    return this.parts.story.step(`a product instance registration token of ${account}`, () =>
-      this.parts.gui.on(
-        smartLicensing,
-        async (reader, signal) => {
-          await showAccount(reader, account, 'General', signal)
-          return newToken(reader, description, signal)
-        },
-        this.parts.story.signal,
-      ),
+    return this.parts.story.step(
+      message('step.product-instance-registration-token', 'a product instance registration token of {account}', {
+        account,
+      }),
+      () =>
+        this.parts.gui.on(
+          smartLicensing,
+          async (reader, signal) => {
+            await showAccount(reader, account, 'General', signal)
+            return newToken(reader, description, signal)
+          },
+          this.parts.story.signal,
+        ),
     )
   }
 
@@ -84,12 +89,15 @@ export class Products extends Synchronizations {
 
   /** Whatever an earlier scenario left of it: it reports in no more, and is registered no more. */
   deregister(product: TargetProduct): Promise<void> {
-    return this.parts.story.step(`${product.name} is registered no more`, async () => {
-      await this.parts.around.enter(product, 'license smart report off', this.parts.story.signal)
-      const { shown } = await this.parts.around.licensing(product, this.parts.story.signal)
-      if (shown.status === 'REGISTERED')
-        await this.parts.around.enter(product, 'license smart deregister', this.parts.story.signal)
-    })
+    return this.parts.story.step(
+      message('step.registered-no-more', '{product} is registered no more', { product: product.name }),
+      async () => {
+        await this.parts.around.enter(product, 'license smart report off', this.parts.story.signal)
+        const { shown } = await this.parts.around.licensing(product, this.parts.story.signal)
+        if (shown.status === 'REGISTERED')
+          await this.parts.around.enter(product, 'license smart deregister', this.parts.story.signal)
+      },
+    )
   }
 
   /** By the product's own pages, as the document shows it. */
@@ -100,21 +108,24 @@ export class Products extends Synchronizations {
     wait: Promised = {},
   ): Promise<void> {
     const { transport, registration } = said
-    await this.parts.story.expect(`${product.name} is registered on its own page`, {
-      check,
-      expected: [transport, registration].filter(message => message !== undefined).join(', then '),
-      ...wait,
-      acts: true,
-      look: async signal => {
-        const first = await this.parts.around.setTransport(product, this.registrationUrl(), signal)
-        const second = await this.parts.around.register(product, token, signal)
-        return {
-          value: second,
-          satisfied: (transport === undefined || first === transport) && second === registration,
-          observed: `${first}, then ${second}`,
-        }
+    await this.parts.story.expect(
+      message('step.registered-on-its-own-page', '{product} is registered on its own page', { product: product.name }),
+      {
+        check,
+        expected: [transport, registration].filter(message => message !== undefined).join(', then '),
+        ...wait,
+        acts: true,
+        look: async signal => {
+          const first = await this.parts.around.setTransport(product, this.registrationUrl(), signal)
+          const second = await this.parts.around.register(product, token, signal)
+          return {
+            value: second,
+            satisfied: (transport === undefined || first === transport) && second === registration,
+            observed: `${first}, then ${second}`,
+          }
+        },
       },
-    })
+    )
   }
 
   /**
@@ -126,20 +137,23 @@ export class Products extends Synchronizations {
     attempt: Attempt,
     { why = notFor(attempt), ...wait }: Promised & { why?: RegExp } = {},
   ): Promise<void> {
-    await this.parts.story.expect(`${product.name} is not registered`, {
-      check,
-      expected: `UNREGISTERED - REGISTRATION FAILED, since this attempt: ${String(why)}`,
-      ...wait,
-      look: async signal => {
-        const { status, failure = '' } = (await this.parts.around.licensing(product, signal)).shown
-        const at = Date.parse(/\((\S+Z)\)$/.exec(failure)?.[1] ?? '')
-        return {
-          value: failure,
-          satisfied: status === 'UNREGISTERED - REGISTRATION FAILED' && why.test(failure) && at >= attempt.began,
-          observed: `${status}: ${failure}`,
-        }
+    await this.parts.story.expect(
+      message('step.not-registered', '{product} is not registered', { product: product.name }),
+      {
+        check,
+        expected: `UNREGISTERED - REGISTRATION FAILED, since this attempt: ${String(why)}`,
+        ...wait,
+        look: async signal => {
+          const { status, failure = '' } = (await this.parts.around.licensing(product, signal)).shown
+          const at = Date.parse(/\((\S+Z)\)$/.exec(failure)?.[1] ?? '')
+          return {
+            value: failure,
+            satisfied: status === 'UNREGISTERED - REGISTRATION FAILED' && why.test(failure) && at >= attempt.began,
+            observed: `${status}: ${failure}`,
+          }
+        },
       },
-    })
+    )
   }
 
   /** A command of the product's console. */
@@ -172,26 +186,29 @@ export class Products extends Synchronizations {
    */
   async expectReports(product: TargetProduct, wait: Promised = {}): Promise<void> {
     let began: number | undefined
-    await this.parts.story.expect(`${product.name} reports in by itself`, {
-      check,
-      expected: 'a report that was answered from now on',
-      every: '500ms',
-      ...wait,
-      look: async signal => {
-        const { answered, failed, error } = await this.parts.around.reports(product, signal)
-        began ??= answered
-        return {
-          value: answered,
-          satisfied: answered > began,
-          observed: `${answered - began} more answered since, ${failed} not answered in all${error === null ? '' : `; the last: ${error}`}`,
-        }
+    await this.parts.story.expect(
+      message('step.reports-in-by-itself', '{product} reports in by itself', { product: product.name }),
+      {
+        check,
+        expected: 'a report that was answered from now on',
+        every: '500ms',
+        ...wait,
+        look: async signal => {
+          const { answered, failed, error } = await this.parts.around.reports(product, signal)
+          began ??= answered
+          return {
+            value: answered,
+            satisfied: answered > began,
+            observed: `${answered - began} more answered since, ${failed} not answered in all${error === null ? '' : `; the last: ${error}`}`,
+          }
+        },
       },
-    })
+    )
   }
 
   /** The product reports in now, and says that. */
   async expectReport(product: TargetProduct, said: RegExp, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect(`a report of ${product.name}`, {
+    await this.parts.story.expect(message('step.report', 'a report of {product}', { product: product.name }), {
       check,
       expected: String(said),
       every: '500ms',
@@ -215,7 +232,7 @@ export class Products extends Synchronizations {
     { after, ...wait }: Promised & { after: string },
   ): Promise<void> {
     await this.expectOnPage(
-      `a contact of ${product.name}`,
+      message('step.contact', 'a contact of {product}', { product: product.name }),
       async signal => {
         const said = (await this.parts.around.enter(product, 'license smart report', signal, { mayFail: true })).trim()
         const told = reportSent.exec(said)?.[1]
@@ -234,7 +251,7 @@ export class Products extends Synchronizations {
   /** The products' door at the VIP is open, by that server, and sends who comes with a browser on to the VIP. */
   async expectDoor(server: { name: string }, wait: Promised = {}): Promise<void> {
     const url = `https://${this.parts.target.vip}/`
-    await this.parts.story.expect('the door of the products at the VIP', {
+    await this.parts.story.expect(message('step.endpoint-of-products-at-vip', 'the door of the products at the VIP'), {
       check,
       expected: `${url} answered by ${server.name}, and the way to the GUI at the VIP`,
       ...wait,
@@ -260,7 +277,7 @@ export class Products extends Synchronizations {
     promised: Partially<ProductPage>,
     wait: Promised = {},
   ): Promise<void> {
-    await this.parts.story.expect(`the page of ${product.name}`, {
+    await this.parts.story.expect(message('step.page', 'the page of {product}', { product: product.name }), {
       check,
       expected: say(promised),
       ...wait,
@@ -269,12 +286,15 @@ export class Products extends Synchronizations {
   }
 
   async expectTransportForm(product: TargetProduct, promised: TransportForm, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect(`the transports that ${product.name} offers`, {
-      check,
-      expected: say(promised),
-      ...wait,
-      look: async signal => shows(await this.parts.around.transportForm(product, signal), promised),
-    })
+    await this.parts.story.expect(
+      message('step.transports-that-offers', 'the transports that {product} offers', { product: product.name }),
+      {
+        check,
+        expected: say(promised),
+        ...wait,
+        look: async signal => shows(await this.parts.around.transportForm(product, signal), promised),
+      },
+    )
   }
 
   /**
@@ -282,49 +302,64 @@ export class Products extends Synchronizations {
    * account.
    */
   registerAllTheTime(account: string, token: string, perSecond: number): Promise<Load> {
-    return this.parts.story.step(`${perSecond} products a second register with ${account} from now on`, () =>
-      this.parts.alsoWrite(
-        () =>
-          new Registrations({
-            target: this.parts.target,
-            token,
-            listed: (prefix, signal) => this.listed(account, prefix, signal),
-          }),
-        perSecond,
+    return this.parts.story.step(
+      message(
+        'step.products-second-register-with-from-now',
+        '{number} products a second register with {account} from now on',
+        { number: perSecond, account },
       ),
+      () =>
+        this.parts.alsoWrite(
+          () =>
+            new Registrations({
+              target: this.parts.target,
+              token,
+              listed: (prefix, signal) => this.listed(account, prefix, signal),
+            }),
+          perSecond,
+        ),
     )
   }
 
   /** So many with a token that nobody gave them: each is refused, and none takes anything from who comes after. */
   async expectRefused(count: number, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect(`${count} products with a wrong token`, {
-      check,
-      expected: 'each is refused',
-      ...wait,
-      look: async () => {
-        const products = new Registrations({ target: this.parts.target, token: 'none', listed: async () => [] })
-        const others: string[] = []
-        for (let number = 1; number <= count; number += 1) {
-          const answer = await products.create(`refused-${number}`)
-          const said = answer.phase === 'ok' ? 'registered' : answer.error
-          if (!said.startsWith('http 4')) others.push(`number ${number}: ${said}`)
-        }
-        return { value: others, satisfied: others.length === 0, observed: others.join(', ') || 'each was' }
+    await this.parts.story.expect(
+      message('step.products-with-wrong-token', '{number} products with a wrong token', { number: count }),
+      {
+        check,
+        expected: 'each is refused',
+        ...wait,
+        look: async () => {
+          const products = new Registrations({ target: this.parts.target, token: 'none', listed: async () => [] })
+          const others: string[] = []
+          for (let number = 1; number <= count; number += 1) {
+            const answer = await products.create(`refused-${number}`)
+            const said = answer.phase === 'ok' ? 'registered' : answer.error
+            if (!said.startsWith('http 4')) others.push(`number ${number}: ${said}`)
+          }
+          return { value: others, satisfied: others.length === 0, observed: others.join(', ') || 'each was' }
+        },
       },
-    })
+    )
   }
 
   /** A product of theirs that asks from now on is let in. */
   async expectRegistering(load: Load, wait: Promised = {}): Promise<void> {
-    await this.parts.story.expect('products that ask now are registered', {
-      check,
-      expected: 'a registration asked for now is acknowledged',
-      ...wait,
-      look: async signal => {
-        await load.acknowledgedOnce(signal)
-        return { value: true, satisfied: true, observed: 'acknowledged' }
+    await this.parts.story.expect(
+      message('step.products-that-ask-now-registered', 'products that ask now are registered'),
+      {
+        check,
+        expected: message(
+          'reason.registration-asked-for-now-acknowledged',
+          'a registration asked for now is acknowledged',
+        ),
+        ...wait,
+        look: async signal => {
+          await load.acknowledgedOnce(signal)
+          return { value: true, satisfied: true, observed: 'acknowledged' }
+        },
       },
-    })
+    )
   }
 }
 

@@ -1,6 +1,7 @@
 // Accounts are synchronized with Cisco Software Central, which then knows their products and sells them licences.
 import { quote } from '../../../access.ts'
 import { say, shows, unlike, type Partially } from '../../../matching.ts'
+import { message } from '../../../message.ts'
 import type { Promised } from '../../expectations.ts'
 import {
   readSchedules,
@@ -30,22 +31,32 @@ const minuteMs = 60_000
 export class Synchronizations extends Certificates {
   /** Asks for it on the page; it goes on by itself. */
   async synchronize(account: string): Promise<void> {
-    await this.parts.story.step(`synchronize ${account} with Cisco Software Central`, () =>
-      this.parts.gui.on(
-        synchronization,
-        (reader, signal) => synchronize(reader, account, signal),
-        this.parts.story.signal,
-      ),
+    await this.parts.story.step(
+      message('step.synchronize-with-cisco-software-central', 'synchronize {account} with Cisco Software Central', {
+        account,
+      }),
+      () =>
+        this.parts.gui.on(
+          synchronization,
+          (reader, signal) => synchronize(reader, account, signal),
+          this.parts.story.signal,
+        ),
     )
   }
 
   async schedule(account: string, everyDays: number, next: Date): Promise<void> {
-    await this.parts.story.step(`schedule the synchronization of ${account} every ${everyDays} days`, () =>
-      this.parts.gui.on(
-        schedules,
-        (reader, signal) => schedule(reader, { account, everyDays, next }, signal),
-        this.parts.story.signal,
+    await this.parts.story.step(
+      message(
+        'step.schedule-synchronization-every-days',
+        'schedule the synchronization of {account} every {number} days',
+        { account, number: everyDays },
       ),
+      () =>
+        this.parts.gui.on(
+          schedules,
+          (reader, signal) => schedule(reader, { account, everyDays, next }, signal),
+          this.parts.story.signal,
+        ),
     )
   }
 
@@ -140,27 +151,37 @@ export class Synchronizations extends Certificates {
   /** What was reported at the last synchronization: these products, and what they use together. */
   async expectCentralKnows(account: string, products: TargetProduct[], wait: Promised = {}): Promise<void> {
     const promised = { usage: usageOf(products), instances: products.map(({ name }) => ({ name })) }
-    await this.parts.story.expect('Cisco Software Central knows instances and usage', {
-      check,
-      expected: say(promised),
-      ...wait,
-      look: async signal => {
-        const found = (await this.parts.around.centralAccounts(signal)).find(each => each.account === account)
-        return found
-          ? shows({ usage: found.usage, instances: found.instances }, promised)
-          : unlike(undefined, 'no such account')
+    await this.parts.story.expect(
+      message('step.cisco-software-central-knows-instances', 'Cisco Software Central knows instances and usage'),
+      {
+        check,
+        expected: say(promised),
+        ...wait,
+        look: async signal => {
+          const found = (await this.parts.around.centralAccounts(signal)).find(each => each.account === account)
+          return found
+            ? shows({ usage: found.usage, instances: found.instances }, promised)
+            : unlike(undefined, 'no such account')
+        },
       },
-    })
+    )
   }
 
   /** What Cisco Software Central sells to that account: told to this server at the next synchronization. */
   purchase(account: string, licence: string, count: number): Promise<void> {
-    return this.parts.story.step(`${account} has purchased ${count} of ${licence}`, async () => {
-      await this.parts.around.central(
-        `purchased ${[account, licence, String(count)].map(quote).join(' ')}`,
-        this.parts.story.signal,
-      )
-    })
+    return this.parts.story.step(
+      message('step.has-purchased', '{account} has purchased {number} of {licence}', {
+        account,
+        number: count,
+        licence,
+      }),
+      async () => {
+        await this.parts.around.central(
+          `purchased ${[account, licence, String(count)].map(quote).join(' ')}`,
+          this.parts.story.signal,
+        )
+      },
+    )
   }
 
   /** What the page shows of it, whatever that is worth. */

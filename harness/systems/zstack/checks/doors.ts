@@ -4,6 +4,7 @@ import { once } from '../../../checks/reading/evidence.ts'
 import { ended, faultsOf, type FaultStory } from '../../../checks/reading/faults.ts'
 import { withoutMajority } from '../../../checks/reading/majority.ts'
 import type { Watch } from '../../../checks/reading/watch.ts'
+import { message } from '../../../message.ts'
 import { called } from '../doors.ts'
 
 /** Without a majority the VM rightly runs nowhere, nor while HA is stopped, which its console does for all nodes. */
@@ -23,7 +24,7 @@ export const closed = once((view): (Watch & { faults: FaultStory[] })[] => {
 
 export const managementVm = doorsOf(() => doors, {
   when: closed,
-  until: 'a majority of the nodes was back',
+  until: message('reason.majority-of-nodes-was-back', 'a majority of the nodes was back'),
 })
 
 const doors: DoorFacts[] = [

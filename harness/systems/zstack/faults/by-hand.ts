@@ -4,6 +4,7 @@ import type { Cluster } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { loggedIn, type ZstackApi } from '../api.ts'
 import { nodeAt } from '../console.ts'
@@ -28,7 +29,10 @@ export function byHand({ nodes }: Pick<Cluster, 'nodes'>): Fault<ByHand> {
     kind: 'by-hand',
     node,
     parameters: {},
-    title: 'note the states of the hosts and their VMs, and the HA switch',
+    title: message(
+      'fault.note-states-of-hosts-and-their',
+      'note the states of the hosts and their VMs, and the HA switch',
+    ),
   }
 }
 

@@ -3,6 +3,7 @@ import { AccessError } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { bootOf, inVm } from '../vm-login.ts'
 
@@ -14,7 +15,12 @@ type HaltVm = { boot?: string }
 
 /** Powers off the management VM from inside, with `halt -p`. */
 export function haltVm(runsOn: NodeLike): Fault<HaltVm> {
-  return { kind: 'halt-vm', node: nameOf(runsOn), parameters: {}, title: 'halt -p in the management VM' }
+  return {
+    kind: 'halt-vm',
+    node: nameOf(runsOn),
+    parameters: {},
+    title: message('fault.halt-p-in-management-vm', 'halt -p in the management VM'),
+  }
 }
 
 export const haltVmKind: FaultKind<HaltVm> = {

@@ -4,6 +4,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
+import { message } from '../../../message.ts'
 import { eventually, type Look } from '../../../time/eventually.ts'
 import { loggedIn, movingMs, type ZstackApi } from '../api.ts'
 import { hostAt, hostsIn, type Host, type HostInventory } from '../hosts.ts'
@@ -15,7 +16,12 @@ type Maintenance = { uuid?: string; vms?: VmStates }
 
 /** Puts a host into maintenance mode until the fault is healed. */
 export function maintenance(node: NodeLike): Fault<Maintenance> {
-  return { kind: 'maintenance', node: nameOf(node), parameters: {}, title: `maintenance mode for ${nameOf(node)}` }
+  return {
+    kind: 'maintenance',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.maintenance-mode', 'maintenance mode for {node}', { node: nameOf(node) }),
+  }
 }
 
 export const maintenanceKind: FaultKind<Maintenance> = {

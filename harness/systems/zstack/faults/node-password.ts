@@ -1,6 +1,7 @@
 // Root's password on a node is another one for a while.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import { byKey } from '../key-login.ts'
 import { changedPassword, restoredByHand, type ChangedPassword } from './changed-password.ts'
 
@@ -12,7 +13,7 @@ export function nodePassword(node: NodeLike): Fault<ChangedPassword> {
     kind: 'node-password',
     node: nameOf(node),
     parameters: {},
-    title: `another password for root on ${nameOf(node)}`,
+    title: message('fault.another-password-for-root', 'another password for root on {node}', { node: nameOf(node) }),
   }
 }
 

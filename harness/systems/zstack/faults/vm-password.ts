@@ -1,13 +1,19 @@
 // Root's password in the management VM is another one for a while.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 import type { ZstackTarget } from '../target.ts'
 import { inVm } from '../vm-login.ts'
 import { changedPassword, restoredByHand, type ChangedPassword } from './changed-password.ts'
 
 /** Changes the root password in the management VM until the fault is healed. */
 export function vmPassword(runsOn: NodeLike): Fault<ChangedPassword> {
-  return { kind: 'vm-password', node: nameOf(runsOn), parameters: {}, title: 'passwd root in the management VM' }
+  return {
+    kind: 'vm-password',
+    node: nameOf(runsOn),
+    parameters: {},
+    title: message('fault.passwd-root-in-management-vm', 'passwd root in the management VM'),
+  }
 }
 
 export const vmPasswordKind: FaultKind<ChangedPassword> = {

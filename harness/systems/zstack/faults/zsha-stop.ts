@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
+import { message } from '../../../message.ts'
 import { eventually, type Look } from '../../../time/eventually.ts'
 import { askConsole, type ZshaWord } from '../console.ts'
 
@@ -15,7 +16,12 @@ type ZshaStop = Record<string, never>
 
 /** Stops the management VM and HA on all nodes with `zsha stop`. Healing starts them again. */
 export function zshaStop(node: NodeLike): Fault<ZshaStop> {
-  return { kind: 'zsha-stop', node: nameOf(node), parameters: {}, title: `zsha stop on ${nameOf(node)}, for all nodes` }
+  return {
+    kind: 'zsha-stop',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.zsha-stop-for-all-nodes', 'zsha stop on {node}, for all nodes', { node: nameOf(node) }),
+  }
 }
 
 export const zshaStopKind: FaultKind<ZshaStop> = {
