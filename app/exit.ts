@@ -1,12 +1,9 @@
-// How a command ends with an exit code and a message.
+// The error that ends a command with an exit code and a message.
 import type { ExitCode } from '../harness/exit-codes.ts'
 
 export { exitCodes, gravest, type ExitCode } from '../harness/exit-codes.ts'
 
-/**
- * Ends the command with that code; the message goes to stderr as it is, so it says what was expected, what was seen and
- * what to do next.
- */
+/** The message goes to stderr unchanged, so it should say what was expected, what was observed and what to do next. */
 export class ExitError extends Error {
   override name = 'ExitError'
   readonly code: ExitCode

@@ -1,5 +1,5 @@
-// A process with nothing but a timer, at the priority of the probes: what is left of their lateness without their work.
-// `bare-timer.ts PERIOD_MS` prints how late each tick was, in ms, as JSON when its standard input ends.
+// A bare timer at the probes' priority, as a baseline for their lateness. `bare-timer.ts PERIOD_MS` prints each tick's
+// delay in ms as JSON when its standard input closes.
 import { setPriority } from 'node:os'
 
 const periodMs = Number(process.argv[2])

@@ -1,4 +1,4 @@
-// What every measurement is given: a twin that stands, the ways to it, and where clients come in.
+// What every benchmark gets: a running twin, access to its nodes, and its endpoint.
 import type { Access } from '../harness/access.ts'
 import type { EngineSettings } from '../harness/access/power/engine.ts'
 import type { Door } from '../harness/door.ts'
@@ -12,16 +12,16 @@ export interface Bench {
   signal: AbortSignal
 }
 
-/** The one at an address that moves with the service. */
+/** The endpoint on the virtual IP. */
 export function mainDoor({ target }: Pick<Bench, 'target'>): Door {
   const door = systemOf(target)
     .doors(target)
     .find(({ node }) => node === undefined)
-  if (!door) throw new Error(`clients of ${target.system} come in at no address that moves`)
+  if (!door) throw new Error(`${target.system} has no endpoint on a virtual IP`)
   return door
 }
 
-/** Who has the door's address, and who would take it over. */
+/** Finds the node that has the endpoint's address, and the one that would take over. */
 export async function roles(bench: Bench): Promise<{ active: string; standby: string }> {
   const { target, access, signal } = bench
   const { host } = mainDoor(bench)
@@ -33,9 +33,9 @@ export async function roles(bench: Bench): Promise<{ active: string; standby: st
   return { active, standby }
 }
 
-/** What switches the twin's nodes, and by which names it knows them. */
+/** The twin's container engine, and its names for the nodes. */
 export function engineOf({ power }: Target): { engine: Containers; containers: Record<string, string> } {
-  if (power?.driver !== 'engine') throw new Error('only a twin is switched by a container engine')
+  if (power?.driver !== 'engine') throw new Error('the benchmark needs a twin whose power driver is the container engine')
   const { socket, containers } = power as EngineSettings
   return { engine: dockerContainers(socket), containers }
 }

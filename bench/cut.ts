@@ -1,4 +1,4 @@
-// How long it takes until a node is provably cut off, beside nft alone with the same rules.
+// Measures how long it takes to isolate a node and prove it, compared with plain nft and the same rules.
 import type { FaultContext } from '../harness/fault.ts'
 import { ruleset, table } from '../harness/faults/cut/nft.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
@@ -7,7 +7,7 @@ import type { Figure } from './figure.ts'
 import { tableOn } from './nft-table.ts'
 
 export async function cut(bench: Bench, times = 20): Promise<Figure> {
-  // The standby's: the active server goes on undisturbed.
+  // Isolate the standby, so that the primary is not disturbed.
   const { standby } = await roles(bench)
   const samplesMs: number[] = []
   const alone: number[] = []
@@ -41,7 +41,7 @@ async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ pro
   const provenMs = performance.now() - armedAt
   await isolateKind.heal(prepared, node, context)
   const healed = await isolateKind.proveHealed(prepared, node, context)
-  // Whatever is thrown here, the node undoes the cut by itself within the minute.
+  // If this throws, the node removes the partition by itself within a minute.
   if (!proof.proven) throw new Error(proof.why)
   if (!healed.proven) throw new Error(healed.why)
   const { direction, plan } = prepared

@@ -1,4 +1,4 @@
-// The active server loses its power and the other takes over: how long clients were without service, beside fping -o.
+// Powers off the primary and measures the outage until the standby takes over, compared with `fping -o`.
 import { sightings } from '../harness/systems/checks.ts'
 import { powerOff } from '../harness/faults/power-off.ts'
 import { Leases } from '../harness/leases/lease.ts'

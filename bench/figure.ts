@@ -1,16 +1,16 @@
-// A figure of the bench: what Haywire needs for something beside the raw primitive that does the same, taken on the same
-// host in the same run. Hosts differ, the ratio less so.
+// A benchmark figure: Haywire's time next to that of a basic tool on the same host. The ratio varies less between hosts
+// than the times do.
 import { quantile } from '../reports/spread.ts'
 import { table } from '../reports/summary.ts'
 
 export interface Figure {
-  /** from what to what */
+  /** what is measured, from start to end */
   name: string
   samplesMs: number[]
-  /** which of the samples is shown, of the primitive too: 0.5 for the median, 1 for the longest */
+  /** the quantile shown, for the basic tool too: 0.5 for the median, 1 for the maximum */
   shown: number
   primitive: { name: string; samplesMs: number[] }
-  /** how many times as long as the primitive it may take */
+  /** the highest acceptable ratio to the basic tool */
   mostRatio?: number
 }
 
@@ -63,7 +63,7 @@ function sayShown(shown: number): string {
   return shown === 0.5 ? 'median' : `p${shown * 100}`
 }
 
-/** Three digits are more than a second run would confirm. */
+/** Rounds to three digits, which is already more than a second run would reproduce. */
 function say(ms: number): string {
   const [value, unit] = ms < 1000 ? [ms, 'ms'] : [ms / 1000, 's']
   return `${Number(value.toPrecision(3))} ${unit}`

@@ -1,4 +1,4 @@
-// Debian's fping, with which people measure outages otherwise: an address is pinged as often as our probes ask there.
+// Runs fping, the usual tool for measuring outages, at the same rate as Haywire's probes.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
@@ -8,19 +8,19 @@ import { ExitError, exitCodes } from '../app/exit.ts'
 import { now, type RunClock } from '../harness/time/clock.ts'
 import type { Door } from '../harness/door.ts'
 
-/** As long as our probes wait for a connection, in ms. */
+/** The same timeout that the probes use for a connection. */
 const answerLimitMs = 250
 
-/** Where it is missing it is installed, named first. */
+/** Installs fping if it is missing, and says so first. */
 export async function requireFping(say: (line: string) => void): Promise<void> {
   if (findProgram('fping') || (await apply({ packages: ['fping'] }, say))) return
-  throw new ExitError(exitCodes.unfit, 'fping is missing, which outages are compared with: install it')
+  throw new ExitError(exitCodes.unfit, 'fping is missing. Install it: the benchmark compares outage times with it.')
 }
 
 interface Fping {
-  /** when each answer was told, on the run's clock */
+  /** when each reply was printed, on the run's clock */
   answers: number[]
-  /** what it says of the time without an answer (its option -o), in ms */
+  /** the outage that `fping -o` reports, in ms */
   stop(): Promise<number>
 }
 
@@ -45,7 +45,7 @@ export function fping({ host, everyMs }: Pick<Door, 'host' | 'everyMs'>, clock: 
       child.kill('SIGINT')
       await ended
       const outage = /outage\(ms\) = (\d+)/.exec(said)?.[1]
-      if (outage === undefined) throw new Error(`fping does not tell the outage: ${said.trim()}`)
+      if (outage === undefined) throw new Error(`fping reported no outage time: ${said.trim()}`)
       return Number(outage)
     },
   }

@@ -1,5 +1,5 @@
-// Outages whose length is known: by how much the measured one is off, and how soon a wait ends after them. fping measures
-// the same ones.
+// Causes outages of known length, and measures Haywire's error and how soon a wait ends afterwards, compared with
+// fping.
 import { sightings } from '../harness/systems/checks.ts'
 import { now, sinceStart } from '../harness/time/clock.ts'
 import { mainDoor, roles } from './bench.ts'
@@ -41,7 +41,7 @@ interface Round {
   pingedMs: number
 }
 
-/** The active server drops whatever comes for the door's address. Its own checks come over lo and go on. */
+/** The primary drops all packets to the endpoint's address. Its own health checks use lo and keep working. */
 async function outage(active: string, id: string, run: Watched): Promise<Round> {
   const { clock, history } = run
   const door = mainDoor(run)

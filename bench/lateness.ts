@@ -1,4 +1,4 @@
-// How late the probe at the door looks, beside a bare timer: an outage can be trusted no further than that.
+// Measures how late the endpoint probe runs, compared with a bare timer. This limits the precision of outage times.
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'

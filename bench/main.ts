@@ -1,5 +1,4 @@
-// `npm run bench`: how quick and how exact Haywire is, each figure beside the raw primitive, on twins of its own. It fails
-// where one takes too many times as long.
+// `npm run bench`: measures Haywire's speed and precision against basic tools, and fails if a ratio is too high.
 import { setTimeout as pause } from 'node:timers/promises'
 import { saying } from '../harness/engine/progress.ts'
 import { ExitError, exitCodes } from '../app/exit.ts'
@@ -27,7 +26,7 @@ const signal = interrupts.interrupted
 
 try {
   await requireFping(say)
-  // The first: from then on there are kept images, from which the next twin is started.
+  // This goes first, because it creates the cached images that the next twin starts from.
   const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
   const figures = [...(await onOneTwin()), ...own].map(measured)
   process.stdout.write(

@@ -1,5 +1,4 @@
-// A table of nft's that is on a node for a moment, timed there: no command that comes over SSH is exact to the
-// millisecond.
+// Adds an nft table to a node for a given time. The timing runs on the node, because SSH is not precise enough.
 import { quote } from '../harness/access.ts'
 import type { Bench } from './bench.ts'
 
@@ -10,14 +9,14 @@ interface TableTimes {
   gone: bigint
 }
 
-/** The table's name is with its family, as nft wants it: `inet haywire_bench`. */
+/** The table's name includes its family, as nft expects: `inet haywire_bench`. */
 export async function tableOn(
   node: string,
   { name, rules, lengthMs }: { name: string; rules: string; lengthMs: number },
   { access, signal }: Bench,
 ): Promise<TableTimes> {
-  // A removal takes effect as soon after it was asked for as the table did. Then nft waits another 10 to 25 ms for the
-  // kernel to tidy up.
+  // Removing the table takes effect as quickly as adding it. nft then waits another 10 to 25 ms for the kernel's
+  // cleanup.
   const script = `import subprocess, sys, time
 def nft(*words, rules=None):
     asked = time.monotonic_ns()

@@ -1,6 +1,5 @@
-// `npm run ordeal -- --times 100`: parts of the harness are killed at random moments of random scenarios, its disk
-// fills, its SSH hangs. Afterwards nothing may be left behind, nothing that was blinded may be green, and the next
-// clean run has to be.
+// `npm run crash-test -- --times 100`: kills parts of Haywire, fills its disk or hangs its SSH at random moments.
+// Nothing may be left behind, a run that lost its probes must not pass, and the next clean run must pass.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import {
@@ -35,11 +34,11 @@ const { values } = parseArgs({
 })
 const [times, seed, cleanEvery] = [Number(values.times), Number(values.seed), Number(values.every)]
 
-/** From the start of the command to somewhere behind the middle of a scenario, in ms. */
+/** When to strike: from the command's start until after the middle of a scenario. */
 const struckWithinMs = 50_000
-/** Of a run's folder, in MiB: some ten times what a run needs. */
+/** The size of the run's disk: about ten times what a run needs. */
 const diskMiB = 512
-/** Longest that a command may take after a part of it was killed, and a guardian to heal, in ms. */
+/** How long the command may take to exit, and the guardian to heal, after something was killed. */
 const endsWithinMs = 360_000
 
 const random = mulberry32(seed)
@@ -48,14 +47,14 @@ const scenarios = (await chooseScenarios([], 'ssm'))
   .filter(({ destroys, long }) => !destroys && !long)
   .map(({ id }) => id)
 const wrong: string[] = []
-say(`ordeal of ${times}, seed ${seed}`)
+say(`crash test: ${times} trials, seed ${seed}`)
 for (let trial = 1; trial <= times; trial += 1) {
   const scenario = pick(scenarios)
   const name = pick(Object.keys(troubles))
   const afterMs = Math.round(random() * struckWithinMs)
   const what = `trial ${trial}: ${name} ${(afterMs / 1000).toFixed(1)} s into ${scenario}`
   const faults = await ordeal({ trial, scenario, name, afterMs }).catch((error: unknown) => [String(error)])
-  say(`${what}: ${faults.length === 0 ? 'nothing is left' : faults.join('; ')}`)
+  say(`${what}: ${faults.length === 0 ? 'no leftovers' : faults.join('; ')}`)
   wrong.push(...faults.map(fault => `${what}: ${fault}`))
   if (trial % cleanEvery !== 0 && trial !== times) continue
   const clean = start(
@@ -65,12 +64,12 @@ for (let trial = 1; trial <= times; trial += 1) {
   )
   const code = await clean.ended
   say(`clean run after ${trial}: exit ${code}`)
-  if (code !== 0) wrong.push(`the clean run after trial ${trial} ended with ${code}: ${clean.log}`)
+  if (code !== 0) wrong.push(`the clean run after trial ${trial} exited with ${code}: ${clean.log}`)
 }
 say(
   wrong.length === 0
     ? `${times} of ${times} left nothing behind`
-    : `${wrong.length} wrong:\n  ${wrong.join('\n  ')}\nlogs and runs: ${scratch}`,
+    : `${wrong.length} failed:\n  ${wrong.join('\n  ')}\nlogs and runs: ${scratch}`,
 )
 if (wrong.length === 0) rmSync(scratch, { recursive: true })
 process.exitCode = wrong.length === 0 ? 0 : 1
@@ -88,7 +87,7 @@ async function ordeal({
 }): Promise<string[]> {
   const disk = join(scratch, `disk-${trial}`)
   mkdirSync(disk)
-  // In memory, and of a size that can be filled.
+  // A small tmpfs is quick to fill.
   await $`mount -t tmpfs -o size=${diskMiB}m haywire-ordeal ${disk}`
   try {
     const faults = await struck(start(scenario, { folder: join(disk, 'run'), log: `trial-${trial}` }), {
@@ -110,25 +109,25 @@ async function struck(
   const trouble = troubles[name] as Trouble
   const before = new Set(readdirSync(tmpdir()))
   await Promise.race([pause(afterMs), run.ended])
-  // What has its verdict already cannot be blinded any more.
+  // A scenario that already has its verdict is not affected.
   const undecided = existsSync(run.context) && !existsSync(join(run.folder, 'run.json'))
   const hit = await trouble.strike(run, pick)
   const code = await Promise.race([run.ended, pause(endsWithinMs, undefined, { ref: false }).then(() => undefined)])
   const faults: string[] = []
-  if (code === undefined) faults.push('the command never ended')
-  say(`  ${hit ?? 'nothing to hit'}; the command ended with ${code}`)
-  if (code === 0 && hit !== undefined && undecided && !trouble.mayPass) faults.push('it passed all the same')
-  if (code === exitCodes.failed) faults.push('it called the cluster broken for what was done to the harness')
-  // Whoever heals after its death takes its time.
+  if (code === undefined) faults.push('the command never exited')
+  say(`  ${hit ?? 'nothing to hit'}; the command exited with ${code}`)
+  if (code === 0 && hit !== undefined && undecided && !trouble.mayPass) faults.push('the run passed although it was disrupted')
+  if (code === exitCodes.failed) faults.push('the run blamed the cluster for a fault in Haywire')
+  // Give the guardian time to heal.
   for (const limit = Date.now() + endsWithinMs; processesOf(run.context).length > 0 && Date.now() < limit;)
     await pause(200)
   faults.push(...processesOf(run.context).map(pid => `process ${pid} is left: ${commandOf(pid)}`))
-  // Who is told that the disk is full makes room.
+  // Free the space, as a user would after a disk-full error.
   rmSync(join(run.folder, '..', 'full'), { force: true })
   const heal = start('heal', { folder: '', log: `heal-${trial}` })
   const healed = await heal.ended
-  if (healed !== 0) faults.push(`heal ended with ${healed}: ${readFileSync(heal.log, 'utf8').trim()}`)
-  // Asked anew: the engine itself may have died, and its containers not.
+  if (healed !== 0) faults.push(`heal exited with ${healed}: ${readFileSync(heal.log, 'utf8').trim()}`)
+  // Look up the engine again: it may have died while its containers survived.
   const engine = await openEngine(() => undefined)
   faults.push(
     ...[...(await engine.containers({})), ...(await engine.networks({}))].map(({ name }) => `${name} is left`),

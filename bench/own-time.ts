@@ -1,5 +1,4 @@
-// How much of a run's time the harness takes for itself: while it starts, opens, judges and writes reports, and waits
-// for nothing on the cluster.
+// Measures Haywire's overhead in a run: starting, judging and writing reports, without any waiting for the cluster.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +12,7 @@ import type { Figure } from './figure.ts'
 
 const scenario = 'ssm/failover-and-failback'
 
-/** None where the scenario could not begin: a busy host may keep a twin from looking steady. */
+/** Returns no figure if the scenario could not start, which can happen on an overloaded host. */
 export async function ownTime(interrupts: Interrupts, say: (line: string) => void): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-bench-'))
   try {
@@ -47,10 +46,7 @@ export async function ownTime(interrupts: Interrupts, say: (line: string) => voi
   }
 }
 
-/**
- * From the first look whether the cluster is steady to the end of each scenario, its last fetching from the cluster
- * included.
- */
+/** The time from each scenario's first steady-state check to its end, including the final log collection. */
 function waitedMs(history: HistoryEvent[]): number {
   const frames = history.filter(event => event.type === 'scenario')
   return frames.reduce((sum, { phase, t, steadyMs = 0 }) => sum + (phase === 'end' ? t : steadyMs - t), 0)

@@ -1,5 +1,5 @@
-// How long it takes until a node has lost its power (silent on every link, all processes gone), beside the engine's own
-// kill, which closes connections politely.
+// Measures how long a power-off takes (all links silent, all processes gone), compared with the engine's own kill,
+// which closes connections gracefully.
 import { eventually } from '../harness/time/eventually.ts'
 import { engineOf, roles, type Bench } from './bench.ts'
 import type { Figure } from './figure.ts'
@@ -33,7 +33,7 @@ export async function powerOff(bench: Bench, times = 5): Promise<Figure> {
   }
 }
 
-/** With all its processes, so that there is as much to end as before. */
+/** Waits for a full boot, so that each round has the same processes to kill. */
 async function booted(node: string, { access, signal }: Bench): Promise<void> {
   await eventually(
     `${node} has booted`,

@@ -1,12 +1,12 @@
-// The cluster's own word whether a node may take over: pacemaker's promotion score. A standby that has booted, and even
-// one that replicates again, may not yet.
+// Reads Pacemaker's promotion score to tell whether a node can take over. A standby that has booted, or even
+// replicates, may not be ready yet.
 import { eventually } from '../harness/time/eventually.ts'
 import type { Bench } from './bench.ts'
 
-/** Boot, copy of the database and the cluster's agreement: 15 s on an idle host. */
+/** Booting, copying the database and rejoining take 15 s on an idle host. */
 const within = '2min'
 
-/** The node itself is asked: others take it for present for seconds after it has lost its power. */
+/** Asks the node itself, because its peers consider it online for seconds after a power loss. */
 export async function promotable(node: string, { access, signal }: Bench): Promise<void> {
   await eventually(
     `${node} may be promoted`,

@@ -1,4 +1,4 @@
-// The processes of a run, as this host lists them: each has the path of the run's context on its command line.
+// Finds a run's processes by the path of its context, which each has on its command line.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../app/project.ts'
@@ -11,7 +11,7 @@ export const programs = {
   probes: program('probes-process.ts'),
 }
 
-/** All of them, or those that run that program. */
+/** Returns all of them, or only those that run the given program. */
 export function processesOf(context: string, program?: string): number[] {
   return pids().filter(pid => {
     const words = commandOf(pid).split(' ')

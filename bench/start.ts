@@ -1,10 +1,9 @@
-// How long it takes until a twin stands that is started from its kept images, beside the engine starting the same
-// containers.
+// Measures how long a twin takes to start from cached images, compared with starting only its containers.
 import type { Target } from '../harness/target.ts'
 import { engineOf } from './bench.ts'
 import type { Figure } from './figure.ts'
 
-/** The twin is of no use afterwards: all its nodes lose their power at once. */
+/** The twin is unusable afterwards, because all its nodes are powered off at once. */
 export async function start(target: Target, startedInMs: number): Promise<Figure> {
   const { engine, containers: byNode } = engineOf(target)
   const containers = Object.values(byNode)

@@ -1,5 +1,4 @@
-// What may happen to a run while a scenario is under way: a part of the harness is killed, its disk fills, a node's SSH
-// hangs.
+// The faults that the crash test injects into Haywire itself: a killed process, a full disk, a hanging SSH server.
 import { closeSync, existsSync, openSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { runningDaemon } from '../harness/engine/private.ts'
@@ -11,22 +10,19 @@ import { childrenOf, processesOf, programs } from './run-processes.ts'
 export interface Run {
   pid: number
   folder: string
-  /** what it said */
+  /** its output */
   log: string
   context: string
   ended: Promise<number | null>
 }
 
-/** One of several, by the ordeal's seed. */
+/** Picks one item, using the crash test's seed. */
 export type Pick = <T>(from: T[]) => T
 
-/**
- * What may happen while a scenario runs: `strike` says what it hit, `undefined` where there was nothing to hit yet or
- * any more.
- */
+/** A fault in Haywire itself. `strike` returns what it hit, or undefined if there was nothing to hit. */
 export interface Trouble {
   strike(run: Run, pick: Pick): string | undefined | Promise<string | undefined>
-  /** whether what passes all the same has been seen to */
+  /** whether the run may still pass, because it lost no evidence */
   mayPass: boolean
 }
 
@@ -47,17 +43,17 @@ export const troubles: Record<string, Trouble> = {
   ssh: { strike: hangSsh, mayPass: true },
 }
 
-/** How long a server's SSH hangs, in ms: longer than any single wait for it. */
+/** How long SSH hangs: longer than any single SSH timeout. */
 const sshHangsMs = 40_000
 
-/** The processes that there are, or none. */
+/** Kills the processes, if there are any. */
 function kill(found: number[]): string | undefined {
   const pids = found.filter(pid => pid > 0 && identityOf(pid) !== undefined)
   for (const pid of pids) process.kill(pid, 'SIGKILL')
   return pids.length === 0 ? undefined : `killed ${pids.join(' ')}`
 }
 
-/** To the last byte, while the run goes on writing. */
+/** Fills the disk to the last byte while the run keeps writing. */
 function fillDisk({ folder }: Run): string | undefined {
   const file = openSync(join(folder, '..', 'full'), 'w')
   const megabyte = Buffer.alloc(1024 * 1024)
@@ -71,7 +67,7 @@ function fillDisk({ folder }: Run): string | undefined {
   }
 }
 
-/** Every SSH server process of one node is stopped, goes on by itself afterwards, and answers nobody in between. */
+/** Suspends all SSH server processes on one node. They resume by themselves. */
 async function hangSsh({ context }: Run, pick: Pick): Promise<string | undefined> {
   if (!existsSync(context)) return undefined
   const { engine, containers } = engineOf(readRunContext(context).target)

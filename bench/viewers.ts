@@ -1,4 +1,4 @@
-// Ten people follow a run on its board: the probes may be no later for them.
+// Checks that ten viewers of the dashboard do not delay the probes.
 import { openBoard } from '../app/cli/board.ts'
 import type { Figure } from './figure.ts'
 import { lateness } from './lateness.ts'
@@ -13,7 +13,7 @@ export async function watchedByMany(run: Watched, idle: Figure, during: () => Pr
   const over = new AbortController()
   const following = Array.from({ length: viewers }, () => follow(`${place}run/changes`, secret, over.signal))
   try {
-    const { figure } = await lateness(`with ${viewers} viewers of the board`, run, during)
+    const { figure } = await lateness(`with ${viewers} viewers of the dashboard`, run, during)
     return {
       ...figure,
       primitive: { name: 'without them', samplesMs: idle.samplesMs },
@@ -26,9 +26,9 @@ export async function watchedByMany(run: Watched, idle: Figure, during: () => Pr
   }
 }
 
-/** Takes all that is sent, as a browser does. */
+/** Reads the full stream, as a browser does. */
 async function follow(url: string, secret: string, signal: AbortSignal): Promise<void> {
   const { ok, status, body } = await fetch(url, { headers: { Authorization: `Bearer ${secret}` }, signal })
-  if (!ok || !body) throw new Error(`the board answered ${status}`)
+  if (!ok || !body) throw new Error(`the dashboard answered ${status}`)
   for await (const _ of body) signal.throwIfAborted()
 }

@@ -1,4 +1,4 @@
-// A run of its own in which nothing is done but what is measured: its probes are those of every other run.
+// A run with the usual probes but no scenario, in which benchmarks take their measurements.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,9 +14,9 @@ import { now, startClock, type RunClock } from '../harness/time/clock.ts'
 import { eventually } from '../harness/time/eventually.ts'
 import { mainDoor, type Bench } from './bench.ts'
 
-/** Longest that browser and consoles need to begin on a busy host. */
+/** How long the browser and the consoles may take to start on a busy host. */
 const readyWithin: Duration = '60s'
-/** An attempt at the door is told at the latest so long after it began, in ms: its limit, and the time to gather. */
+/** An endpoint sample is recorded within this time of its start: its timeout plus the buffering delay. */
 const toldWithinMs = 500
 
 export interface Watched extends Bench {
@@ -24,9 +24,9 @@ export interface Watched extends Bench {
   clock: RunClock
   history: HistoryWriter
   journal: Journal
-  /** Settles when the door's probe says that it answers, or does not; a look is taken only when a fact has changed. */
+  /** Resolves when the probe reports the endpoint as up or down. It checks only when a fact changes. */
   untilDoor(answers: boolean, within: Duration): Promise<void>
-  /** What was seen between that time and now. */
+  /** Returns what was recorded since that time. */
   seenSince(t: number): Promise<ScenarioView>
 }
 
@@ -62,10 +62,10 @@ export async function watched<T>(bench: Bench, measure: (run: Watched) => Promis
   }
 }
 
-/** Those that are slow to begin would cost processor time in the middle of a measurement. */
+/** Waits for slow probes, whose start would otherwise use CPU during a measurement. */
 async function allLooked({ target, signal }: Bench, { changed, lastLook }: Facts): Promise<void> {
   await eventually(
-    'every probe has looked',
+    'every probe has a sample',
     async () => {
       const waitedFor = systemOf(target)
         .watch(target)
@@ -92,13 +92,13 @@ function seeing(
     async untilDoor(answers, within) {
       const after = endOfHistory(historyPath)
       await eventually(
-        `the door ${answers ? 'answers' : 'is silent'}`,
+        `the endpoint is ${answers ? 'up' : 'down'}`,
         async () => {
           const looks = readHistory(historyPath, { after }).filter(
             (event): event is SampleEvent =>
               event.type === 'sample' && event.probe === probe && event.from === 'harness',
           )
-          // Events are in the order in which they began: a look in vain is told later than one that began after it.
+          // Events are ordered by start time, but a sample that timed out is written after later ones.
           const last = looks.at(-1)
           return {
             value: last,
@@ -112,10 +112,10 @@ function seeing(
     async seenSince(t) {
       const until = now(clock) + toldWithinMs
       await eventually(
-        'all that was begun is told',
+        'all pending samples are recorded',
         async () => {
           const last = lastLook(probe, 'harness') ?? 0
-          return { value: last, satisfied: last > until, observed: `the last look was at ${last} ms` }
+          return { value: last, satisfied: last > until, observed: `the last sample was at ${last} ms` }
         },
         { within: '10s', signal },
       )

@@ -1,28 +1,28 @@
 #!/usr/bin/env node
-// The `haywire` command under whatever Node starts it: it runs under Node 24, and ends as that ends.
+// Starts the `haywire` command under Node 24, whichever Node version runs this file, and passes on its exit status.
 import { existsSync } from 'node:fs'
 import { endLike, runChild } from '../bootstrap/child.mjs'
 import { findFile, findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from '../bootstrap/node24.mjs'
 
-// A checkout is run as it is; an installed package has compiled code alone.
+// A checkout runs from source. An installed package has only compiled code.
 const source = `${packageRoot}app/cli/main.ts`
 const main = existsSync(source) ? source : `${packageRoot}dist/app/cli/main.js`
 const node = findNode24()
 keepCompiledCode()
 skipShellRc()
 if (!findFile('commander')) {
-  process.stderr.write(`haywire: its packages are not installed; in ${packageRoot} type: npm ci\n`)
+  process.stderr.write(`haywire: the npm packages are not installed. Run \`npm ci\` in ${packageRoot}\n`)
   process.exitCode = 3
 } else if (!existsSync(main)) {
   process.stderr.write(
-    "haywire: it was installed without being built; install it again with npm's --ignore-scripts=false\n",
+    'haywire: the package was installed without being built. Reinstall it with `npm install --ignore-scripts=false`.\n',
   )
   process.exitCode = 3
 } else if (!node) {
   process.stderr.write(lacksNode24)
   process.exitCode = 3
 } else if (node === process.execPath) {
-  // As if that had been named in the first place.
+  // Make it look as if Node had been started with that file.
   process.argv[1] = main
   await import(main)
 } else {

@@ -1,19 +1,18 @@
-// A child that ends as its parent does: signals are handed on once, its exit is the parent's, and it does not outlive
-// it.
+// Runs a child process that gets each signal once, passes on its exit status, and never outlives its parent.
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 
 const forwarded = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR2', 'SIGWINCH']
-/** Ctrl-C under npm comes twice, from the terminal and from npm; a person who means it twice needs longer. In ms. */
+/** Under npm one Ctrl-C arrives twice, from the terminal and from npm. Two real key presses are further apart. */
 const sameSignalMs = 300
 
-/** Its file is run by the shell's own search path; it sets what happens to a child whose parent is killed. */
+/** setpriv, found on the PATH, sets what happens to a child when its parent is killed. */
 const setpriv = ['/usr/bin/setpriv', '/bin/setpriv'].find(path => existsSync(path))
-/** Words before a command: the kernel kills the child when its parent is killed. */
+/** With this command prefix, the kernel kills the child if its parent is killed. */
 export const tied = setpriv ? [setpriv, '--pdeathsig', 'KILL'] : []
 
 /**
- * Runs it with this process's terminal. Resolves with its exit code, or the signal that ended it.
+ * Runs the command on this process's terminal. Resolves with its exit code, or the signal that killed it.
  * @param {string} command
  * @param {string[]} args
  * @param {Record<string, string | undefined>} [env]
@@ -21,7 +20,7 @@ export const tied = setpriv ? [setpriv, '--pdeathsig', 'KILL'] : []
  */
 export function runChild(command, args, env = process.env) {
   const [program, ...words] = [...tied, command, ...args]
-  // In a session of its own the terminal's Ctrl-C reaches it through us alone, so that one key press is one signal.
+  // In its own session the child gets Ctrl-C only from this process, so one key press is one signal.
   const child = spawn(program, words, { env, detached: true, stdio: 'inherit' })
   handSignalsOn(child)
   return new Promise((resolve, reject) => {
@@ -31,7 +30,7 @@ export function runChild(command, args, env = process.env) {
 }
 
 /**
- * Until the child ends.
+ * Forwards signals until the child exits.
  * @param {import('node:child_process').ChildProcess} child
  */
 export function handSignalsOn(child) {
@@ -48,7 +47,7 @@ export function handSignalsOn(child) {
   })
 }
 
-/** Ends this process as the child ended. */
+/** Exits with the child's exit code or signal. */
 export function endLike({ code, signal }) {
   if (signal) process.kill(process.pid, signal)
   else process.exitCode = code ?? 1

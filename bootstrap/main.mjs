@@ -1,5 +1,5 @@
-// `npm run demo`, `npm test` and the others from a fresh clone: npm's packages are installed if they are not, then
-// scripts/NAME.ts runs under Node 24. Runs under Node 20 without any package.
+// Runs the npm scripts from a fresh clone: installs the packages if needed, then runs scripts/NAME.ts under Node 24.
+// This file itself works with Node 20 and no packages.
 import { runChild, endLike } from './child.mjs'
 import { findNode24, keepCompiledCode, lacksNode24, packageRoot, skipShellRc } from './node24.mjs'
 import { readIfThere, whyStale } from './packages.mjs'
@@ -22,17 +22,16 @@ else {
 }
 
 /**
- * Resolves with the exit code of what went wrong, or 0.
+ * Resolves with 0, or the exit code of the failure.
  * @param {string} why
  */
 async function install(why) {
-  process.stderr.write(`npm packages: ${why}; they go into node_modules, and nowhere else\n\n▸ npm ci\n`)
+  process.stderr.write(`npm packages: ${why}; installing them into node_modules\n\n▸ npm ci\n`)
   const signs = setInterval(
     () => process.stderr.write(`  npm ci … ${Math.round(performance.now() / 1000)} s\n`),
     signOfLifeEvery,
   )
-  // No dependency of ours needs its install script: they only try to compile faster ciphers, and fuss where there is
-  // no compiler.
+  // No dependency needs its install script. The scripts only compile faster ciphers, and complain without a compiler.
   const { code, signal } = await runChild('npm', [
     'ci',
     '--ignore-scripts',

@@ -1,8 +1,8 @@
-// The npm packages that package-lock.json names are there, or `npm ci` puts them there.
+// Checks whether node_modules matches package-lock.json.
 import { readFileSync } from 'node:fs'
 
 /**
- * Why `npm ci` is needed; undefined when it is not. `installed` is npm's own note of what it has put into node_modules.
+ * Returns why `npm ci` is needed, or undefined if it is not.
  * @param {string | undefined} wanted text of package-lock.json
  * @param {string | undefined} installed text of node_modules/.package-lock.json
  */
@@ -12,15 +12,15 @@ export function whyStale(wanted, installed) {
   const have = JSON.parse(installed).packages ?? {}
   for (const [path, entry] of Object.entries(want)) {
     if (path === '') continue
-    // What is for other machines is left out.
+    // Skip packages for other platforms.
     if (!have[path] && entry.optional) continue
     const name = path.replace(/^.*node_modules\//, '')
     if (!have[path]) return `${name} ${entry.version} is missing`
     if (have[path].version !== entry.version || have[path].integrity !== entry.integrity)
-      return `${name} is ${have[path].version}, not ${entry.version} as package-lock.json has it`
+      return `${name} is ${have[path].version}, not ${entry.version} as in package-lock.json`
   }
   const extra = Object.keys(have).find(path => !want[path])
-  return extra && `${extra.replace(/^.*node_modules\//, '')} is in package-lock.json no more`
+  return extra && `${extra.replace(/^.*node_modules\//, '')} is no longer in package-lock.json`
 }
 
 /** @param {string} path */

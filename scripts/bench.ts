@@ -1,4 +1,4 @@
-// `npm run bench`: sets everything up, and measures the harness itself.
+// `npm run bench`: sets everything up and benchmarks Haywire itself.
 import { script, shown } from './stages.ts'
 import { codeOf, setUp } from './steps.ts'
 

@@ -1,4 +1,4 @@
-// For each file NAME.contract.ts in test/on-cluster/, the cluster that it runs on; the quickest to build comes first.
+// Maps each test/on-cluster/NAME.contract.ts to the cluster that it runs on, fastest build first.
 export const contractLabs = {
   plain: 'test/on-cluster/plain',
   systemd: 'test/on-cluster/plain',

@@ -1,4 +1,4 @@
-// `npm run contracts`: the contract tests that need a cluster; `npm run contracts -- ssm` runs those of one.
+// `npm run contracts`: runs the contract tests that need a cluster. `npm run contracts -- ssm` selects one cluster.
 import { contractLabs } from './contract-labs.ts'
 import { script } from './stages.ts'
 import { checkContracts, setUp } from './steps.ts'

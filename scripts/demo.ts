@@ -1,5 +1,4 @@
-// `npm run demo`: sets everything up, runs the main scenario, and ends with its verdict, the outages, the report, and a book
-// to sign.
+// `npm run demo`: sets everything up, runs an SSM failover and failback, and writes the test and acceptance reports.
 import { script, shown } from './stages.ts'
 import { codeOf, haywire, run, setUp } from './steps.ts'
 
@@ -7,6 +6,6 @@ await script(async () => {
   const unfit = await setUp('ssm-twin')
   if (unfit) return { code: unfit }
   const verdict = codeOf(await run('failover and failback', ['ssm/failover-and-failback']))
-  const book = codeOf(await shown('acceptance book')`${haywire} book latest`)
+  const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report latest`)
   return { code: verdict || book }
 })

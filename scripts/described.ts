@@ -1,4 +1,4 @@
-// Whether the schema in the repository describes every line of a history: `node scripts/described.ts FILE…`.
+// `node scripts/described.ts FILE…` checks every line of a history against the schema in the repository.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
@@ -9,7 +9,7 @@ const schema = z.fromJSONSchema(
   ) as z.core.JSONSchema.JSONSchema,
 )
 
-/** The events that it refuses. */
+/** The events that the schema rejects. */
 export function notDescribed(events: unknown[]): unknown[] {
   return events.filter(event => !schema.safeParse(event).success)
 }

@@ -1,4 +1,4 @@
-// `npm run doctor`: what this machine has and lacks.
+// `npm run doctor`: checks this machine's prerequisites.
 import { script, shown } from './stages.ts'
 import { codeOf, haywire } from './steps.ts'
 

@@ -1,9 +1,9 @@
-// The rows of docs/known-failures.md, as far as they can be tried.
+// Reads the runnable rows of docs/known-failures.md.
 
 export interface KnownFailure {
   scenario: string
   cluster: string
-  /** the worse setting; absent where no setting is better */
+  /** the bad setting, as a planted defect; absent if no setting avoids the failure */
   defect?: string
   check: string
 }

@@ -1,5 +1,5 @@
-// `npm run known-failures`: each command in docs/known-failures.md fails by the check beside it, and without its planted
-// defect, which is the better setting, it passes. `npm run known-failures -- redis` tries those of one cluster.
+// `npm run known-failures`: checks that each command in docs/known-failures.md fails the listed check, and passes
+// without its planted defect. `npm run known-failures -- redis` selects one cluster.
 import { readFileSync } from 'node:fs'
 import { failuresIn, type KnownFailure } from './failure-table.ts'
 import { script, shown } from './stages.ts'
@@ -13,7 +13,7 @@ async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promi
   const run = (how: string[]) =>
     shown([scenario, 'on', cluster, ...how].join(' '), {
       stdout: 'pipe',
-    })`${haywire} run ${scenario} --target ${cluster} ${how} --retake 4 --json`
+    })`${haywire} run ${scenario} --target ${cluster} ${how} --rerun 4 --json`
   const { stdout } = await run(defect === undefined ? [] : ['--defect', defect])
   const shows = checksFailedIn(stdout).includes(check)
   if (!shows) process.stderr.write(`expected ${check} to fail\n`)

@@ -1,5 +1,4 @@
-// Python 2.7, as nodes of EL 7 have it, for the tests of what runs there: unpacked from Debian's packages into a folder of
-// our own. Nothing is installed.
+// Unpacks Debian's Python 2.7 into a private folder, without installing it, to test code that runs on EL 7 nodes.
 import { createHash } from 'node:crypto'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, globSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
@@ -11,7 +10,7 @@ import { stateDir } from '../harness/host/state.ts'
 
 const folder = join(stateDir(), 'python-2.7')
 
-/** Of Debian 11, the last with Python 2: by path, their SHA-256. */
+/** Paths and SHA-256 sums of the packages in Debian 11, the last release with Python 2. */
 const packages = {
   'p/python2.7/python2.7-minimal_2.7.18-8+deb11u1_amd64.deb':
     '44f0cdc1a343303d31c55fcb3a6402cfe326adf749ec30e375e6e0c0c5f7c1f7',
@@ -22,7 +21,7 @@ const packages = {
   'libf/libffi/libffi7_3.3-6_amd64.deb': '30ca89bfddae5fa6e0a2a044f22b6e50cd17c4bc6bc850c579819aeab7101f0f',
 }
 
-/** One that is there already and runs. */
+/** Finds an existing Python 2.7 that works. */
 export function findOldPython(): string | undefined {
   const candidates = [
     join(folder, 'python2.7'),
@@ -61,12 +60,12 @@ async function download(path: string, sha256: string): Promise<Buffer> {
     if (createHash('sha256').update(content).digest('hex') === sha256) return content
   }
   throw new Error(
-    `${basename(path)} cannot be had from the Debian archives that this host uses: what needs Python 2.7 is skipped`,
+    `cannot download ${basename(path)} from this host's Debian mirrors; skipping the tests that need Python 2.7`,
   )
 }
 
 if (import.meta.main && !findOldPython()) {
   if (process.arch !== 'x64' || !existsSync('/usr/bin/dpkg-deb'))
-    process.stdout.write('no Debian for x86-64: what needs Python 2.7 is skipped\n')
+    process.stdout.write('this is not Debian on x86-64; skipping the tests that need Python 2.7\n')
   else await unpack()
 }

@@ -1,4 +1,4 @@
-// `npm run setup`: whatever a twin needs that is not here yet; `npm run setup -- zstack-twin` is for that one.
+// `npm run setup`: installs and builds what the twins need. `npm run setup -- zstack-twin` selects one twin.
 import { script } from './stages.ts'
 import { setUp } from './steps.ts'
 

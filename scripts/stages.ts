@@ -1,20 +1,20 @@
-// The stages of an npm script, each with its name before, signs of life meanwhile, and its time after.
+// Runs the stages of an npm script, and prints each one's name, progress and duration.
 import { delimiter, dirname, resolve } from 'node:path'
 import { $, type ProcessOutput, type ProcessPromise } from 'zx/core'
 import { handSignalsOn, tied } from '../bootstrap/child.mjs'
 import { summary, type Counts } from './summary.ts'
 
-/** The first sign of life, and then every so often; on a terminal the same line is written again each second. In ms. */
+/** When progress is first printed, and how often after that. On a terminal the line is updated every second. */
 const firstSignMs = 1_000
 const everyMs = 10_000
 
 /** No stage begins after Ctrl-C. */
 class Interrupted extends Error {}
 
-/** A command as zx takes it: text in `${…}` is one word, a list several. */
+/** A zx command: a string in `${…}` is one argument, and an array is several. */
 type Command = (pieces: TemplateStringsArray, ...words: (string | string[])[]) => Promise<ProcessOutput>
 
-// The packages were installed by the process before this one, as its first stage.
+// The bootstrap process installed the packages, which counts as the first stage.
 const installMs = Number(process.env.HAYWIRE_NPM_CI_MS ?? 0)
 const done: { name: string; ms: number; ended: string }[] =
   installMs > 0 ? [{ name: 'npm ci', ms: installMs, ended: '' }] : []
@@ -27,22 +27,19 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   })
 
 const run = $({
-  // Programs of npm's packages are found by name, and run by this very Node.
+  // Programs from npm packages are found by name, and run under this Node.
   env: {
     ...process.env,
     PATH: [dirname(process.execPath), resolve('node_modules/.bin'), process.env.PATH].join(delimiter),
   },
-  // The shell becomes the program, so that a signal reaches the program.
+  // `exec` replaces the shell, so that signals reach the program.
   prefix: ['exec', ...tied, ''].join(' '),
   detached: true,
   nothrow: true,
   quiet: true,
 })
 
-/**
- * Runs a whole script of package.json. The times of its stages come last, and then, where it has counted something, the
- * line that CI reads.
- */
+/** Runs a script of package.json. At the end it prints the stages' durations, and the test counts that CI reads. */
 export async function script(work: () => Promise<{ code: number; counts?: Counts }>): Promise<void> {
   const { code, counts } = await work().catch((error: unknown) => {
     if (!(error instanceof Interrupted)) throw error
@@ -57,7 +54,7 @@ export async function script(work: () => Promise<{ code: number; counts?: Counts
   process.exitCode = code
 }
 
-/** A stage whose output is shown; `stdout: 'pipe'` keeps that part of it for the caller. */
+/** A stage whose output is shown. With `stdout: 'pipe'`, stdout goes to the caller instead. */
 export function shown(name: string, { stdout = 'inherit' }: { stdout?: 'inherit' | 'pipe' } = {}): Command {
   return (...command) => stage(name, () => run({ stdio: ['inherit', stdout, 'inherit'] })(...command))
 }
@@ -92,12 +89,12 @@ async function stage(
   return ended
 }
 
-/** Until the function that it returns is called. */
+/** Prints progress until the returned function is called. */
 function signsOfLife(name: string): () => void {
   const started = performance.now()
   const terminal = process.stderr.isTTY
   const sign = (): void => {
-    // A stage beside it shows life enough, and would write into the same line.
+    // A parallel stage already shows progress, and would write to the same line.
     if (underWay > 1) return
     const text = `  ${name} … ${Math.round((performance.now() - started) / 1000)} s`
     process.stderr.write(terminal ? `\r${text}` : `${text}\n`)
@@ -114,9 +111,9 @@ function signsOfLife(name: string): () => void {
   }
 }
 
-/** The time of every stage, and of the whole. */
+/** Formats the duration of each stage, and the total. */
 function times(): string {
-  const lines = [...done, { name: 'in all', ms: installMs + performance.now(), ended: '' }]
+  const lines = [...done, { name: 'total', ms: installMs + performance.now(), ended: '' }]
   const width = Math.max(...lines.map(({ name }) => name.length))
   return lines
     .map(({ name, ms, ended }) => `  ${name.padEnd(width)}  ${sayTime(ms).padStart(10)}  ${ended}`.trimEnd())
@@ -130,7 +127,7 @@ function sayTime(ms: number): string {
     : `${Math.floor(seconds / 60)} min ${String(Math.round(seconds % 60)).padStart(2, '0')} s`
 }
 
-// What a script prints for others goes to stdout; that it is at work, to stderr.
+// Results go to stdout, and progress goes to stderr.
 export function say(text: string): void {
   process.stderr.write(`${text}\n`)
 }

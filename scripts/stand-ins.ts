@@ -1,12 +1,12 @@
-// `npm run stand-ins`: Haywire on clusters that were built from the products' public documents alone. A healthy one has to
-// pass, and one that is broken to fail by the check that is about it.
+// `npm run simulators`: runs Haywire against independent simulators built only from the vendors' public documentation.
+// A healthy simulator must pass, and a broken one must fail the expected check.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { script, shown } from './stages.ts'
 import { haywire } from './steps.ts'
 import { checksFailedIn, countScenarios, sum, type Counts } from './summary.ts'
 
-/** By system. A broken one is named by `start --broken`. */
+/** The runs for one system. The keys of `broken` are arguments for `start --broken`. */
 interface Tries {
   healthy: string[]
   broken: Record<string, { scenario: string; check: string }>
@@ -34,7 +34,7 @@ async function tryAll(systems: string[]): Promise<Counts> {
 function runOn(system: string, how: string[], scenarios: string[]) {
   const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
   const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
-  const stage = [`${system} as its documents have it`, ...how].join(' ')
+  const stage = [`${system} simulator`, ...how].join(' ')
   return shown(stage, { stdout: 'pipe' })`${folder}/lab run ${folder}/${system}/start ${how} sh -c ${own}`
 }
 

@@ -1,4 +1,4 @@
-// What the scripts of package.json are made of: making the machine fit, checking the code, running scenarios.
+// The building blocks of the npm scripts: setting up the machine, checking the code and running scenarios.
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -9,12 +9,12 @@ import { quiet, say, shown } from './stages.ts'
 import { countUnitTests, skipReasons, type Counts } from './summary.ts'
 import { installedVariable } from './test-programs.ts'
 
-/** The words that start the `haywire` command. */
+/** The command line that starts `haywire`. */
 export const haywire = ['node', 'app/cli/main.ts']
 
 /**
- * What twins need: of this machine, each thing that is missing is named and then installed; then the engine runs, and
- * the images of these twins are built (default: of all). Others are built when one is first started. 0, or the exit code of what failed.
+ * Installs missing prerequisites, starts the container engine and builds the named twins (default: all). Other twins
+ * are built on first use. Resolves with 0, or the exit code of the failure.
  */
 export async function setUp(...wanted: string[]): Promise<number> {
   return (await fixMachine()) || buildImages(...wanted)
@@ -42,9 +42,12 @@ export async function checkCode(): Promise<Counts> {
   return { passed: 0, failed: parts.filter(({ ok }) => !ok).length, skipped: 0 }
 }
 
-/** They need no containers. If their programs are `installed`, a test that misses one fails instead of being skipped. */
+/**
+ * Runs the unit tests, which need no containers. With `installed`, a missing program fails a test instead of skipping
+ * it.
+ */
 export async function checkUnits({ installed }: { installed: boolean }): Promise<Counts> {
-  // Where it cannot be had, the tests that need it are skipped, and say so.
+  // If Python 2.7 is unavailable, the tests that need it are skipped with a reason.
   await quiet('Python 2.7')`node scripts/old-python.ts`
   return unitTests('unit tests', ['env', `${installedVariable}=${installed ? 'yes' : ''}`, 'vitest', 'run'])
 }
@@ -55,7 +58,7 @@ export function checkContracts(name: string, twin: string): Promise<Counts> {
   return unitTests(`contracts of faults on ${name}`, ['node', 'scripts/with-lab.ts', twin, ...vitest])
 }
 
-/** Those of the fleet need PostgreSQL. Where this machine has none, SSM's servers do. */
+/** The fleet's tests need PostgreSQL. If this machine has none, they use the one in the SSM twin's image. */
 export async function checkFleet(): Promise<Counts> {
   const engine = globSync('/usr/lib/postgresql/*/bin').length > 0 ? undefined : await findEngine()
   if (!engine) return { passed: 0, failed: 0, skipped: 0 }
@@ -76,25 +79,24 @@ async function unitTests(stage: string, command: string[]): Promise<Counts> {
   }
 }
 
-/** The package works where it is installed: no containers, but some time. */
+/** Checks that the package works once installed. It needs no containers, but is slow. */
 export async function checkPackage(): Promise<Counts> {
   const { ok } = await quiet('package')`node scripts/try-package.ts`
   return { passed: 0, failed: ok ? 0 : 1, skipped: 0 }
 }
 
-/** What the probes of today wrote in the latest run is what the schema describes. */
+/** Checks the latest run's history against the schema. */
 export async function checkHistory(of: string): Promise<Counts> {
   const { ok } = await quiet(`history of ${of}`)`node scripts/described.ts runs/latest/history.jsonl`
   return { passed: ok ? 1 : 0, failed: ok ? 0 : 1, skipped: 0 }
 }
 
-/** `haywire run` with what was typed after the script's name. */
+/** Runs `haywire run` with the arguments given after the script's name. */
 export function run(stage: string, asked: string[], options?: Parameters<typeof shown>[1]): Promise<ProcessOutput> {
   const typed = process.argv.slice(2)
-  // A machine that is shared may take our processor time away for minutes: what that spoiled is taken again on a twin,
-  // and nothing else.
-  const retaking = typed.some(word => /^--(target|retake)\b/.test(word)) ? [] : ['--retake', '12']
-  return shown(stage, options)`${haywire} run ${asked} ${retaking} ${typed}`
+  // A shared machine can be overloaded for minutes, so rerun the scenarios that this made inconclusive on a twin.
+  const reruns = typed.some(word => /^--(target|rerun|retake)\b/.test(word)) ? [] : ['--rerun', '12']
+  return shown(stage, options)`${haywire} run ${asked} ${reruns} ${typed}`
 }
 
 export function codeOf({ exitCode }: ProcessOutput): number {

@@ -15,7 +15,7 @@ export function summary({ passed, failed, skipped }: Counts): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`
 }
 
-/** Counts in Vitest's JSON report; one that is missing or says nothing of a failed run is a failure. */
+/** Counts the tests in Vitest's JSON report. A missing report, or a failed run with no failed test, is a failure. */
 export function countUnitTests(report: string, exitCode: number | null): Counts {
   const parsed = parse(report) as Partial<Record<string, number>> | undefined
   const counts = {
@@ -26,7 +26,9 @@ export function countUnitTests(report: string, exitCode: number | null): Counts 
   return withUncounted(counts, exitCode)
 }
 
-/** What was skipped in Vitest's JSON report, by the titles that carry the reason: one line per group or single test. */
+/**
+ * Lists the skipped tests in Vitest's JSON report by their titles, which give the reason: one line per group or test.
+ */
 export function skipReasons(report: string): string[] {
   const { testResults = [] } = (parse(report) ?? {}) as {
     testResults?: { assertionResults: { status: string; ancestorTitles: string[]; title: string }[] }[]
@@ -40,7 +42,7 @@ export function skipReasons(report: string): string[] {
   return [...new Set(titles)].map(title => `not run: ${title}`)
 }
 
-/** Counts in what `haywire run --json` prints; a scenario that is neither passed nor skipped has failed. */
+/** Counts the scenarios in the output of `haywire run --json`. Anything but a pass or a skip is a failure. */
 export function countScenarios(report: string, exitCode: number | null): Counts {
   const { scenarios = [] } = (parse(report) ?? {}) as { scenarios?: { verdict: string }[] }
   const passed = scenarios.filter(({ verdict }) => verdict === 'pass').length
@@ -48,7 +50,7 @@ export function countScenarios(report: string, exitCode: number | null): Counts 
   return withUncounted({ passed, failed: scenarios.length - passed - skipped, skipped }, exitCode)
 }
 
-/** Checks by which a scenario failed, in what `haywire run --json` prints. */
+/** Lists the failed checks in the output of `haywire run --json`. */
 export function checksFailedIn(report: string): string[] {
   const { scenarios = [] } = (parse(report) ?? {}) as {
     scenarios?: { failures: { check: string; verdict: string }[] }[]

@@ -34,7 +34,7 @@ export function missingPrograms(programs: string[]): string | undefined {
   return reason
 }
 
-/** Installs those that are missing, each named first. Returns an exit code. */
+/** Installs the missing programs, naming each first. Returns an exit code. */
 async function install(say: (line: string) => void): Promise<number> {
   const packages = Object.entries(packageOf).flatMap(([program, name]) => (findProgram(program) ? [] : name))
   if (packages.length === 0 || (await apply({ packages }, say))) return exitCodes.pass

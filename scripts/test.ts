@@ -1,5 +1,5 @@
-// `npm test`, which CI runs: the checks and the contract tests of faults, then the scenarios that every change is
-// tested with, on a twin of each system, and on a cluster that Haywire has no code for.
+// `npm test`: runs the code checks, unit tests and contract tests, then the smoke tests on each twin and on a generic
+// cluster.
 import { script } from './stages.ts'
 import { gravest, type ExitCode } from '../app/exit.ts'
 import { twins } from '../app/targets/twins.ts'
@@ -20,15 +20,14 @@ import {
 import { countScenarios, sum, type Counts } from './summary.ts'
 
 const products = Object.keys(twins)
-/** A cluster that Haywire has no code for. */
+/** A generic cluster, for which Haywire has no product code. */
 const example = { target: 'keepalived', asked: 'any/losses-in-a-row' }
 
 /** Chromium drops its requests when a container starts, so these contracts run with nothing beside them. */
 const withBrowser = ['expressway']
 
 await script(async () => {
-  // Images are built on one CPU, package after package, and the tests use what that leaves. Both go to their ends,
-  // whatever becomes of the other.
+  // Image builds use one CPU, so the tests run at the same time. Each finishes even if the other fails.
   const machine = installAll()
   const works = [checkWithoutContainers(machine), buildAll(machine)] as const
   await Promise.allSettled(works)
@@ -46,7 +45,7 @@ await script(async () => {
   let counts = sum(checked, ...(await Promise.all(together)))
   counts = sum(counts, await checkLabs(name => withBrowser.includes(name)), await checkFleet())
   for (const twin of products) counts = sum(counts, await runOn(twin, '--short'))
-  // The gravest exit code of the scenarios stands; anything else that failed is 1.
+  // Use the scenarios' most severe exit code. Any other failure exits 1.
   return { code: gravest(codes) || Math.min(counts.failed, 1), counts }
 })
 
@@ -59,7 +58,7 @@ async function buildAll(machine: Promise<number>): Promise<number> {
   return (await machine) || buildImages(...new Set([...Object.values(contractLabs), ...products, example.target]))
 }
 
-/** The unit tests start once their programs are there, so that none is skipped for a package that is on its way. */
+/** Installs the test programs first, so that no unit test is skipped for a package that is still being installed. */
 async function checkWithoutContainers(machine: Promise<number>): Promise<Counts> {
   const counts = sum(await checkCode(), await checkPackage())
   return sum(counts, await checkUnits({ installed: (await machine) === 0 }))

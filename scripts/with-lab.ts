@@ -1,4 +1,4 @@
-// `with-lab.ts TWIN COMMAND…` runs a command against a new lab, whose target file HAYWIRE_CONTRACT_TARGET names.
+// `with-lab.ts TWIN COMMAND…` runs a command against a new lab, with its target file in HAYWIRE_CONTRACT_TARGET.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listenForInterrupts } from '../app/run/interrupts.ts'

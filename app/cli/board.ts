@@ -1,4 +1,4 @@
-// A board for the commands that have one: where it is served, in which language, and with which words of the systems.
+// The dashboard's options and server, for the commands that serve one.
 import { Option, type Command } from 'commander'
 import { messageOf } from '../../harness/error-text.ts'
 import { made, outages } from '../../harness/systems/checks.ts'
@@ -14,13 +14,13 @@ export interface BoardPlace {
 
 export function withBoardOptions(command: Command): Command {
   return command
-    .option('--board-address <address>', 'HOST, HOST:PORT or PORT that serves the board (default: this machine alone)')
-    .addOption(new Option('--language <language>', 'language of the board').choices(languages).default('en'))
+    .option('--dashboard-address <address>', 'HOST, HOST:PORT or PORT to serve the dashboard on (default: localhost)')
+    .addOption(new Option('language of the dashboard', 'language of the board').choices(languages).default('en'))
 }
 
-/** Throws ExitError 2 where nobody can listen at that address. */
+/** Throws ExitError 2 if it cannot listen on the address. */
 export async function openBoard({ boardAddress, language }: BoardPlace, controls?: Controls): Promise<Board> {
-  // A port alone is one of this machine.
+  // A bare port means localhost.
   const address = boardAddress === undefined ? {} : { address: boardAddress.replace(/^(?=\d{1,5}$)/, '127.0.0.1:') }
   try {
     return await serveBoard({
@@ -31,6 +31,6 @@ export async function openBoard({ boardAddress, language }: BoardPlace, controls
       ...(controls && { controls }),
     })
   } catch (cause) {
-    throw new ExitError(exitCodes.usage, `no board can be served at ${boardAddress}: ${messageOf(cause)}`, { cause })
+    throw new ExitError(exitCodes.usage, `cannot serve the dashboard on ${boardAddress}: ${messageOf(cause)}`, { cause })
   }
 }

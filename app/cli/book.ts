@@ -1,4 +1,4 @@
-// `haywire book`: one document of one or more runs that a customer can sign, as HTML and PDF, with what proves it.
+// `haywire acceptance-report`: turns runs into a document that a customer can sign, as HTML and PDF.
 import { createPrivateKey, type KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
@@ -27,19 +27,18 @@ interface Options {
 }
 
 export function bookCommand(): Command {
-  return new Command('book')
-    .description(
-      'make the acceptance book of one or more runs, for a customer to sign: HTML, PDF, and what proves them',
-    )
-    .argument('[runs...]', "the runs' folders, their names under runs/, or a folder of several (default: the last run)")
-    .option('--details <file>', 'what only people know: project, customer, who signs, reservations')
-    .option('--example', 'print such a file, with comments')
-    .addOption(new Option('--language <language>', "of the book's own words").choices(languages).default('en'))
-    .addOption(new Option('--paper <size>', 'of the PDF').choices(['a4', 'letter']).default('a4'))
-    .option('--out <folder>', 'where the book goes, a new folder (default: beside the first run)')
-    .option('--key <file>', 'sign it with this Ed25519 key: openssl genpkey -algorithm ed25519 -out key.pem')
-    .option('--json', 'where each file is, and the verdict, on stdout')
-    .addHelpText('after', '\nExit codes: 0 the book is written, whatever its verdict; 2 no run, or wrong details.')
+  return new Command('acceptance-report')
+  .description('write an acceptance report (HTML and PDF) for a customer to sign')
+  .argument('[runs...]', 'run folders, their names under runs/, or a folder of runs (default: the latest run)')
+  .option('--details <file>', 'YAML file with the project, customer, signers and open issues')
+  .option('--example', 'print a commented example of the --details file')
+  .addOption(new Option('--language <language>', 'language of the report').choices(languages).default('en'))
+  .addOption(new Option('--paper <size>', 'paper size of the PDF').choices(['a4', 'letter']).default('a4'))
+  .option('--out <folder>', 'output folder, new or empty (default: next to the first run)')
+  .option('--key <file>', 'sign with this Ed25519 key; create one with: openssl genpkey -algorithm ed25519 -out key.pem')
+  .option('--json', 'print the verdict and the file paths as JSON')
+  .addHelpText('after', examples('acceptance-report --example > details.yaml', 'acceptance-report latest --details details.yaml'))
+  .addHelpText('after', '\nExit codes: 0 report written (with any verdict), 2 run not found or invalid details.')
     .action(async (runs: string[], options: Options) => {
       if (options.example) process.stdout.write(exampleDetails)
       else await makeBook(runs.length > 0 ? runs : ['latest'], options)
@@ -63,12 +62,12 @@ async function makeBook(asked: string[], options: Options): Promise<void> {
   const { html, sealed, paper, anchors, decision, reasons } = writtenBook(book, about)
   const print = await printed(paper, anchors).catch((error: unknown) => {
     const [why] = String(error instanceof Error ? error.message : error).split('\n')
-    process.stderr.write(`haywire: no PDF was made: ${why}. Any browser prints book.html as it is.\n`)
+    process.stderr.write(`haywire: cannot create the PDF: ${why}. You can print book.html from any browser.\n`)
     return undefined
   })
   if (print?.lacksChinese)
     process.stderr.write(
-      'haywire: this machine has no font for Chinese, so the PDF has boxes in its place. Install one (Debian: fonts-wqy-microhei) and make the book again, or print book.html where there is one.\n',
+      'haywire: no Chinese font is installed, so the PDF shows boxes instead of Chinese text. Install one (Debian: fonts-wqy-microhei) and run this command again, or print book.html on a machine that has one.\n',
     )
   const files = {
     html: join(out, 'book.html'),
@@ -82,36 +81,42 @@ async function makeBook(asked: string[], options: Options): Promise<void> {
   process.stdout.write(
     options.json
       ? `${JSON.stringify({ verdict: book.verdict.decision, twin: book.verdict.twin, reasons, document: book.document, seal, ...files }, null, 2)}\n`
-      : `${[decision, ...reasons].join('\n  ')}\nbook    ${files.pdf ?? files.html}\nhtml    ${files.html}\nseal    ${grouped(seal)}\ncheck   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
+      : [
+      [decision, ...reasons].join('\n  '),
+      `report  ${files.pdf ?? files.html}`,
+      `html    ${files.html}`,
+      `digest  ${grouped(seal)}`,
+      `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
+      ].join('\n'),
   )
 }
 
-/** Called by their paths below the nearest folder that has them all. */
+/** Names each run by its path below the runs' common parent folder. */
 function byPath(folders: string[]): Map<string, string> {
   let root = dirname(folders[0] ?? '.')
   while (folders.some(folder => /^\.\.(\/|$)/.test(relative(root, folder)))) root = dirname(root)
   return new Map(folders.map(folder => [relative(root, folder) || basename(folder), folder]))
 }
 
-/** A book is never written over: somebody may have signed it. Nor does it lie among the evidence that it lists. */
+/** Never overwrites a report, which may have been signed, and never writes among the evidence that it lists. */
 function newFolder(path: string, runs: string[]): string {
   const out = resolve(path)
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new ExitError(
       exitCodes.usage,
-      `--out ${path} is not empty; a book never writes over another. Name a new folder.`,
+      `--out ${path} is not empty, and Haywire never overwrites a report. Choose a new folder.`,
     )
   if (runs.some(run => `${out}${sep}`.startsWith(`${run}${sep}`)))
     throw new ExitError(
       exitCodes.usage,
-      `--out ${path} is in the folder of a run, whose files are evidence; name one beside it`,
+      `--out ${path} is inside a run folder, whose files are evidence. Choose a folder outside it.`,
     )
   try {
     mkdirSync(out, { recursive: true })
   } catch (cause) {
     throw new ExitError(
       exitCodes.usage,
-      `${out} cannot be made: ${(cause as Error).message}; name another with --out`,
+      `cannot create ${out}: ${(cause as Error).message}. Choose another folder with --out.`,
       { cause },
     )
   }
@@ -124,25 +129,25 @@ function unused(path: string, number = 1): string {
 }
 
 function privateKey(path: string): KeyObject {
-  const make = 'make one with: openssl genpkey -algorithm ed25519 -out key.pem'
+  const make = 'Create one with: openssl genpkey -algorithm ed25519 -out key.pem'
   let key: KeyObject
   try {
     key = createPrivateKey(readFileSync(path))
   } catch (cause) {
     throw new ExitError(
       exitCodes.usage,
-      `${path} is no private key in PEM without a passphrase (ssh-keygen has a form of its own); ${make}`,
+      `${path} is not an unencrypted PEM private key (ssh-keygen writes a different format). ${make}`,
       {
         cause,
       },
     )
   }
   if (key.asymmetricKeyType !== 'ed25519')
-    throw new ExitError(exitCodes.usage, `${path} is a key for ${key.asymmetricKeyType}, not for Ed25519; ${make}`)
+    throw new ExitError(exitCodes.usage, `${path} has the key type ${key.asymmetricKeyType}, not Ed25519. ${make}`)
   return key
 }
 
-/** What the folders hold may be anything: that is the user's to mend. */
+/** Reports a damaged run folder as a usage error. */
 async function readable<T>(read: () => Promise<T>): Promise<T> {
   try {
     return await read()

@@ -1,5 +1,5 @@
-// `haywire detect`: proof that a broken cluster turns red, by the right check, and a clean one stays green in the same
-// scenarios.
+// `haywire test-checks`: shows that the right check catches each planted defect, and that a twin without defects passes
+// the same scenarios.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -32,18 +32,18 @@ interface Catch {
 interface DefectResult {
   defect: string
   what: string
-  /** `caught otherwise`: turned red, but by none of the checks that it is said to break */
+  /** `caught otherwise`: the run failed, but not by a check that the defect should break */
   verdict: 'caught' | 'caught otherwise' | 'missed' | 'inconclusive'
   why: string
   caughtBy: Catch[]
-  /** every scenario it was run against, and how that ended */
+  /** every scenario that ran with the defect, and its verdict */
   scenarios: { id: string; verdict: ScenarioVerdict; run: string }[]
 }
 
 interface Detection {
   system: string
   without: string[]
-  /** defects that come with the twin and were not asked for: nothing is said of them */
+  /** the twin's defects that were not selected, and so not tested */
   leftOut: string[]
   clean: { verdict: RunResult['verdict']; run: string; scenarios: { id: string; verdict: ScenarioVerdict }[] } | null
   defects: DefectResult[]
@@ -67,43 +67,43 @@ interface Options extends Asked {
 }
 
 export function detectCommand(): Command {
-  return new Command('detect')
-    .description(
-      'test the checks: each planted defect must turn red by the right check, and a clean twin must stay green',
-    )
+  return new Command('test-checks')
+  .summary('test the checks themselves, by planting known defects in a twin')
+  .description('Plant known defects in a twin (a simulated cluster in containers). The right check must catch each defect, and a twin without defects must pass.')
+  .addHelpText('after', examples('test-checks --system zstack', 'test-checks --defect ./my-defect'))
     .option(
       '--system <name>',
       `${Object.values(twins)
         .map(({ system }) => system)
-        .join(', ')} (default: that of the defects, else the first)`,
+        .join(', ')} (default: the system of the given defects, otherwise the first)`,
     )
     .option(
       '--defect <dir>',
-      'folder of a planted defect (repeatable; default: a selection of those that come with the twin)',
+      "folder of a defect to plant (repeatable; default: a selection of the twin's own defects)",
       collect,
       [],
     )
-    .option('--all', 'all defects that come with the twin, and all scenarios on the clean one')
+    .option('--all', "test all of the twin's defects, including the slow ones")
     .option(
       '--full',
-      'every defect with every scenario; the same command with the same --out continues where it stopped',
+      'run every scenario with every defect; repeat the command with the same --out to resume',
     )
     .option(
       '--without <check>',
-      'leave this check out: the defect that only it catches is then missed (repeatable)',
+      'disable this check, to see which defects only it catches (repeatable)',
       collect,
       [],
     )
-    .option('--retake <n>', 'repeat what a busy host made inconclusive, up to n times', wholeNumberOrNone, 0)
+    .option('--rerun <n>', rerunHelp, wholeNumberOrNone, 0)
     .option(
-      '--lanes <n>',
-      'twins to run in parallel; each needs two processors',
+      '--workers <n>',
+      'number of twins to run in parallel; each needs two CPUs',
       wholeNumber,
       availableParallelism() < 4 ? 1 : 2,
     )
-    .option('--skip-clean', 'do not run the same scenarios on a clean twin')
-    .option('--out <dir>', 'folder for the runs and detect.json')
-    .option('--json', 'machine-readable, on stdout')
+    .option('--skip-clean', 'skip the control run on a twin without defects')
+    .option('--out <dir>', 'output folder for the runs and detect.json')
+    .option('--json', 'print the result as JSON')
     .action(async (options: Asked) => {
       const detection = await detect(options)
       if (options.json) process.stdout.write(`${JSON.stringify(detection, null, 2)}\n`)
@@ -128,7 +128,7 @@ async function detect(asked: Asked): Promise<Detection> {
   checkDefects(defects, twin.described())
   await checkNames(defects)
   const own = (await chooseScenarios([], options.system)).filter(({ long }) => !short || !long)
-  // A defect may be provoked by a scenario for any cluster, which the system's own ones leave out.
+  // A defect may need a generic scenario, which is not among the system's own.
   const further = defects.flatMap(({ scenarios = [] }) => scenarios).filter(id => id.startsWith('any/'))
   const scenarios = [...own, ...(further.length > 0 ? await chooseScenarios(further, options.system) : [])]
   const out =
@@ -145,7 +145,7 @@ async function detect(asked: Asked): Promise<Detection> {
     defects.filter(defect => !book.has(defect)).length + (options.skipClean || book.detection.clean ? 0 : 1),
   )
   const removing: Promise<void>[] = []
-  // Where no pair is kept yet, the first twin leaves one, from which all others start.
+  // If no images are cached yet, the first twin creates them, and the others start from them.
   const stands = Promise.withResolvers<void>()
   const runsIn =
     (lane: number): RunOn =>
@@ -168,7 +168,7 @@ async function detect(asked: Asked): Promise<Detection> {
             screen,
             stands: stands.resolve,
           })
-          // One that is being removed may stand beside its lane's next one, not more.
+          // Each worker may have at most one old twin still being removed.
           await removing[lane]
           removing[lane] = removed
           return { result, runDir }
@@ -177,7 +177,7 @@ async function detect(asked: Asked): Promise<Detection> {
       )
     }
 
-  // The long ones first: no lane works alone on one in the end.
+  // Start the longest jobs first, so that the workers finish at about the same time.
   const longestMs = (defect: Defect): number =>
     Math.max(...likely(defect, scenarios).map(({ limit }) => milliseconds(limit)))
   const jobs: Job[] = defects
@@ -199,7 +199,8 @@ async function detect(asked: Asked): Promise<Detection> {
     const chosen = scenarios.filter(
       scenario => options.full || defects.some(defect => likely(defect, scenarios).includes(scenario)),
     )
-    // Not first: where twins do not form, that is said of a defect by then, and it is the longest.
+    // The control run is the longest job. It does not go first, so that a twin that cannot start is reported for a
+    // defect.
     jobs.splice(lanes, 0, async lane => {
       const takes = await runsIn(lane)([], chosen, 'clean')
       const { verdict, scenarios: ended } = conclude(takes, true)
@@ -213,7 +214,7 @@ async function detect(asked: Asked): Promise<Detection> {
   try {
     await inLanes(jobs, { lanes, others: stands.promise, signal: interrupts.interrupted })
   } catch (error) {
-    // What it breaks off then is no failure.
+    // Errors caused by the interrupt are not failures.
     if (!interrupts.interrupted.aborted) throw error
   } finally {
     removals = await Promise.allSettled(removing)
@@ -222,13 +223,13 @@ async function detect(asked: Asked): Promise<Detection> {
   const failed = removals.find(({ status }) => status === 'rejected')
   if (failed?.status === 'rejected') throw failed.reason
   if (interrupts.interrupted.aborted)
-    throw new ExitError(exitCodes.interrupted, `interrupted; what was found so far is in ${join(out, 'detect.json')}`)
+    throw new ExitError(exitCodes.interrupted, `interrupted; the results so far are in ${join(out, 'detect.json')}`)
   return book.detection
 }
 
 /**
- * The scenarios that it names; else those whose promises it breaks; unnamed, or naming a check that no scenario
- * promises, all of them. The short ones first.
+ * Returns the scenarios that the defect names, otherwise those with a check that it breaks, otherwise all. The shortest
+ * come first.
  */
 function likely({ scenarios: named, breaks }: Defect, scenarios: CatalogueEntry[]): CatalogueEntry[] {
   const provoking = scenarios.filter(scenario => named?.includes(scenario.id))
@@ -266,7 +267,7 @@ async function tryDefect(
       scenario,
     )
     tried.scenarios.push({ id: scenario.id, verdict: ended.verdict, run: runDir })
-    // A fault that cannot be healed is a failure too, where a check says so.
+    // An unhealed run also counts as caught if a check failed.
     const caught = ['fail', 'unhealed'].includes(ended.verdict)
       ? ended.failures
           .filter(({ verdict }) => verdict === 'fail')
@@ -292,7 +293,7 @@ async function tryDefect(
   return tried
 }
 
-/** A twin that did not form, or a defect that could not be applied, says nothing about the checks. */
+/** If the twin does not start or the defect cannot be planted, the result says nothing about the checks. */
 async function endedOn(
   run: () => ReturnType<RunOn>,
   scenario: CatalogueEntry,
@@ -304,7 +305,7 @@ async function endedOn(
       takes: folders,
     } = conclude(takes, true)
     if (ended) return { ended, runDir: join(takes[0].runDir, folders?.[ended.id] ?? '.') }
-    throw new ExitError(exitCodes.inconclusive, 'the run ended without a word about it')
+    throw new ExitError(exitCodes.inconclusive, 'the run ended without a result for the scenario')
   } catch (error) {
     if (!(error instanceof ExitError) || error.code === exitCodes.usage) throw error
     return {
@@ -322,7 +323,7 @@ async function endedOn(
   }
 }
 
-/** What has been found so far, on disk after every run, so that a run that was stopped can go on. */
+/** The results so far, saved after every run so that an interrupted command can resume. */
 class Book {
   readonly detection: Detection
   readonly #path: string
@@ -376,7 +377,7 @@ function describe({ clean, defects, leftOut }: Detection): string {
   }
   if (leftOut.length > 0)
     lines.push(
-      `left out: ${leftOut.length} of ${leftOut.length + defects.length} defects, of which nothing is said; --all plants them too`,
+      `not tested: ${leftOut.length} of ${leftOut.length + defects.length} defects; use --all to include them`,
     )
   return `${lines.join('\n')}\n`
 }

@@ -1,4 +1,4 @@
-// `haywire doctor`: every need of this machine, what was found, and the one command that mends what is missing.
+// `haywire doctor`: checks this machine's prerequisites, and prints the command that fixes each missing one.
 import { Command } from 'commander'
 import { findProgram } from '../../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -8,9 +8,9 @@ import { needs } from './doctor/needs.ts'
 
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('what this machine has, what it lacks, and the command that mends it')
-    .option('--fix', 'mend what nothing runs without; what is installed is named first')
-    .option('--json', 'machine-readable, on stdout')
+    .description('check that this machine has everything Haywire needs')
+    .option('--fix', 'install missing required packages; each is named before it is installed')
+    .option('--json', 'print the result as JSON')
     .action(doctor)
 }
 
@@ -18,7 +18,7 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
   const host = { root: process.getuid?.() === 0, apt: findProgram('apt-get') !== undefined }
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const all: Examined[] = []
-  // One after the other: what mends the first may be what the next one looks at.
+  // In order: fixing one prerequisite can change the result of the next.
   for (const need of needs) {
     let examined = await examine(need)
     if (fix && examined.finding.state === 'missing' && need.without === undefined) {
@@ -27,7 +27,7 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
       try {
         if (await apply(mend, print)) examined = await examine(need)
       } catch (error) {
-        print(`         it could not be mended: ${(error as Error).message}`)
+        print(`         the fix failed: ${(error as Error).message}`)
       }
     }
     print(describeExamined(examined, host))
@@ -41,9 +41,9 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
   if (!verdict.fit)
     throw new ExitError(
       exitCodes.unfit,
-      `this machine is not fit yet: ${verdict.missing.join(', ')}.${fix ? '' : ' To mend what can be mended: npx haywire doctor --fix'}`,
+      `this machine is not ready; missing: ${verdict.missing.join(', ')}.${fix ? '' : ' Run: npx haywire doctor --fix'}`,
     )
-  print(verdict.lacking.length > 0 ? `fit; without ${verdict.lacking.join(', ')}` : 'fit')
+  print(verdict.lacking.length > 0 ? `ready; optional and missing: ${verdict.lacking.join(', ')}` : 'ready')
 }
 
 function forMachines(

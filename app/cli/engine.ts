@@ -1,4 +1,4 @@
-// `haywire engine`: the container engine that twins run in; ours is ended, and removed, with one command.
+// `haywire engine`: starts, shows and stops the container engine that twins run in.
 import { rmSync } from 'node:fs'
 import { Command } from 'commander'
 import { labels } from '../../harness/engine/engine.ts'
@@ -11,10 +11,10 @@ const say = (line: string): void => void process.stderr.write(`${line}\n`)
 
 export function engineCommand(): Command {
   return new Command('engine')
-    .description('the container engine that twins run in: one that is there, else one of our own')
+    .description('manage the container engine that runs twins')
     .addCommand(
       new Command('start')
-        .description('find an engine, or start one of our own, and build what twins are started from')
+        .description('use a running container engine or start a private one, and build the twin images')
         .argument('[twin...]', `${startable.join(', ')}, or a cluster's folder (default: the twins)`)
         .action(async (names: string[]) => {
           const chosen = names.length === 0 ? Object.values(twins) : names.map(knownTwin)
@@ -25,13 +25,13 @@ export function engineCommand(): Command {
     )
     .addCommand(
       new Command('status')
-        .description('which engine would be used now')
-        .option('--json', 'machine-readable, on stdout')
+        .description('show which container engine Haywire would use')
+        .option('--json', 'print the result as JSON')
         .action(status),
     )
     .addCommand(
       new Command('stop')
-        .description('end our own engine, with every twin in it; an engine that we did not start stays as it is')
+        .description("stop Haywire's private engine and all twins in it; other engines are not touched")
         .option('--purge', 'also delete its images')
         .action(stop),
     )
@@ -45,14 +45,14 @@ async function status({ json }: { json?: boolean }): Promise<void> {
     )
   else
     process.stdout.write(
-      engine ? `${sayWhich(engine.socket)}\n` : 'no engine runs; one of our own is started when it is needed\n',
+      engine ? `${sayWhich(engine.socket)}\n` : 'no container engine is running; Haywire starts a private one when needed\n',
     )
 }
 
 async function stop({ purge = false }: { purge?: boolean }): Promise<void> {
   const done: string[] = []
   if (runningDaemon() || wasKilled()) {
-    // Its bridges would outlive it.
+    // Remove the twins first, or their network bridges would outlive the engine.
     const engine = await openOwnEngine(say)
     const labs = new Set((await engine.containers({})).flatMap(container => container.labels[labels.lab] ?? []))
     done.push(...(await removeFrom(engine, {}, { asked: true, say })).map(name => `removed ${name}`))
@@ -65,10 +65,10 @@ async function stop({ purge = false }: { purge?: boolean }): Promise<void> {
   process.stdout.write(
     done.length > 0
       ? `${done.join('\n')}\n`
-      : `our own engine does not run${purge ? ', and has left nothing' : ''} (${privateDir()})\n`,
+      : `the private engine is not running${purge ? ', and has no files left' : ''} (${privateDir()})\n`,
   )
 }
 
 function sayWhich(socket: string): string {
-  return socket === privateSocket() ? `engine  our own, in ${privateDir()}` : `engine  ${socket}`
+  return socket === privateSocket() ? `engine  private, in ${privateDir()}` : `engine  ${socket}`
 }

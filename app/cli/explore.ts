@@ -1,4 +1,4 @@
-// `haywire explore`: looks for failures that nobody thought of, for as long as there is time.
+// `haywire explore`: runs random fault sequences for a given time, and shrinks each failure to a scenario.
 import { randomInt } from 'node:crypto'
 import { join, resolve } from 'node:path'
 import { Command, Option } from 'commander'
@@ -28,29 +28,28 @@ interface Options {
 
 export function exploreCommand(): Command {
   return new Command('explore')
-    .description(
-      'try sequences of faults that nobody has written, and shorten what fails to a scenario: overlapping, chosen by a seed, each where most is new',
-    )
+    .summary('run random fault sequences and shrink each failure to a scenario')
+    .description('Run random, overlapping fault sequences and shrink each failure to a minimal scenario file. Untested combinations of faults are tried first.')
     .argument(
       '<target>',
       `${Object.values(twins)
         .map(({ system }) => system)
-        .join(', ')}: a twin of it; or what \`haywire run --target\` takes`,
+        .join(', ')} for that system's twin, or any target that \`haywire run --target\` accepts`,
     )
     .addOption(
-      new Option('--for <time>', 'how long: 30min, 8h; a sequence that has begun is finished')
+      new Option('--for <time>', 'how long to run, such as 30min or 8h; the last sequence always finishes')
         .argParser(minutes)
         .default(60, '1h'),
     )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
-    .option('--seed <n>', 'the same seed tries the same sequences (default: random)', wholeNumber)
+    .option('--seed <n>', 'random seed; the same seed gives the same sequences (default: random)', wholeNumber)
     .option(
       '--out <dir>',
-      'its folder; one that is there is gone on with (default: runs/explore-<target>, with the names of defects)',
+      'output folder; if it exists, resume from it (default: runs/explore-<target>, plus the defect names)',
     )
-    .option('--yes <name>', 'name of the real cluster, as a confirmation: without it nothing is done to one')
-    .option('--build <name>', 'what you call the build that is tested, for reports and comparisons', buildName)
-    .option('--json', 'explore.json on stdout, progress on stderr')
+    .option('--yes <name>', yesHelp)
+    .option('--build <name>', buildHelp, buildName)
+    .option('--json', 'print explore.json on stdout and progress on stderr')
     .action(run)
 }
 
@@ -90,14 +89,14 @@ async function run(asked: string, options: Options): Promise<void> {
         stopped.message,
         { cause: stopped },
       )
-    // A twin that an interrupt keeps from starting says so, too.
+    // An interrupt while the twin starts also causes an error, which is not reported.
     if (stopped !== undefined && !aborted) throw stopped
   } finally {
     interrupts.stop()
   }
 }
 
-/** Throws ExitError 2 where nothing can be explored by these words. */
+/** Resolves the target and the defects. Throws ExitError 2 if they cannot be explored. */
 export function meantBy(
   asked: string,
   { defect, yes }: Pick<Options, 'defect' | 'yes'>,
@@ -106,11 +105,11 @@ export function meantBy(
   const defects = defect.map(readDefect)
   checkDefects(defects, target.described)
   if (target.real && defects.length > 0)
-    throw new ExitError(exitCodes.usage, '--defect is for twins; nothing is ever planted in a real cluster')
+    throw new ExitError(exitCodes.usage, '--defect works only with twins. Haywire never plants a defect in a real cluster.')
   if (target.real && yes !== target.real.name)
     throw new ExitError(
       exitCodes.usage,
-      `${target.real.name} is a real cluster: its nodes will lose power and networks, again and again. To do that, say so with --yes ${target.real.name}.`,
+      `${target.real.name} is a real cluster. Haywire will repeatedly power off its nodes and partition its network. Confirm with --yes ${target.real.name}.`,
     )
   return { target, defects }
 }
@@ -127,10 +126,10 @@ function describe(record: Exploration, out: string): string {
     ...found.flatMap(found => [
       `FOUND  ${found.check}: ${sayFaults(found)}`,
       `       ${oneLine(found.why.split('\n')[0] ?? '')}`,
-      `       again: ${record.again(join(out, found.file))}`,
+      `       rerun: ${record.again(join(out, found.file))}`,
       ...(found.run === undefined ? [] : [`       report: ${join(out, found.run, 'report.html')}`]),
     ]),
-    `${count(tried.length, 'sequence')}, ${undecided} undecided; ${count(found.length, 'failure')} found. ${count(record.seen.size, 'pair')} of faults met. Seed ${seed}`,
+    `${count(tried.length, 'sequence')}, ${undecided} inconclusive; ${count(found.length, 'failure')} found. ${count(record.seen.size, 'fault pair')} tested. Seed ${seed}`,
     '',
   ].join('\n')
 }

@@ -1,4 +1,4 @@
-// `haywire explored`: what one or more explorations have found, and what of it is new since earlier ones.
+// `haywire explore report`: summarizes what `explore` runs found, and which failures are new.
 import { existsSync, globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
@@ -14,26 +14,27 @@ interface Options {
 }
 
 export function exploredCommand(): Command {
-  return new Command('explored')
-    .description('say on one page what explorations have found, and what of it is new')
-    .argument('<folder...>', 'folders of `haywire explore`, or folders of such folders')
+  return new Command('report')
+    .description('summarize the failures that `explore` runs found, and show which are new')
+    .argument('<folder...>', 'output folders of `haywire explore`, or folders that contain them')
     .option(
       '--earlier <folder>',
-      'explorations of earlier nights: what they had found is not new (repeatable)',
+      'earlier `explore` results; failures found there count as known (repeatable)',
       collect,
       [],
     )
     .option(
       '--expected <n>',
-      'how many explorations there should be: one that is missing has seen nothing',
+      'expected number of `explore` runs; if some are missing, the result cannot be a pass',
       wholeNumber,
     )
-    .option('--json', 'the same as JSON')
+    .option('--json', 'print the summary as JSON')
+    .addHelpText('after', '\nExit codes: 0 no new failure, 1 new failure, 2 usage error, 4 results missing or inconclusive.')
     .action((folders: string[], { earlier, expected = 0, json }: Options) => {
       const explored = folders.flatMap(folder => {
         const there = explorationsIn(folder)
         if (there.length > 0) return there
-        throw new ExitError(exitCodes.usage, `there is no ${fileName} in ${folder}: nothing was explored there`)
+        throw new ExitError(exitCodes.usage, `no ${fileName} found in ${folder}`)
       })
       const news = newsOf(explored, earlier.flatMap(explorationsIn), expected)
       process.stdout.write(json ? `${JSON.stringify(news, null, 2)}\n` : pageOf(news))
@@ -45,9 +46,9 @@ export function exploredCommand(): Command {
     })
 }
 
-/** Those in that folder, however deep. */
+/** Searches the folder recursively. */
 function explorationsIn(folder: string): Explored[] {
-  if (!existsSync(folder)) throw new ExitError(exitCodes.usage, `there is no folder ${folder}`)
+  if (!existsSync(folder)) throw new ExitError(exitCodes.usage, `folder ${folder} does not exist`)
   return globSync(`**/${fileName}`, { cwd: folder }).map(file => {
     const inside = join(folder, dirname(file))
     return { folder: inside, record: new Exploration(inside, 0) }

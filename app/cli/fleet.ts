@@ -1,4 +1,4 @@
-// `haywire fleet`: many machines take their work from one queue, and share real clusters.
+// `haywire fleet`: several machines take jobs from one queue and share real clusters.
 import { Command } from 'commander'
 import { addCommand } from './fleet/add.ts'
 import { bookCommand, releaseCommand } from './fleet/book.ts'
@@ -8,9 +8,9 @@ import { workCommand } from './fleet/work.ts'
 
 export function fleetCommand(): Command {
   return new Command('fleet')
-    .description(
-      'run scenarios and explorations on as many machines as there are; HAYWIRE_FLEET names their PostgreSQL database',
-    )
+    .summary('distribute runs over several machines through a job queue')
+    .description('Distribute runs over several machines through a job queue. Set HAYWIRE_FLEET to the URL of the PostgreSQL database that they share. A lab is a real cluster that the machines take turns on.')
+    .addHelpText('after', examples('fleet add ssm --rerun 2', 'fleet work', 'fleet reserve lab-a --for 2h'))
     .addCommand(workCommand())
     .addCommand(addCommand())
     .addCommand(statusCommand())

@@ -1,4 +1,4 @@
-// `haywire heal`: undoes what a crashed run left behind, exactly that, and says what it did.
+// `haywire heal`: undoes the faults that crashed runs left behind, and reports what it did.
 import { messageOf } from '../../harness/error-text.ts'
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -22,16 +22,16 @@ import { abandonedLabs, labDir, removeLab } from '../targets/twins.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
-    .description('undo what crashed runs left behind, exactly that, and say what was done')
+    .description('undo the faults that crashed runs left behind')
     .argument(
       '[target]',
-      'only runs and twins of this target: its name or its file (default: all); what a killed engine or browser of ours left is looked for in any case',
+      "heal only this target, by name or file (default: all); leftovers of Haywire's own container engine and browser are always cleaned up",
     )
-    .option('--json', 'machine-readable, on stdout')
+    .option('--json', 'print the result as JSON')
     .action(async (target: string | undefined, { json }: { json?: boolean }) => {
       const say = json ? toStderr : toStdout
       const report = await healRuns(target, say)
-      // Also what a run of another machine has left on it. Where somebody has the lab, what is left here is told first.
+      // Also heal what a run on another machine left. If the lab is in use, report the local results first.
       const refused =
         target !== undefined && existsSync(target)
           ? await healShared(readTargetFile(target), say).catch((error: unknown) => error)
@@ -42,13 +42,13 @@ export function healCommand(): Command {
     })
 }
 
-/** Whoever holds a lab heals it first. */
+/** Acquiring a lab heals it. */
 async function healShared(real: Target, say: (line: string) => void): Promise<void> {
   const { signal } = new AbortController()
   await using _held = await holdLab(real, { doing: 'heal', say, signal })
 }
 
-/** Throws ExitError 5 that says what is left. */
+/** Throws ExitError 5 with a list of what could not be healed. */
 export function requireHealed({ left }: HealReport): void {
   if (left.length > 0)
     throw new ExitError(
@@ -62,35 +62,35 @@ export async function healRuns(target: string | undefined, say: (line: string) =
   const name = target !== undefined && existsSync(target) ? readTargetFile(target).name : target
   const runs = registeredRuns().filter(run => name === undefined || run.target === name)
   const reports: HealReport[] = []
-  // An engine of our own that was killed may have left twins: what is in it is seen, and healed, when it runs again.
-  // One that cannot be started keeps no other cluster from being healed.
+  // If the private engine was killed, its twins can only be found and healed once it runs again. If it cannot start,
+  // the other clusters are still healed.
   if (wasKilled())
     await openOwnEngine(say).catch((error: unknown) =>
       reports.push({
         healed: [],
         left: [
-          `what our own container engine carried when it was killed, because it does not start: ${messageOf(error)}`,
+          `twins in the private container engine, which was killed and does not restart: ${messageOf(error)}`,
         ],
       }),
     )
   for (const run of runs) reports.push(await healOne(run, say))
-  // A twin is healed by being thrown away, once no fault in it is open any more.
+  // Once a twin has no active fault, it is simply removed.
   const labs = (await abandonedLabs()).filter(lab => name === undefined || lab === name)
   for (const lab of labs) {
     await removeLab(lab, { say, asked: true })
-    reports.push({ healed: [`removed the twin ${lab}, which had no run any more`], left: [] })
-    say(`removed the twin ${lab}, which had no run any more`)
+    reports.push({ healed: [`removed the twin ${lab}, whose run is gone`], left: [] })
+    say(`removed the twin ${lab}, whose run is gone`)
   }
   for (const folder of removeAbandonedBrowserFolders()) {
-    reports.push({ healed: [`removed ${folder}, which a killed browser left`], left: [] })
-    say(`removed ${folder}, which a killed browser left`)
+    reports.push({ healed: [`removed ${folder}, left by a killed browser`], left: [] })
+    say(`removed ${folder}, left by a killed browser`)
   }
   if (reports.length === 0)
-    say(`Nothing to heal: no run${name === undefined ? '' : ` on ${name}`} has left anything open.`)
+    say(`Nothing to heal: no run${name === undefined ? '' : ` on ${name}`} left anything behind.`)
   return { healed: reports.flatMap(({ healed }) => healed), left: reports.flatMap(({ left }) => left) }
 }
 
-/** Longest that healing what is open of a run may take, in ms: one fault after the other, and what was made. */
+/** The time limit for healing a run: its active faults, one at a time, and then its test data. */
 export function healsWithinMs({ contextPath, journalPath }: RegisteredRun): number {
   if (!existsSync(contextPath)) return 0
   const { target } = readRunContext(contextPath)
@@ -98,18 +98,18 @@ export function healsWithinMs({ contextPath, journalPath }: RegisteredRun): numb
   return healingLimitMs(kinds, target)
 }
 
-/** What a run has left whose command is gone. */
+/** Heals a run whose process is gone. */
 export async function healOne(entry: RegisteredRun, say: (line: string) => void): Promise<HealReport> {
   const { run, harness, guardian, contextPath } = entry
   if (isAlive(harness)) {
     say(
-      `${run} is still running (process ${harness.pid}): left alone. End it with kill -INT ${harness.pid}; it heals before it ends.`,
+      `${run} is still running (process ${harness.pid}), so it was skipped. Stop it with kill -INT ${harness.pid}; it heals its faults before it exits.`,
     )
     return { healed: [], left: [] }
   }
   if (guardian && isAlive(guardian)) {
-    say(`${run}: its guardian (process ${guardian.pid}) is at work; waiting for it`)
-    // As long as all that it heals may take.
+    say(`${run}: waiting for its guardian (cleanup process ${guardian.pid}) to finish`)
+    // Give the guardian as long as healing may take.
     const limit = performance.now() + healsWithinMs(entry)
     while (isAlive(guardian) && performance.now() < limit) await pause(200)
   }
@@ -118,14 +118,14 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
     return {
       healed: [],
       left: [
-        `${run}: its folder is gone (${contextPath}), and with it the list of what it began; it is forgotten now. Look at the nodes of ${entry.target} for nft tables and timers named haywire_…`,
+        `${run}: its folder is gone (${contextPath}), so Haywire no longer knows its faults and has stopped tracking it. Check the nodes of ${entry.target} for nft tables and timers named haywire_…`,
       ],
     }
   }
   const report = await healFromFolder(entry, say)
   for (const text of report.healed) say(`${run}: healed: ${text}`)
   if (report.left.length === 0) unregisterRun(entry)
-  if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing was open any more`)
+  if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing left to heal`)
   return report
 }
 
@@ -136,10 +136,10 @@ async function healFromFolder({ run, contextPath }: RegisteredRun, say: (line: s
   try {
     for (const text of await endOwners(journal)) say(`${run}: ${text}`)
     if (context.target.twin && !existsSync(labDir(context.target.name))) {
-      say(`${run}: its twin ${context.target.name} has been removed, and with it whatever was open on it`)
+      say(`${run}: its twin ${context.target.name} was removed, so its faults are gone too`)
       return await endProcesses({ journal, access, by: 'heal' }, { only: ({ node }) => node === undefined })
     }
-    say(`${run}: healing what ${context.journalPath} leaves open`)
+    say(`${run}: healing the active faults in ${context.journalPath}`)
     return await healRun(healingOf(context, access, 'heal'))
   } catch (error) {
     return { healed: [], left: [`${run}: ${messageOf(error)}`] }

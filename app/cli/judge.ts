@@ -1,4 +1,4 @@
-// `haywire judge`: what a history proves, from the file alone, without any cluster.
+// `haywire judge`: runs the checks again on a recorded history, without a cluster.
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
@@ -22,19 +22,19 @@ import { systems } from '../../harness/systems/index.ts'
 
 export function judgeCommand(): Command {
   return new Command('judge')
-    .description('judge a recorded history again: by the checks that its scenarios promised, or by those named')
-    .argument('<history>', "a run's folder, its name under runs/, or a history.jsonl, gzipped or not")
+    .description('run the checks again on a recorded run, without a cluster')
+    .argument('<history>', 'a run folder, its name under runs/, or a history.jsonl (optionally gzipped)')
     .option(
       '--check <name>',
-      'judge by this check, promised or not (may be given again)',
+      "run this check instead of the scenarios' own checks (repeatable)",
       (name: string, names: string[]) => [...names, name],
       [],
     )
     .option('--strict', strictHelp)
-    .option('--json', 'the verdicts are printed as JSON with or without it')
+    .option('--json', 'has no effect: the output is always JSON')
     .addHelpText(
       'after',
-      '\nPrints [{scenario, check, verdict, why, at}]. Exit codes: 0 all pass, 1 any fails, 4 none fails but the run is not a pass (a check is unknown, the history is incomplete, …), 2 no history.',
+      '\nPrints [{scenario, check, verdict, why, at}].\nExit codes: 0 pass, 1 a check failed, 2 history not found, 4 inconclusive (such as an unknown verdict or an incomplete history).',
     )
     .action((asked: string, { check: names, strict }: { check: string[]; strict?: boolean }) => {
       const path = historyOf(asked)
@@ -46,14 +46,14 @@ export function judgeCommand(): Command {
       if (strangers.length > 0) {
         throw new ExitError(
           exitCodes.usage,
-          `unknown check ${strangers.map(name => JSON.stringify(name)).join(', ')}; there are:\n${known.map(name => `  ${name}`).join('\n')}`,
+          `unknown check ${strangers.map(name => JSON.stringify(name)).join(', ')}; available checks:\n${known.map(name => `  ${name}`).join('\n')}`,
         )
       }
       const stranger = views.map(systemIn).find(system => !Object.hasOwn(systems, system))
       if (stranger !== undefined)
         throw new ExitError(
           exitCodes.usage,
-          `${path}: a history of the system ${JSON.stringify(stranger)}, which this version does not know; it knows ${Object.keys(systems).join(', ')}`,
+          `${path}: unknown system ${JSON.stringify(stranger)}. This version supports ${Object.keys(systems).join(', ')}.`,
         )
       const only = names.length > 0 ? names : undefined
       const rejudged = [
@@ -70,7 +70,7 @@ export function judgeCommand(): Command {
       if (rejudged.length === 0 && run.damage.length === 0 && views.every(({ run }) => !run?.plan))
         throw new ExitError(
           exitCodes.inconclusive,
-          `${path}: no check applies to this history, so it proves nothing; name one with --check`,
+          `${path}: no check applies to this history. Choose one with --check.`,
         )
       if (run.verdict !== 'pass')
         throw new ExitError(run.scope.failed > 0 ? exitCodes.failed : exitCodes.inconclusive, summaryOf(run))
@@ -88,14 +88,14 @@ function summaryOf(run: RunVerdict): string {
   return [headline(run), ...[...reasons, ...scopeLines(run.scope)].map(line => `  ${line}`)].join('\n')
 }
 
-/** Of a run's folder the history in it. */
+/** Accepts a history file or a run folder. */
 function historyOf(asked: string): string {
-  // What is there is named in messages as it was typed.
+  // Keep an existing path as typed, for the messages.
   const found = existsSync(asked) ? asked : (findRun(asked) ?? asked)
   if (!statSync(found, { throwIfNoEntry: false })?.isDirectory()) return found
   const history = ['history.jsonl', 'history.jsonl.gz'].map(name => join(found, name)).find(path => existsSync(path))
   if (history === undefined)
-    throw new ExitError(exitCodes.usage, `${found} is not a run's folder: it has no history.jsonl`)
+    throw new ExitError(exitCodes.usage, `${found} is not a run folder: it has no history.jsonl`)
   return history
 }
 
@@ -107,7 +107,7 @@ function read(path: string, { withFolder }: { withFolder: boolean }): RunRecord 
     const message =
       cause instanceof HistoryError || cause instanceof SyntaxError
         ? cause.message
-        : `${path} cannot be read: ${(cause as Error).message}`
+        : `cannot read ${path}: ${(cause as Error).message}`
     throw new ExitError(exitCodes.usage, message, { cause })
   }
   if (record.history.length === 0) throw new ExitError(exitCodes.usage, `${path}: no events; it is not a run's history`)

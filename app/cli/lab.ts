@@ -1,4 +1,4 @@
-// `haywire lab`: a twin that stays up, for people and for runs against it as if it were a real cluster.
+// `haywire lab`: manages twins that keep running, for manual use or as practice for a real cluster.
 import { existsSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { Argument, Command } from 'commander'
@@ -17,48 +17,48 @@ const say = (text: string): void => void process.stderr.write(`${text}\n`)
 
 export function labCommand(): Command {
   return new Command('lab')
-    .description('a twin that stays up')
+    .description('start and manage twins that keep running')
     .addCommand(
       new Command('up')
         .description('start a twin, print its addresses, URLs and credentials, and write a target file for it')
-        .argument('<twin>', `${startable.join(', ')}, or the folder of a cluster of your own`)
-        .option('--name <name>', "of the lab (default: the twin's)")
+        .argument('<twin>', `${startable.join(', ')}, or your own cluster folder`)
+        .option('--name <name>', "name of the lab (default: the twin's name)")
         .option('--defect <dir>', 'plant this defect first (repeatable)', collect, [])
         .option(
-          '--demonstration <name>',
-          "which of the document's demonstrations it is: addresses and version (default: the first)",
+          '--variant <name>',
+          'variant of the twin: addresses, version, number of nodes (default: the first)',
         )
         .option(
           '--as-appliance',
-          "offer nothing but what the product's administrator has: no root login; `haywire target new` writes the file",
+          'allow only administrator access, without a root login; write the target file with `haywire target new`',
         )
         .option(
           '--power <driver>',
-          "what switches the nodes in the target file (default: the twin's BMCs, if it has any)",
+          "power driver to put in the target file (default: the twin's BMCs, if it has any)",
         )
-        .option('--out <file>', 'the target file (default: target-NAME.yaml here)')
-        .option('--json', 'machine-readable, on stdout')
+        .option('--out <file>', 'where to write the target file (default: ./target-NAME.yaml)')
+        .option('--json', 'print the result as JSON')
         .action(up),
     )
     .addCommand(
       new Command('down')
-        .description('remove a lab whole: containers, networks, keys')
-        .argument('<name>', 'of the lab, as `lab status` shows it')
+        .description('remove a lab with its containers, networks and keys')
+        .argument('<name>', 'lab name, as shown by `lab status`')
         .action(down),
     )
     .addCommand(
       new Command('power')
-        .description("a node's mains switch: prints `on` or `off`, or switches it")
-        .argument('<name>', 'of the lab')
-        .argument('<node>')
-        .addArgument(new Argument('[to]', 'what it is to be').choices(['on', 'off']))
+        .description('power a node on or off, or print its power state')
+        .argument('<name>', 'lab name')
+        .argument('<node>', 'node name')
+        .addArgument(new Argument('[to]', 'new power state').choices(['on', 'off']))
         .action(power),
     )
     .addCommand(
       new Command('status')
-        .description('which labs are up')
-        .argument('[name]', 'only this one')
-        .option('--json', 'machine-readable, on stdout')
+        .description('list the running labs')
+        .argument('[name]', 'show only this lab')
+        .option('--json', 'print the result as JSON')
         .action(status),
     )
 }
@@ -68,7 +68,7 @@ async function up(
   options: {
     name?: string
     defect: string[]
-    demonstration?: string
+    variant?: string
     asAppliance?: boolean
     power?: string
     out?: string
@@ -80,23 +80,23 @@ async function up(
   if (!/^[a-z0-9][a-z0-9-]{0,40}$/.test(lab))
     throw new ExitError(
       exitCodes.usage,
-      `a lab's name is of small letters, digits and dashes; ${JSON.stringify(lab)} is not`,
+      `invalid lab name ${JSON.stringify(lab)}: use only lowercase letters, digits and dashes`,
     )
   if (existsSync(labDir(lab)))
     throw new ExitError(
       exitCodes.usage,
-      `a lab called ${lab} is there already: haywire lab status ${lab}; remove it with haywire lab down ${lab}, or name another with --name`,
+      `lab ${lab} already exists. Remove it with \`haywire lab down ${lab}\`, or choose another --name.`,
     )
   if (options.asAppliance && twin.described().nodes.some(({ ssh }) => ssh.user === 'root'))
-    throw new ExitError(exitCodes.usage, `the administrator of this product is root: there is no other ${name}`)
+    throw new ExitError(exitCodes.usage, `--as-appliance does not work with ${name}: its administrator is root`)
   const { power = twin.powers[0] ?? 'engine' } = options
   if (!twin.powers.includes(power))
     throw new ExitError(
       exitCodes.usage,
-      `the nodes of ${name} are not switched by ${JSON.stringify(power)}, but by: ${twin.powers.join(', ')}`,
+      `${name} does not support the power driver ${JSON.stringify(power)}. Choose one of: ${twin.powers.join(', ')}`,
     )
   const defects = options.defect.map(readDefect)
-  checkDefects(defects, twin.described(options.demonstration))
+  checkDefects(defects, twin.described(options.variant))
   await checkNames(defects)
   const interrupts = listenForInterrupts()
   try {
@@ -106,10 +106,10 @@ async function up(
       signal: interrupts.interrupted,
       name: lab,
       keep: true,
-      demonstration: options.demonstration,
+      demonstration: options.variant,
       wanted: options.asAppliance ? [asAppliance] : [...twin.extras, power],
     })
-    // A user runs against it as against a real cluster: it asks for --yes.
+    // The target file describes the lab as a real cluster, so runs against it need --yes.
     const password = readSecret(`file:${join(labDir(lab), 'password')}`)
     if (options.asAppliance) {
       process.stdout.write(
@@ -136,7 +136,7 @@ async function up(
   }
 }
 
-/** What somebody is told who is handed a cluster: addresses and logins, and where its plug is. */
+/** What an appliance's administrator would be given: addresses, logins and power control. */
 function applianceText(lab: string, lines: string[]): string {
   return [
     ...lines,
@@ -160,23 +160,23 @@ async function power(name: string, node: string, to: 'on' | 'off' | undefined): 
 async function down(name: string): Promise<void> {
   const runs = runsOnLab(name)
   requireEnded(runs, name)
-  // A run holds the lab before it is registered.
+  // A run locks the lab before it is registered.
   requireFree(name)
   const removed = await removeLab(name, { asked: true, say })
   if (removed.length === 0)
-    throw new ExitError(exitCodes.usage, `no lab is called ${name}; \`haywire lab status\` shows those there are`)
+    throw new ExitError(exitCodes.usage, `unknown lab ${name}. Run \`haywire lab status\` to list the labs.`)
   await closeJournals(runs, say)
   process.stdout.write(`removed: ${removed.join(', ')}\n`)
 }
 
 async function status(name: string | undefined, { json }: { json?: boolean }): Promise<void> {
   const labs = (await labsUp()).filter(lab => name === undefined || lab.name === name)
-  if (name !== undefined && labs.length === 0) throw new ExitError(exitCodes.usage, `no lab is called ${name}`)
+  if (name !== undefined && labs.length === 0) throw new ExitError(exitCodes.usage, `unknown lab ${name}`)
   if (json) {
     process.stdout.write(`${JSON.stringify({ labs }, null, 2)}\n`)
     return
   }
-  if (labs.length === 0) process.stdout.write('no lab is up\n')
+  if (labs.length === 0) process.stdout.write('no lab is running\n')
   for (const lab of labs) {
     const target = join(process.cwd(), `target-${lab.name}.yaml`)
     process.stdout.write(

@@ -1,5 +1,5 @@
-// `haywire list`: which scenarios, faults, checks and tolerances there are, and with `--coverage` which acceptance rows
-// a run has proven.
+// `haywire list`: lists scenarios, faults, checks and tolerances, or with `--coverage` the requirements that a run
+// proved.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command, Option } from 'commander'
@@ -17,15 +17,15 @@ import { limitName } from '../../harness/limit-names.ts'
 
 export function listCommand(): Command {
   return new Command('list')
-    .description('show the scenarios, faults, checks and tolerances there are')
-    .option('--json', 'machine-readable, on stdout')
+    .description('list the scenarios, faults, checks and tolerances')
+    .option('--json', 'print the list as JSON')
     .option(
       '--coverage',
-      'per acceptance row: proven, failed, inconclusive, not run or not provable here, with the evidence of a run',
+      'list each acceptance requirement with its result and evidence in a run',
     )
     .option('--system <name>', `${Object.keys(systems).join(', ')} (default: all)`)
     .addOption(
-      new Option('--run <dir>', 'the run whose evidence --coverage shows').default(
+      new Option('--run <dir>', 'run folder for --coverage').default(
         join(runsDir(), 'latest'),
         'runs/latest',
       ),
@@ -34,7 +34,7 @@ export function listCommand(): Command {
       if (system !== undefined && !Object.hasOwn(systems, system))
         throw new ExitError(
           exitCodes.usage,
-          `unknown system ${JSON.stringify(system)}; there are: ${Object.keys(systems).join(', ')}`,
+          `unknown system ${JSON.stringify(system)}; available systems: ${Object.keys(systems).join(', ')}`,
         )
       const scenarios = (await catalogue()).filter(scenario => system === undefined || scenario.system === system)
       if (coverage) showCoverage(scenarios, run, json)
@@ -49,12 +49,12 @@ interface Asked {
   system?: string
 }
 
-/** With the system's own words and bounds, in the shape that those of all systems have. */
+/** The system's own statements and limits, in the same shape as the list for all systems. */
 function checksOf({ name: system, checks }: System): KnownCheck[] {
   return checks.map(({ name, statement, bounds }) => ({ name, statement, bounds, systems: { [system]: statement } }))
 }
 
-/** What any node can suffer, and what only this product knows. */
+/** The generic faults, plus this product's own. */
 function faultsOf({ faults }: System): FaultKind[] {
   const ofProducts = Object.values(systems).flatMap(system => system.faults)
   return Object.values(faultKinds).filter(kind => faults.includes(kind) || !ofProducts.includes(kind))
@@ -86,10 +86,10 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
     return
   }
   print('Scenarios')
-  // One for any cluster is there once for each system.
+  // A generic scenario has one entry per system, so remove the duplicates.
   for (const { id, title, onlyWith, destroys, smoke } of new Map(scenarios.map(each => [each.id, each])).values())
     print(
-      `  ${id}${onlyWith ? ` (with ${onlyWith})` : ''}${destroys ? ' (takes the cluster apart: on a real one with --destroy only)' : ''}${smoke ? ' (one of --short)' : ''}\n      ${title}`,
+      `  ${id}${onlyWith ? ` (with ${onlyWith})` : ''}${destroys ? ' (destructive: needs --destroy on a real cluster)' : ''}${smoke ? ' (included in --short)' : ''}\n      ${title}`,
     )
   print('\nFaults')
   for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
@@ -126,7 +126,7 @@ function describe({ id, state, statement, why, evidence }: CoverageRow): string 
   return `${id.padEnd(8)} ${state}${why ? ` (${why})` : ''}: ${statement}${proofs}`
 }
 
-/** Of a run with retakes, each scenario's part of the take that counts. */
+/** For a run with reruns, takes each scenario's steps from the attempt that counts. */
 function historyOf(run: string): History | undefined {
   if (existsSync(join(run, 'history.jsonl'))) {
     const takes = isRunFolder(run) ? readConcluded(run).takes : undefined
@@ -135,7 +135,7 @@ function historyOf(run: string): History | undefined {
       : readHistory(join(run, 'history.jsonl'))
   }
   if (run === join(runsDir(), 'latest')) return undefined
-  throw new ExitError(exitCodes.usage, `${run} is not a run's folder: it has no history.jsonl`)
+  throw new ExitError(exitCodes.usage, `${run} is not a run folder: it has no history.jsonl`)
 }
 
 function stepsOf(scenario: string, run: string, folder: string): StepEvent[] {

@@ -1,4 +1,4 @@
-// `haywire merge`: what several machines ran becomes one run, with one report.
+// `haywire merge`: combines the runs of several machines into one run with one report.
 import { Command } from 'commander'
 import { endText } from '../../reports/end-text.ts'
 import { mergeRuns } from '../run/merge.ts'
@@ -6,10 +6,10 @@ import { strictHelp } from './run/options.ts'
 
 export function mergeCommand(): Command {
   return new Command('merge')
-    .description('make one run of the shards of `run --shard`: one verdict, one report.html, one junit.xml')
-    .argument('<run...>', "the runs' folders, or their names under runs/")
-    .option('--out <dir>', 'folder of the merged run, new or empty (default: runs/<UTC>-merged)')
-    .option('--json', 'how it ended, as run.json has it, on stdout')
+    .description('combine the shards of `run --shard` into one verdict and one report')
+    .argument('<run...>', 'run folders, or their names under runs/')
+    .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-merged)')
+    .option('--json', 'print the result as JSON, in the format of run.json')
     .option('--strict', strictHelp)
     .action(async (runs: string[], { json, ...options }: { out?: string; json?: boolean; strict?: boolean }) => {
       const { runDir, concluded } = await mergeRuns(runs, options)

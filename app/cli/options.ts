@@ -1,41 +1,41 @@
-// What several verbs take alike.
+// Option parsers that several commands share.
 import { InvalidArgumentError } from 'commander'
 import { oneLine } from '../../reports/redact.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
 
-/** For an option that may be given again. */
+/** Collects the values of a repeatable option. */
 export const collect = (value: string, all: string[]): string[] => [...all, value]
 
-/** What the user calls the build that is tested. */
+/** Parses the user's label for the build under test. */
 export function buildName(text: string): string {
   const name = oneLine(text)
-  if (name === '') throw new InvalidArgumentError('a name is wanted, such as 8-202212')
+  if (name === '') throw new InvalidArgumentError('Expected a name, such as 8-202212.')
   return name
 }
 
-/** Throws ExitError 2 for a name that is no check's. */
+/** Throws ExitError 2 for an unknown check. */
 export function requireChecks(names: string[]): void {
   const known = knownChecks.map(({ name }) => name)
   const strange = names.find(name => !known.includes(name))
   if (strange !== undefined)
-    throw new ExitError(exitCodes.usage, `unknown check ${strange}; there are: ${known.join(', ')}`)
+    throw new ExitError(exitCodes.usage, `unknown check ${strange}; available checks: ${known.join(', ')}`)
 }
 
-/** From 0 on. */
+/** Parses an integer of 0 or more. */
 export function wholeNumberOrNone(text: string): number {
   return text === '0' ? 0 : wholeNumber(text)
 }
 
-/** From 1 on; as many digits as the seeds that Haywire chooses itself. */
+/** Parses an integer of 1 or more, with up to as many digits as Haywire's own random seeds. */
 export function wholeNumber(text: string): number {
-  if (!/^[1-9]\d{0,9}$/.test(text)) throw new InvalidArgumentError('a whole number from 1 on is wanted')
+  if (!/^[1-9]\d{0,9}$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.')
   return Number(text)
 }
 
-/** How many `30min` or `8h` are. */
+/** Converts a duration such as `30min` or `8h` to minutes. */
 export function minutes(text: string): number {
   const [, count = '', unit] = /^(\d+)\s*(min|h)$/i.exec(text.trim()) ?? []
-  if (!Number(count)) throw new InvalidArgumentError('a time such as 30min or 8h is wanted')
+  if (!Number(count)) throw new InvalidArgumentError('Expected a duration such as 30min or 8h.')
   return Number(count) * (unit?.toLowerCase() === 'h' ? 60 : 1)
 }

@@ -1,4 +1,4 @@
-// `haywire parse`: a product's recorded output as JSON, or one line saying why not.
+// `haywire parse`: converts a product's recorded CLI output to JSON.
 import { Command } from 'commander'
 import { parsers as expressway } from '../../harness/systems/expressway/parse/index.ts'
 import { readingsOf } from '../../harness/saved-text.ts'
@@ -11,19 +11,19 @@ type Parse = (transcript: string) => unknown
 
 const parsers: Record<string, Record<string, Parse>> = { ssm, zstack, expressway }
 
-/** A log takes some 17 times its size in memory. */
+/** Parsing a log needs about 17 times its size in memory. */
 const limitMb = 32
 
 export function parseCommand(): Command {
   return new Command('parse')
-    .description("read a product's output, as recorded, from standard input and print it as JSON")
+    .description("convert a product's CLI output on stdin to JSON")
     .argument('<system>', `the product: ${Object.keys(parsers).join(', ')}`)
-    .argument('<command>', 'the command that printed it')
-    .option('--encoding <name>', 'of a file that is neither UTF-8 nor UTF-16: gb18030, windows-1252, …')
-    .option('--json', 'the result is printed as JSON with or without it')
+    .argument('<command>', 'the command that produced the output')
+    .option('--encoding <name>', 'input encoding, if not UTF-8 or UTF-16: gb18030, windows-1252, …')
+    .option('--json', 'has no effect: the output is always JSON')
     .addHelpText(
       'after',
-      `\nCommands:\n${known()}\nUp to ${limitMb} MB are read.\nExit codes: 0 understood, 1 not understood (nothing on stdout, the line and the reason on stderr), 2 unknown system or command.`,
+      `\nSupported commands:\n${known()}\n\nThe input can be up to ${limitMb} MB.\nExit codes: 0 parsed, 1 not understood (the line and the reason go to stderr), 2 unknown system or command.`,
     )
     .action(async (system: string, command: string, { encoding }: { encoding?: string }) => {
       const parse = parserOf(system, command)
@@ -32,23 +32,23 @@ export function parseCommand(): Command {
         process.stdout.write(`${JSON.stringify(understood(parse, readings), null, 2)}\n`)
       } catch (error) {
         if (!(error instanceof NotUnderstood)) throw error
-        // As it is: other people's scripts look for a line that begins with `not understood: line`.
+        // No prefix: users' scripts look for a line that starts with `not understood: line`.
         process.stderr.write(`${error.message}\n`)
         throw new ExitError(exitCodes.failed, '', { cause: error })
       }
     })
 }
 
-/** As people type them: letter case is theirs, and a dash may have been pasted. */
+/** Ignores letter case, and accepts pasted Unicode dashes. */
 export function parserOf(system: string, command: string): Parse {
   const commands = named(parsers, system)
   if (!commands)
-    throw new ExitError(exitCodes.usage, `unknown system ${JSON.stringify(system)}; there are:\n${known()}`)
+    throw new ExitError(exitCodes.usage, `unknown system ${JSON.stringify(system)}; supported commands:\n${known()}`)
   const parse = named(commands, command)
   if (!parse)
     throw new ExitError(
       exitCodes.usage,
-      `unknown command ${JSON.stringify(command)} of ${system}; there are:\n${known()}`,
+      `unknown command ${JSON.stringify(command)} of ${system}; supported commands:\n${known()}`,
     )
   return parse
 }
@@ -59,7 +59,7 @@ function named<T>(record: Record<string, T>, typed: string): T | undefined {
 }
 
 async function standardInput(): Promise<Buffer> {
-  if (process.stdin.isTTY) process.stderr.write('paste what was printed, then Ctrl-D on a line of its own\n')
+  if (process.stdin.isTTY) process.stderr.write('Paste the output, then press Ctrl-D on an empty line.\n')
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
@@ -68,7 +68,7 @@ async function standardInput(): Promise<Buffer> {
     if (size > limitMb * 1024 * 1024)
       throw new NotUnderstood(
         lineAtEndOf(chunks),
-        `here the transcript has more than ${limitMb} MB: give the part that matters`,
+        `the input is larger than ${limitMb} MB: pass only the relevant part`,
       )
   }
   return Buffer.concat(chunks)
@@ -87,12 +87,12 @@ function readingsIn(bytes: Buffer, encoding: string | undefined): string[] {
     if (!(error instanceof RangeError)) throw error
     throw new ExitError(
       exitCodes.usage,
-      `unknown encoding ${JSON.stringify(encoding)}: name it as browsers do, gb18030`,
+      `unknown encoding ${JSON.stringify(encoding)}: use a name that browsers accept, such as gb18030`,
     )
   }
 }
 
-/** An encoding that was guessed may help to know a word; what it makes of a name is not passed on. */
+/** Accepts a guessed encoding only if the result is pure ASCII, because a wrong guess would garble names. */
 function understood(parse: Parse, [likeliest = '', ...guesses]: string[]): unknown {
   try {
     return parse(likeliest)
@@ -100,7 +100,7 @@ function understood(parse: Parse, [likeliest = '', ...guesses]: string[]): unkno
     if (!(error instanceof NotUnderstood)) throw error
     const results = guesses.map(guess => attempt(parse, guess)).filter(result => result !== undefined)
     if (results.length === 0) throw error
-    // oxlint-disable-next-line no-control-regex -- whatever is beyond ASCII is what is looked for
+    // oxlint-disable-next-line no-control-regex -- it matches any non-ASCII character
     const sure = results.find(result => !/[^\u0000-\u007f]/.test(JSON.stringify(result)))
     if (sure !== undefined) return sure
     throw new NotUnderstood(

@@ -1,5 +1,4 @@
-// `haywire report`: makes all reports of a run again, from what the run wrote down, and says what several runs show
-// together.
+// `haywire report`: regenerates a run's reports from its folder, or compares and summarizes several runs.
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { Command } from 'commander'
@@ -22,49 +21,50 @@ interface Options {
   compare?: boolean
   gate?: boolean
   strict?: boolean
-  over?: boolean
+  summary?: boolean
   earlier?: string
   json?: boolean
 }
 
 export function reportCommand(): Command {
   return new Command('report')
-    .description('make report.html, junit.xml and the Allure report of a run again, or compare runs')
-    .argument('[run]', "the run's folder, or its name under runs/ (default: the last run without --out)")
-    .argument('[other]', 'with --compare: the run of the other build')
-    .option('--compare', 'say whether the second of two builds is worse: two runs, or two folders of runs')
-    .option('--gate', 'with --compare: exit code 1 where it is worse, 4 where the runs do not tell')
+    .description("regenerate a run's HTML, JUnit and Allure reports, or compare runs")
+    .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)')
+    .argument('[other]', 'with --compare: the run of the second build')
+    .option('--compare', 'check whether the second build is worse than the first; takes two runs or two folders of runs')
+    .option('--gate', 'with --compare: exit 1 if the second build is worse, 4 if there is not enough data')
     .option(
-      '--over',
-      'show what all runs in a folder say together: verdicts, and the spread of outages and convergence',
+      '--summary',
+      'summarize all runs in a folder: verdicts, outage times and recovery times',
     )
-    .option('--earlier <folder>', 'runs of earlier nights: report.html shows how each scenario went over them')
-    .option('--strict', `exit with the run's own code, and ${strictHelp}`)
-    .option('--json', 'where each report is, or the comparison, on stdout')
+    .option('--earlier <folder>', "folder of earlier runs; adds each scenario's trend to report.html")
+    .option('--strict', `exit with the run's own exit code, and ${strictHelp}`)
+    .option('--json', 'print the report paths, the comparison or the summary as JSON')
+    .addHelpText('after', examples('report', 'report --compare runs/build-1 runs/build-2 --gate'))
     .addHelpText(
       'after',
-      `\nWhat breaks or is lost with the second build alone makes it worse at once. A time does where it is longer by more than chance explains; that takes ${runsThatTell}.`,
+      `\nWith --compare, a failure or data loss that only the second build has makes it worse. A longer time does so only if the difference is statistically significant, which takes ${runsThatTell}.`,
     )
     .action(
       (
         run: string | undefined,
         other: string | undefined,
-        { compare, gate = false, strict = false, over, earlier, json = false }: Options,
+        { compare, gate = false, strict = false, summary, earlier, json = false }: Options,
       ) => {
-        if (compare && over) throw new ExitError(exitCodes.usage, '--compare or --over: one of them')
-        if (gate && !compare) throw new ExitError(exitCodes.usage, '--gate is for --compare')
-        if (earlier !== undefined && (compare || over))
-          throw new ExitError(exitCodes.usage, '--earlier is for the report of one run')
-        if (strict && (compare || over)) throw new ExitError(exitCodes.usage, '--strict is for the report of one run')
+        if (compare && summary) throw new ExitError(exitCodes.usage, 'use either --compare or --summary, not both')
+        if (gate && !compare) throw new ExitError(exitCodes.usage, '--gate needs --compare')
+        if (earlier !== undefined && (compare || summary))
+          throw new ExitError(exitCodes.usage, '--earlier works only with the report of a single run')
+        if (strict && (compare || summary)) throw new ExitError(exitCodes.usage, '--strict works only with the report of a single run')
         if (compare) return compareBuilds(run, other, { json, gate })
         if (other !== undefined)
           throw new ExitError(
             exitCodes.usage,
-            over
-              ? 'one folder of runs: haywire report --over FOLDER'
-              : `one run at a time, or --compare ${run} ${other}`,
+            summary
+              ? '--summary takes one folder: haywire report --summary FOLDER'
+              : `give one run, or compare two with --compare ${run} ${other}`,
           )
-        return over ? together(run, json) : report(run, { json, earlier, strict })
+        return summary ? together(run, json) : report(run, { json, earlier, strict })
       },
     )
 }
@@ -77,14 +77,14 @@ function compareBuilds(
   { json, gate }: { json: boolean; gate: boolean },
 ): void {
   if (run === undefined || other === undefined)
-    throw new ExitError(exitCodes.usage, 'two runs are compared: haywire report --compare RUN RUN')
+    throw new ExitError(exitCodes.usage, '--compare needs two runs: haywire report --compare RUN RUN')
   const [before, after] = [sideOf(run), sideOf(other)]
   const comparison = compare(before, after)
   const verdict = verdictOf(comparison)
   process.stdout.write(
     `${json ? JSON.stringify({ ...verdict, ...comparison }, null, 2) : compareText(before, after, comparison)}\n`,
   )
-  // Without it the comparison is there to be read, as a report of a run that failed is.
+  // Without --gate the command only prints, like the report of a failed run.
   if (gate) process.exitCode = exitCodeOf[verdict.verdict]
 }
 
@@ -93,20 +93,20 @@ function together(folder: string | undefined, json: boolean): void {
   process.stdout.write(`${json ? JSON.stringify(runs, null, 2) : repeatSummary(runs)}\n`)
 }
 
-/** A path, or a name under runs/, as the report itself gives it. */
+/** Accepts a path, or a name under runs/ as the report prints it. */
 function folderOf(run: string): string {
   const folder = findRun(run)
   if (folder === undefined)
     throw new ExitError(
       exitCodes.usage,
       run.endsWith('latest')
-        ? "there is no runs/latest here; name the run's folder"
-        : `there is no folder ${run}, and none of that name in ${runsDir()}`,
+        ? 'runs/latest does not exist here. Give the path of a run folder.'
+        : `folder ${run} not found, here or in ${runsDir()}`,
     )
   return folder
 }
 
-/** A run's folder, or one of `run --repeat`, which holds several. */
+/** Accepts a run folder, or a folder of runs written by `run --repeat`. */
 function sideOf(path: string): Side {
   const folder = folderOf(path)
   return {
@@ -123,7 +123,7 @@ async function report(
   if (!isRunFolder(folder))
     throw new ExitError(
       exitCodes.usage,
-      `${folder} is not the folder of a run that ended: it lacks history.jsonl or run.json`,
+      `${folder} is not the folder of a finished run: history.jsonl or run.json is missing`,
     )
   const nights = earlier === undefined ? [] : sideOf(earlier).runs
   const written = await writeReports(folder, {
@@ -149,7 +149,7 @@ async function report(
     )
 }
 
-/** The run's own end has removed them; those that can still be resolved are looked for again. */
+/** The run redacted its secrets when it ended. Those that can still be resolved are searched for again. */
 function stillKnown(folder: string): string[] {
   const path = join(folder, 'context.json')
   if (!existsSync(path)) return []

@@ -1,4 +1,4 @@
-// `haywire run`: the scenarios against a cluster, a verdict, and a folder of evidence.
+// `haywire run`: runs scenarios against a cluster, and writes a verdict and a folder of evidence.
 import { Command } from 'commander'
 import { openScreen } from '../../reports/screen.ts'
 import { requireBounds, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
@@ -23,51 +23,52 @@ import { runRepeatedly } from './run/repeatedly.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
-    .description('run scenarios against a cluster: a twin that is started here, or a real one')
+    .summary('run scenarios against a real cluster or a twin')
+    .description('Run scenarios against a real cluster, or against a twin (a simulated cluster that Haywire starts in containers).')
     .argument(
       '[scenario...]',
-      'id (SYSTEM/NAME, see `haywire list`) or file; SYSTEM alone means all of its scenarios, and is the default; those that take a real cluster apart need --destroy',
+      'scenario id (SYSTEM/NAME, see `haywire list`) or file; SYSTEM runs all scenarios of that system (default)',
     )
     .option(
       '--target <target>',
-      `${startable.join(', ')}, the folder of a cluster, or a target file (default: the scenarios' own twin)`,
+      `cluster to test: a target file, a cluster folder, or one of ${startable.join(', ')} (default: the twin of the scenarios' system)`,
     )
     .option(
-      '--demonstration <name>',
-      'variant of the twin: addresses, version, number of nodes (default: the first that has what the scenarios need)',
+      '--variant <name>',
+      'variant of the twin: addresses, version, number of nodes (default: the first that suits the scenarios)',
     )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
-    .option('--without <check>', 'leave this check out, to see what only it catches (repeatable)', collect, [])
-    .option('--out <dir>', 'folder of the run, new or empty (default: runs/<UTC>-<name>)')
-    .option('--repeat <n>', 'number of runs, with a summary at the end', wholeNumber, 1)
-    .option('--retake <n>', 'repeat what a busy host made inconclusive, up to n times', wholeNumberOrNone, 0)
+    .option('--without <check>', 'disable this check (repeatable)', collect, [])
+    .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
+    .option('--repeat <n>', 'run n times and print a summary', wholeNumber, 1)
+    .option('--rerun <n>', rerunHelp, wholeNumberOrNone, 0)
     .option('--strict', strictHelp)
-    .option('--pause', 'wait for a key before each fault, and after what was proven')
-    .option('--keep', 'leave the twin running (without scenarios that take it apart for good, unless they are named)')
+    .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
+    .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
     .option(
       '--hand-back',
-      'end with the node active that was active before the run (without scenarios that take the cluster apart for good)',
+      'at the end, fail back to the original primary; skips scenarios that destroy the cluster',
     )
-    .option('--destroy', 'on a real cluster, also run scenarios that take it apart')
-    .option('--short', 'only the few scenarios that `npm test` runs')
+    .option('--destroy', 'on a real cluster, also run destructive scenarios that take the cluster apart')
+    .option('--short', 'run only the smoke tests that `npm test` runs')
     .option(
       '--shard <part>',
-      'only this part of the scenarios, such as 2/5; `haywire merge` makes one run of all parts',
+      'run only this share of the scenarios, such as 2/5; combine the results with `haywire merge`',
       shard,
     )
-    .option('--earlier <dir>', 'with --shard: a folder of earlier runs, by whose times the parts are equally long')
+    .option('--earlier <dir>', 'with --shard: folder of earlier runs, whose durations are used to balance the shards')
     .option(
-      '--lanes <n>',
-      'twins beside each other, each with a part of the scenarios; auto: as many as this machine bears',
+      '--workers <n>',
+      'number of twins to run in parallel, or "auto" for as many as CPU and memory allow',
       lanes,
       1,
     )
-    .option('--plan', 'print every step, fault, node and undo; touch nothing')
-    .option('--yes <name>', 'name of the real cluster, as a confirmation: without it nothing is done to one')
-    .option('--seed <n>', 'number in the names of what scenarios create (default: random)', wholeNumber)
-    .option('--build <name>', 'what you call the build that is tested, for reports and comparisons', buildName)
-    .option('--json', 'run.json on stdout, progress on stderr')
-    .option('--board', 'serve a page on which everybody in the room can follow')
+    .option('--plan', 'dry run: print every step, fault and undo command without changing anything')
+    .option('--yes <name>', yesHelp)
+    .option('--seed <n>', 'number used in the names of test data (default: random)', wholeNumber)
+    .option('--build <name>', buildHelp, buildName)
+    .option('--json', 'print run.json on stdout and progress on stderr')
+    .option('--dashboard', 'serve a live dashboard of the run')
   return withBoardOptions(command).action(run)
 }
 
@@ -75,14 +76,14 @@ async function run(typed: string[], asked: Options): Promise<void> {
   const { options, usual, names, defects, all } = await meantBy(typed, asked)
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
-    throw new ExitError(exitCodes.usage, '--earlier is for --shard: by those times its parts are equally long')
+    throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
   const scenarios = part ? shareOf(all, part, earlier === undefined ? new Map() : earlierTimes(earlier)) : all
   const parts = partsOf(scenarios, usual, options, names.length > 0)
   const { target } = parts[0]
   if (defects.length > 0 && options.handBack)
     throw new ExitError(
       exitCodes.usage,
-      '--hand-back is for clusters that somebody needs again; one with a planted defect is thrown away',
+      '--hand-back cannot be used with --defect: a twin with a planted defect is thrown away',
     )
   checkDefects(defects, target.described)
   await checkNames(
@@ -103,7 +104,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   if (options.pause && !process.stdin.isTTY && !asksForBoard(options))
     throw new ExitError(
       exitCodes.usage,
-      '--pause waits for a key or a button, and there is neither a terminal nor a --board',
+      '--pause needs a terminal or --dashboard, so that you can continue the run',
     )
   const screen = openScreen(process.stderr)
   const interrupts = listenForInterrupts(screen.sayInterrupted)
@@ -130,16 +131,16 @@ async function run(typed: string[], asked: Options): Promise<void> {
   ])
 }
 
-export type Choosing = Pick<Options, 'target' | 'demonstration' | 'defect' | 'without'> & Asked
+export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & Asked
 
-/** The cluster and the scenarios that these words mean. Throws ExitError 2 where they mean none. */
+/** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
 export async function meantBy<T extends Choosing>(
   typed: string[],
   asked: T,
 ): Promise<{
   options: T & { target: string }
   usual: OpenTarget
-  /** none where all scenarios of the system are meant */
+  /** empty if all scenarios of the system are selected */
   names: string[]
   defects: Defect[]
   all: CatalogueEntry[]
@@ -147,11 +148,11 @@ export async function meantBy<T extends Choosing>(
   const defects = asked.defect.map(readDefect)
   const options = { ...asked, target: asked.target ?? (await ownTwin(typed, defects)) }
   requireChecks(options.without)
-  const usual = openTarget(options.target, options.demonstration)
+  const usual = openTarget(options.target, options.variant)
   if (defects.length > 0 && usual.real)
     throw new ExitError(
       exitCodes.usage,
-      `--defect is for twins; ${options.target} is a target file, and nothing is ever planted in a real cluster`,
+      `--defect works only with twins, and ${options.target} is a target file. Haywire never plants a defect in a real cluster.`,
     )
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
@@ -161,16 +162,16 @@ export async function meantBy<T extends Choosing>(
   return { options, usual, names, defects, all }
 }
 
-/** Throws ExitError 2 for a real cluster that the user has not named once more. */
+/** Throws ExitError 2 unless the user confirmed a real cluster with --yes. */
 export function requireYes({ real }: OpenTarget, { yes }: Pick<Options, 'yes'>): void {
   if (real && yes !== real.name)
     throw new ExitError(
       exitCodes.usage,
-      `${real.name} is a real cluster: its nodes will lose power, networks and services. To do that, say so with --yes ${real.name}; to see what would be done, --plan.`,
+      `${real.name} is a real cluster. Haywire will power off its nodes, partition its network and stop its services. Confirm with --yes ${real.name}, or preview the run with --plan.`,
     )
 }
 
-/** Throws ExitError 2 for what several clusters at once cannot give. */
+/** Throws ExitError 2 for options that do not work with parallel twins. */
 function lanesOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, options: Options): number {
   const { keep, handBack, pause } = options
   const { lanes, told } = lanesFor({
@@ -182,14 +183,14 @@ function lanesOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, option
       ...(keep ? ['--keep'] : []),
       ...(handBack ? ['--hand-back'] : []),
       ...(pause ? ['--pause'] : []),
-      ...(asksForBoard(options) ? ['--board'] : []),
+      ...(asksForBoard(options) ? ['--dashboard'] : []),
     ],
   })
   if (told !== undefined) process.stderr.write(`${told}\n`)
   return lanes
 }
 
-/** That of the system or the scenarios that are named, else of the defects. */
+/** The default target: the twin of the named system or scenarios, otherwise that of the defects. */
 async function ownTwin(names: string[], defects: Defect[]): Promise<string> {
   const [first = ''] = names
   if (names.length === 1 && `${first}-twin` in twins) return `${first}-twin`
@@ -199,17 +200,17 @@ async function ownTwin(names: string[], defects: Defect[]): Promise<string> {
 }
 
 /**
- * Scenarios get the twin that they need, and a new one after one that was taken apart for good. A twin that somebody
- * wants afterwards is the only one.
+ * Groups the scenarios by the twin that they need, with a new twin after a destructive scenario. With --keep or
+ * --hand-back, all scenarios run on one twin.
  */
 function partsOf(
   scenarios: CatalogueEntry[],
   usual: OpenTarget,
-  { target, demonstration, keep, handBack }: Options & { target: string },
+  { target, variant, keep, handBack }: Options & { target: string },
   askedByName: boolean,
 ): [Part, ...Part[]] {
   const twin = findTwin(target)
-  if (!twin || demonstration !== undefined) return [partOn(usual, scenarios)]
+  if (!twin || variant !== undefined) return [partOn(usual, scenarios)]
   if (keep || handBack)
     return [partOn(askedByName ? openTarget(target, demonstrationFor(twin, scenarios)) : usual, scenarios)]
   const [first, ...others] = partsFor(twin, scenarios).map(part =>

@@ -1,4 +1,4 @@
-// `haywire show`: a run on the board again, for a meeting without a cluster; or one that is going on, for one more room.
+// `haywire dashboard`: replays a finished run on the dashboard, or follows one that is still running.
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'
@@ -13,26 +13,26 @@ import { openBoard, withBoardOptions, type BoardPlace } from './board.ts'
 
 export function showCommand(): Command {
   return withBoardOptions(
-    new Command('show')
-      .description('show a run on a page for everybody in the room: again, at any speed, or while it lasts')
-      .argument('[run]', "the run's folder, or its name under runs/ (default: the last run without --out)"),
+    new Command('dashboard')
+      .description('replay a run on the dashboard, or follow one that is still running')
+      .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)'),
   ).action(show)
 }
 
 async function show(run: string | undefined, place: BoardPlace): Promise<void> {
   const latest = join(runsDir(), 'latest')
   if (run === undefined && !existsSync(latest))
-    throw new ExitError(exitCodes.usage, "there is no runs/latest here; name the run's folder")
+    throw new ExitError(exitCodes.usage, 'runs/latest does not exist here. Give the path of a run folder.')
   const shown = readFolder(run ?? latest)
   const board = await openBoard(place)
   try {
     board.show(shown)
   } catch (cause) {
     await board.close()
-    throw new ExitError(exitCodes.usage, `${shown.runDir} cannot be shown: ${messageOf(cause)}`, { cause })
+    throw new ExitError(exitCodes.usage, `cannot show ${shown.runDir}: ${messageOf(cause)}`, { cause })
   }
   process.stdout.write(`${board.viewers}\n`)
-  process.stderr.write('Ctrl-C ends it.\n')
+  process.stderr.write('Press Ctrl-C to stop.\n')
   const ended = new Promise(resolve => {
     process.once('SIGINT', resolve)
     process.once('SIGTERM', resolve)
@@ -41,14 +41,14 @@ async function show(run: string | undefined, place: BoardPlace): Promise<void> {
   await board.close()
 }
 
-/** A run whose history grew a moment ago goes on. */
+/** A run counts as still running if its history grew within this time. */
 const silentMs = 30_000
 
 function readFolder(run: string): ShownRun {
   const folder = findRun(run)
   const history = folder === undefined ? '' : join(folder, 'history.jsonl')
   if (folder === undefined || !existsSync(history))
-    throw new ExitError(exitCodes.usage, `${run} is not the folder of a run: there is no history.jsonl in it`)
+    throw new ExitError(exitCodes.usage, `${run} is not a run folder: it has no history.jsonl`)
   const context = join(folder, 'context.json')
   const known = existsSync(context) ? readRunContext(context) : undefined
   return {

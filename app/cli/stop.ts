@@ -1,4 +1,4 @@
-// `haywire stop`: ends every run of this user, waits until what they did is healed, and lets none start.
+// `haywire stop`: stops all runs of this user, waits until their faults are healed, and blocks new runs.
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'
 import { sayMs } from '../../harness/duration.ts'
@@ -9,17 +9,17 @@ import type { HealReport } from '../../harness/leases/heal.ts'
 import { Journal, leftOpen, openLeases } from '../../harness/leases/journal.ts'
 import { healOne, healsWithinMs, requireHealed } from './heal.ts'
 
-/** A run that does not even begin to heal for that long hangs: its guardian heals once it is gone. In ms. */
+/** A run that has not started healing after this time is stuck. It is killed, and its guardian heals instead. */
 const hangsAfterMs = 30_000
-/** Longest that a run may take to read back, to fetch and to remove its twin, once all is healed, in ms. */
+/** The time a run gets, after healing, to read back its data, fetch logs and remove its twin. */
 const endsWithinMs = 600_000
-/** Longest that a run which has begun already may need to be registered, in ms. */
+/** The time a run that has just started needs to register itself. */
 const registersWithinMs = 1000
 
 export function stopCommand(): Command {
   return new Command('stop')
-    .description('end every run of yours at once, heal what they did, and let none start until `haywire resume`')
-    .option('--json', 'machine-readable, on stdout')
+    .description('emergency stop: stop and heal all your runs, and block new ones')
+    .option('--json', 'print the result as JSON')
     .action(async ({ json }: { json?: boolean }) => {
       const say = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
       const report = await stopAll(say)
@@ -33,17 +33,17 @@ export async function stopAll(
   hangsAfter = hangsAfterMs,
 ): Promise<HealReport & { runs: string[] }> {
   stopRuns()
-  say('No run starts until `haywire resume`.')
+  say('New runs are blocked until you run `haywire resume`.')
   const ending = new Map<string, Promise<HealReport>>()
   const since = performance.now()
-  // One that was about to begin when we came is registered a moment later, and ends by itself.
+  // A run that was just starting registers a moment later, and then stops by itself.
   while (performance.now() - since < registersWithinMs) {
     for (const run of registeredRuns())
       if (!ending.has(run.contextPath)) ending.set(run.contextPath, end(run, say, hangsAfter))
     await pause(100)
   }
   const reports = await Promise.all(ending.values())
-  if (reports.length === 0) say('No run was there to be ended.')
+  if (reports.length === 0) say('No run was active.')
   return {
     runs: [...ending.keys()],
     healed: reports.flatMap(({ healed }) => healed),
@@ -51,12 +51,12 @@ export async function stopAll(
   }
 }
 
-/** Waits for a run that lives, and heals what is left of one that does not. */
+/** Waits for a live run to end, then heals whatever it left. */
 async function end(run: RegisteredRun, say: (line: string) => void, hangsAfter: number): Promise<HealReport> {
   const journal = new Journal(run.journalPath)
   const open = leftOpen(journal.read())
   if (isAlive(run.harness)) {
-    say(`${run.run}: ending${open.length === 0 ? '' : `, and healing: ${open.join('; ')}`}`)
+    say(`${run.run}: stopping${open.length === 0 ? '' : `, and healing: ${open.join('; ')}`}`)
     await ended(run, journal, say, hangsAfter)
   }
   const unhealed = registeredRuns().some(({ contextPath }) => contextPath === run.contextPath)
@@ -67,11 +67,11 @@ async function end(run: RegisteredRun, say: (line: string) => void, hangsAfter: 
     ...(healed.length > 0 ? [`healed: ${healed.join('; ')}`] : []),
     ...(still.length > 0 ? [`NOT healed: ${still.join('; ')}`] : []),
   ]
-  say(`${run.run}: ended; ${told.join('; ') || 'there was nothing to heal'}`)
+  say(`${run.run}: stopped; ${told.join('; ') || 'there was nothing to heal'}`)
   return { healed, left }
 }
 
-/** Ends it by force where it hangs: then its guardian heals. */
+/** Kills the run if it is stuck, so that its guardian heals. */
 async function ended(
   entry: RegisteredRun,
   journal: Journal,
@@ -86,7 +86,7 @@ async function ended(
     const heals = open.length === 0 || open.some(({ healer }) => healer !== undefined)
     const limit = heals ? limitMs : hangsAfter
     if (performance.now() - since > limit) {
-      say(`${run}: it does nothing for ${sayMs(limit)}, so its process ${harness.pid} is ended by force`)
+      say(`${run}: no progress for ${sayMs(limit)}; killing process ${harness.pid}`)
       process.kill(harness.pid, 'SIGKILL')
       while (isAlive(harness)) await pause(10)
     } else await pause(200)

@@ -1,11 +1,12 @@
-// `haywire target`: a target file for a cluster that is there, and what of it works.
+// `haywire target`: creates and checks the target file of an existing cluster.
 import { Command } from 'commander'
 import { checkCommand } from './target/check.ts'
 import { newCommand } from './target/new.ts'
 
 export function targetCommand(): Command {
   return new Command('target')
-    .description('a target file for a cluster of your own: write one, and see what of it works')
+    .description('create or check the target file that describes your cluster')
+    .addHelpText('after', examples('target new', 'target check my-cluster.yaml'))
     .addCommand(newCommand())
     .addCommand(checkCommand())
 }

@@ -1,4 +1,4 @@
-// `haywire verify`: whether an acceptance book and its evidence are those that were made, and by whose key.
+// `haywire verify`: checks that an acceptance report and its evidence are unchanged, and who signed them.
 import { createPublicKey, type KeyObject } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
@@ -12,22 +12,22 @@ import { runsDir } from '../project.ts'
 
 interface Options {
   runs?: string
-  seal?: string
+  digest?: string
   publicKey?: string
   json?: true
 }
 
 export function verifyCommand(): Command {
   return new Command('verify')
-    .description('whether an acceptance book and its evidence are those that were made, and by whose key')
-    .argument('<book>', "the book's folder, or its PDF or HTML there under any name")
-    .option('--runs <folder>', 'where the folders of its runs are (default: in or beside the book, or runs/)')
-    .option('--seal <seal>', 'as it is printed on the signed page')
-    .option('--public-key <file>', "the signer's, as you got it from the signer: openssl pkey -in key.pem -pubout")
-    .option('--json', 'what was found, on stdout')
+    .description('check that an acceptance report and its evidence are unchanged')
+    .argument('<report>', "the report's folder, or a PDF or HTML file in it")
+    .option('--runs <folder>', 'folder that contains its runs (default: in or next to the report, or runs/)')
+    .option('--digest <digest>', 'expected digest, as printed on the signature page')
+    .option('--public-key <file>', "the signer's public key, from: openssl pkey -in key.pem -pubout")
+    .option('--json', 'print the result as JSON')
     .addHelpText(
       'after',
-      '\nExit codes: 0 all as it was made; 1 something is not; 2 no book; 4 the evidence is not here, so only the book was looked at.',
+      '\nExit codes: 0 unchanged, 1 changed, 2 report not found, 4 report unchanged but its evidence is missing.',
     )
     .action(async (book: string, options: Options) => {
       const found = await look(book, options)
@@ -39,13 +39,13 @@ export function verifyCommand(): Command {
     })
 }
 
-async function look(book: string, { runs, seal, publicKey }: Options): Promise<Verified> {
+async function look(book: string, { runs, digest, publicKey }: Options): Promise<Verified> {
   const stat = statSync(book, { throwIfNoEntry: false })
-  if (stat === undefined) throw new ExitError(exitCodes.usage, `there is no ${book}`)
+  if (stat === undefined) throw new ExitError(exitCodes.usage, `${book} does not exist`)
   const folder = stat.isDirectory() ? resolve(book) : dirname(resolve(book))
-  const plainSeal = seal?.replaceAll(/[\s#]/g, '').toLowerCase()
+  const plainSeal = digest?.replaceAll(/[\s#]/g, '').toLowerCase()
   if (plainSeal !== undefined && !/^[0-9a-f]{64}$/.test(plainSeal))
-    throw new ExitError(exitCodes.usage, `--seal: 64 characters from 0 to f are wanted, as on the page for signatures`)
+    throw new ExitError(exitCodes.usage, '--digest must be 64 hexadecimal digits, as printed on the signature page')
   const key = publicKey === undefined ? undefined : keyIn(publicKey)
   try {
     return await verifyBook(folder, runs === undefined ? [folder, dirname(folder), runsDir()] : [resolve(runs)], {
@@ -56,7 +56,7 @@ async function look(book: string, { runs, seal, publicKey }: Options): Promise<V
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException
     if (code === 'ENOENT')
-      throw new ExitError(exitCodes.usage, `${folder} has no book.json, without which nothing can be checked`, {
+      throw new ExitError(exitCodes.usage, `${folder} has no book.json, which is needed to verify the report`, {
         cause,
       })
     if (cause instanceof SyntaxError) throw new ExitError(exitCodes.usage, message, { cause })
@@ -68,37 +68,37 @@ function keyIn(path: string): KeyObject {
   try {
     return createPublicKey(readFileSync(path))
   } catch (cause) {
-    throw new ExitError(exitCodes.usage, `${path} is no key in PEM: ${(cause as Error).message}`, { cause })
+    throw new ExitError(exitCodes.usage, `${path} is not a PEM key: ${(cause as Error).message}`, { cause })
   }
 }
 
 const shownProblems = 40
 
-function told(found: Verified, { seal }: Options): string[] {
+function told(found: Verified, { digest }: Options): string[] {
   const { document, problems, notLookedAt, laterRemarks, files, signedBy, keyKnown, notCovered } = found
   const more = problems.length - shownProblems
   return [
     problems.length > 0
-      ? `CHANGED  ${oneLine(document)} is not as it was made:`
+      ? `CHANGED  ${oneLine(document)} was modified:`
       : notLookedAt.length > 0
-        ? `AS MADE  ${oneLine(document)}; its evidence was not looked at`
-        : `AS MADE  ${oneLine(document)}, with ${files} files of evidence`,
+        ? `UNCHANGED  ${oneLine(document)}; its evidence was not checked`
+        : `UNCHANGED  ${oneLine(document)}, with ${files} evidence files`,
     ...problems.slice(0, shownProblems).map(({ path, what }) => `  ${oneLine(path)} ${what}`),
-    ...(more > 0 ? [`  and ${more} more; --json has them all`] : []),
-    ...notLookedAt.map(run => `  the run ${oneLine(run)} is not here: name the folder that it is in with --runs`),
+    ...(more > 0 ? [`  and ${more} more; use --json to see all`] : []),
+    ...notLookedAt.map(run => `  run ${oneLine(run)} not found: give its parent folder with --runs`),
     ...laterRemarks.map(
       ({ path, remarks }) =>
-        `  ${oneLine(path)} has ${count(remarks, 'remark')} from later on, which this book does not tell`,
+        `  ${oneLine(path)} has ${count(remarks, 'remark')} added after the report was written`,
     ),
     ...notCovered.map(what => `NOT COVERED  ${oneLine(what)}`),
-    `seal     ${grouped(found.seal)}`,
-    `signed   ${signedBy === null ? 'by no key' : `by the key ${signedBy}`}`,
-    ...(keyKnown || seal !== undefined
+    `digest   ${grouped(found.seal)}`,
+    `signed   ${signedBy === null ? 'no' : `by the key ${signedBy}`}`,
+    ...(keyKnown || digest !== undefined
       ? []
       : [
           signedBy === null
-            ? 'Anybody can make book and seal anew. Compare the seal with the one on the signed page, or give that with --seal.'
-            : 'That key was taken from the book itself. Compare it with what the signer gave you, or give that with --public-key.',
+            ? 'Anyone can regenerate an unsigned report and its digest. Compare the digest with the signature page, or pass it with --digest.'
+            : "This key comes from the report itself. Compare it with the signer's key, or pass that with --public-key.",
         ]),
   ]
 }

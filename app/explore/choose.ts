@@ -1,5 +1,5 @@
-// Which sequence is tried next: first each fault by itself on the holder, where most failures are; then those in which
-// faults meet as they have not met before.
+// Chooses the next sequence: first each fault by itself on the primary, where most failures are, then sequences with
+// untested pairs of faults.
 import { sample, shuffledSubarray, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
 import type { Exploration } from './exploration.ts'
@@ -17,12 +17,12 @@ import {
   type Sequence,
 } from './sequence.ts'
 
-/** Of so many sequences the one is taken that has most of what was not seen yet. */
+/** How many random sequences compete each turn. The one with the most untested pairs wins. */
 const candidates = 200
-/** Between the seeds of two turns, so that two explorations with seeds beside each other try other sequences. */
+/** The step between the seeds of two turns, so that explorations with adjacent seeds try different sequences. */
 const farApart = 7919
 const [shortest, , longest] = lengths
-/** By itself a fault is over before the cluster has decided anything, and then lasts until it has settled. */
+/** Each fault is tried twice by itself: too short for the cluster to react, and long enough for it to settle. */
 const alone = [shortest, longest]
 
 interface Choice extends Pick<Target, 'mayLose'> {
@@ -45,13 +45,13 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
   const sampled = (await sample(all, { seed: seed + tried.length * farApart, numRuns: candidates }))
     .map(moves => fitted(moves, mayLose))
     .filter(({ length }) => length > 0)
-  // A failure that is known hides a new one of the same check, and its faults may break others: every other
-  // sequence is without.
+  // A known failure hides a new one of the same check, but its faults may break other checks. So every second sequence
+  // avoids the known failures.
   const unspoiled = sampled.filter(sequence => !found.some(known => contains(sequence, known.sequence)))
   return newest(tried.length % 2 === 0 && unspoiled.length > 0 ? unspoiled : sampled, record.seen)
 }
 
-/** A sequence that did not pass says nothing about its faults but those that were found: the others have one more try. */
+/** If a sequence did not pass, its faults get one more try, except those already found to cause a failure. */
 function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration): boolean {
   const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsHolder(move, index)
   const tries = tried.filter(
@@ -65,7 +65,7 @@ function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration):
   )
 }
 
-/** That one with most encounters that were not seen yet, for the time that it takes. */
+/** Returns the sequence with the most untested fault pairs per second. */
 function newest(sequences: Sequence[], seen: Map<string, number>): Sequence | undefined {
   const novelty = (sequence: Sequence): number =>
     encounters(sequence).reduce((sum, encounter) => sum + 1 / (1 + (seen.get(encounter) ?? 0)) ** 2, 0) /
@@ -73,7 +73,7 @@ function newest(sequences: Sequence[], seen: Map<string, number>): Sequence | un
   return sequences.toSorted((a, b) => novelty(b) - novelty(a))[0]
 }
 
-/** With a twin that starts, and a cluster that settles: so long it takes on a host of two processors. */
+/** Estimates the duration on a host with two CPUs, including the twin's start and the cluster's recovery. */
 function secondsOf(sequence: Sequence): number {
   const eachS = 4
   const settlesS = 15

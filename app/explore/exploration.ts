@@ -1,4 +1,4 @@
-// What an exploration has tried and found, on disk after each sequence: one that was stopped goes on from there.
+// The record of what an exploration tried and found, saved after each sequence so that it can resume.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
@@ -11,19 +11,19 @@ import { contains, encounters, say, sequenceSchema, type Sequence } from './sequ
 
 const schema = z.object({
   seed: z.int(),
-  /** What was explored, as it was asked for. Early versions did not write it down. */
+  /** The target as the user named it. Early versions did not record it. */
   target: z.object({ name: z.string(), system: z.string(), yes: z.string().optional() }).optional(),
-  /** defects that were planted on purpose, by their folders */
+  /** folders of the planted defects */
   planted: z.array(z.string()).optional(),
-  /** each time that somebody explored into this folder */
+  /** one entry for each `explore` command that wrote to this folder */
   sessions: z
     .array(
       z.object({
         startedAt: z.string(),
         build: z.string(),
-        /** absent where the process died */
+        /** absent if the process died */
         endedAt: z.string().optional(),
-        /** why it ended before its time */
+        /** why it ended early */
         stopped: z.string().optional(),
       }),
     )
@@ -34,7 +34,7 @@ const schema = z.object({
       verdict: z.custom<ScenarioVerdict>(value => typeof value === 'string'),
       /** the checks that failed */
       failed: z.array(z.string()),
-      /** the run's folder, where it was kept */
+      /** the run's folder, if it was kept */
       run: z.string().optional(),
     }),
   ),
@@ -46,13 +46,13 @@ const schema = z.object({
       also: z.array(z.object({ check: z.string(), why: z.string() })).optional(),
       build: z.string().optional(),
       sequence: sequenceSchema,
-      /** the scenario that shows it with the fewest faults */
+      /** the scenario file that reproduces it with the fewest faults */
       file: z.string(),
-      /** the folder of a run that did */
+      /** the folder of a run that reproduced it */
       run: z.string().optional(),
-      /** after so many more runs */
+      /** how many runs the shrinking took */
       shortenedIn: z.int(),
-      /** the time was over before all that is shorter was tried */
+      /** time ran out before shrinking finished */
       isCut: z.boolean().optional(),
     }),
   ),
@@ -70,7 +70,7 @@ export class Exploration {
   readonly #path: string
   readonly #kept: Kept
 
-  /** Goes on with what is in the folder, by its own seed; the other one is for a new one. */
+  /** Resumes from the folder with its recorded seed. `seed` is used only for a new exploration. */
   constructor(folder: string, seed: number) {
     this.#path = join(folder, fileName)
     this.#kept = existsSync(this.#path) ? read(this.#path) : { seed, tried: [], found: [] }
@@ -80,13 +80,13 @@ export class Exploration {
     return this.#kept
   }
 
-  /** The command that runs that file on the same cluster; an early version did not write down which that is. */
+  /** Returns the command that runs the file on the same cluster, if the record names one. */
   again(file: string): string {
     const { target, planted } = this.#kept
     return againCommand([file], { target: target?.name, yes: target?.yes, defect: planted ?? [] })
   }
 
-  /** How often each fault has met each state, by a run that decided something. */
+  /** How often each pair of faults was tested in a conclusive run. */
   get seen(): Map<string, number> {
     const seen = new Map<string, number>()
     for (const { sequence } of this.#kept.tried.filter(isDecided))
@@ -94,14 +94,14 @@ export class Exploration {
     return seen
   }
 
-  /** Throws ExitError 2 where something else was explored into this folder: what is known of it would hide what is new. */
+  /** Throws ExitError 2 if the folder belongs to another target, whose known failures would hide new ones. */
   begin({ target, planted, build }: Explored): void {
     const { target: former = target, planted: formerly = planted, tried, sessions = [] } = this.#kept
     const isSame = nameOf(former) === nameOf(target) && formerly.toSorted().join() === planted.toSorted().join()
     if (!isSame && tried.length > 0)
       throw new ExitError(
         exitCodes.usage,
-        `${this.#path} is about ${[nameOf(former), ...formerly].join(' with ')}: name another folder with --out`,
+        `${this.#path} belongs to ${[nameOf(former), ...formerly].join(' with ')}. Choose another folder with --out.`,
       )
     Object.assign(this.#kept, {
       target,
@@ -131,7 +131,7 @@ export class Exploration {
   }
 
   #write(): void {
-    // Renamed into place: a process that dies meanwhile leaves the night as it was.
+    // Write atomically, so that a crash cannot damage the record.
     const temporary = `${this.#path}.part`
     writeFileSync(temporary, `${JSON.stringify(this.#kept, null, 2)}\n`)
     renameSync(temporary, this.#path)
@@ -139,14 +139,14 @@ export class Exploration {
 }
 
 export function sayFaults({ sequence, isCut }: Pick<Found, 'sequence' | 'isCut'>): string {
-  return `${say(sequence)}${isCut ? ' (perhaps fewer faults do: the time was over)' : ''}`
+  return `${say(sequence)}${isCut ? ' (may not be minimal: time ran out)' : ''}`
 }
 
 export function isDecided({ verdict, failed }: Tried): boolean {
   return verdict === 'pass' || verdict === 'fail' || failed.length > 0
 }
 
-/** A real cluster keeps its name, wherever its file is. */
+/** A real cluster is identified by its name, not by the path of its target file. */
 export function nameOf({ name, yes = name }: NonNullable<Kept['target']>): string {
   return yes
 }
@@ -156,11 +156,11 @@ function read(path: string): Kept {
     return schema.parse(JSON.parse(decoded(readFileSync(path))[0]))
   } catch (cause) {
     const why = cause instanceof z.ZodError ? z.prettifyError(cause) : textOf(cause)
-    throw new ExitError(exitCodes.usage, `${path} is not what an exploration writes: ${why}`, { cause })
+    throw new ExitError(exitCodes.usage, `${path} is not a valid result of \`haywire explore\`: ${why}`, { cause })
   }
 }
 
-/** All faults of one that was found are among its own, in that order, and the same check failed by them. */
+/** A failure is known if the same check failed before, with faults that this sequence contains in the same order. */
 export function isKnown(sequence: Sequence, check: string, found: readonly Found[]): boolean {
   return found.some(
     known =>

@@ -1,4 +1,4 @@
-// Tries sequences of faults that nobody has written; what fails is shortened until nothing can be left out.
+// Runs random fault sequences, and shrinks each failing one until nothing more can be removed.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { textOf } from '../../harness/error-text.ts'
@@ -29,26 +29,26 @@ interface ExploreOptions {
   target: OpenTarget
   defects: Defect[]
   seed: number
-  /** no sequence begins later, by `performance.now()` */
+  /** no sequence starts after this `performance.now()` time */
   untilMs: number
   out: string
-  /** what the user calls the build that is tested */
+  /** the user's label for the build under test */
   build?: string
   interrupts: Interrupts
   screen: Screen
 }
 
-/** What was tried and found, also where an error ended it before its time. */
+/** Returns what was tried and found, even if an error ended the exploration early. */
 export async function explore(options: ExploreOptions): Promise<{ record: Exploration; stopped?: unknown }> {
   const { target, out, seed, interrupts, screen } = options
   const { described } = target
-  // What a real cluster lacks only its nodes can tell; there, this is a look that changes nothing.
+  // Only the nodes can tell which faults a real cluster supports. Asking them changes nothing.
   const found = target.real
     ? (await target.up({ defects: [], say: screen.say, signal: interrupts.interrupted })).target
     : described
   const possible = kindsFor(found)
   if (possible.length === 0)
-    throw new ExitError(exitCodes.usage, `nothing can be done to ${described.name}: haywire target check says why`)
+    throw new ExitError(exitCodes.usage, `${described.name} supports none of the faults. Run \`haywire target check\` to see why.`)
   mkdirSync(out, { recursive: true })
   const record = new Exploration(out, seed)
   record.begin({
@@ -69,13 +69,13 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
 
 interface Exploring extends ExploreOptions {
   record: Exploration
-  /** the faults that can be done to the target, and every sequence of them */
+  /** the faults that the target supports; `all` generates sequences of them */
   possible: readonly KindName[]
   all: ReturnType<typeof sequences>
   player: Pick<Player, 'play'>
 }
 
-/** Until the time is over. */
+/** Runs sequences until the time is up. */
 export async function tryAll(exploring: Exploring): Promise<void> {
   const { target, untilMs, interrupts, screen, record, possible, all, player } = exploring
   const { mayLose } = target.described
@@ -90,11 +90,11 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     record.add({ sequence, ...tried, failed: checksOf(failures) })
     if (failures.length === 0)
       screen.say(
-        played.verdict === 'pass' ? 'that broke nothing' : `undecided: ${oneLine(played.why.split('\n')[0] ?? '')}`,
+        played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`,
       )
-    // What has left a real cluster broken is kept as it is: nothing shorter may be tried.
+    // If a real cluster was left broken, keep the sequence as it is: shrinking would inject more faults.
     const shortening = isOffLimits(target, played) ? { ...exploring, untilMs: 0 } : exploring
-    // One that is known does not hide another one beside it.
+    // A known failure must not hide another one in the same run.
     for (const failure of failures)
       while (!isKnown(sequence, failure.check, record.kept.found))
         await shortenToScenario(shortening, { name, sequence, failure, played })
@@ -107,7 +107,7 @@ async function shortenToScenario(
   { name, sequence, failure, played }: { name: string; sequence: Sequence; failure: Failed; played: Played },
 ): Promise<void> {
   const { begun } = failure
-  // Of the promises that broke by the same faults, not each breaks every time.
+  // Several checks can fail from the same faults, and not all of them fail every time.
   const together = played.failures.filter(
     other => other === failure || (other.begun === begun && !isKnown(sequence, other.check, record.kept.found)),
   )
@@ -115,7 +115,7 @@ async function shortenToScenario(
     together.flatMap(({ check }) => failures.filter(same => same.check === check))[0]
   const { mayLose } = target.described
   let last = played
-  screen.say(`${checksOf(together).join(' and ')} failed: it is tried with fewer faults`)
+  screen.say(`${checksOf(together).join(' and ')} failed: shrinking the sequence`)
   const shortest = await shorten({
     sequence,
     begun,
@@ -124,16 +124,16 @@ async function shortenToScenario(
     untilMs,
     signal: interrupts.interrupted,
     fails: async (shorter, n) => {
-      screen.say(`shorter: ${say(shorter)}`)
+      screen.say(`trying: ${say(shorter)}`)
       const again = await player.play(`${name}-${n}`, shorter)
       requireWhole(target, again)
       const same = brokeAgain(again)
-      screen.say(same ? `${same.check} failed by that` : 'that did not show it')
+      screen.say(same ? `${same.check} failed again` : 'not reproduced')
       if (same) last = again
       return same !== undefined
     },
   })
-  // With the times of the run that is kept.
+  // Use the message of the run that is kept, so that the times match.
   const { check, why } = brokeAgain(last) ?? failure
   const file = `${check}-${name}.ts`
   const { tries, isCut } = shortest
@@ -144,8 +144,8 @@ async function shortenToScenario(
       why: [
         `Found by haywire explore: ${check} failed.`,
         tries === 0
-          ? `${isCut ? 'There was no time to leave anything out' : 'Nothing could be left out'}.`
-          : `It was shortened from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', as many as there was time for' : ''}.`,
+          ? `${isCut ? 'There was no time to shrink it' : 'It could not be shrunk'}.`
+          : `Shrunk from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', until time ran out' : ''}.`,
         record.again(relative('.', join(out, file))),
       ],
     }),
@@ -168,7 +168,7 @@ type Played = Pick<ScenarioResult, 'verdict' | 'why'> & { failures: Failed[]; ru
 
 const checksOf = (failures: Failed[]): string[] => failures.map(({ check }) => check)
 
-/** A real cluster that was not whole, or is not healed, suffers nothing more; a twin is a new one each time. */
+/** An unhealthy or unhealed real cluster gets no more faults. A twin is new for each sequence. */
 function isOffLimits({ real }: OpenTarget, { verdict }: Played): boolean {
   return real !== undefined && (verdict === 'unhealed' || verdict === 'unfit')
 }
@@ -177,11 +177,11 @@ function requireWhole(target: OpenTarget, played: Played): void {
   if (isOffLimits(target, played))
     throw new ExitError(
       played.verdict === 'unfit' ? exitCodes.unfit : exitCodes.unhealed,
-      `nothing more is done to ${target.described.name}: ${plain(played.why)}`,
+      `stopped testing ${target.described.name}: ${plain(played.why)}`,
     )
 }
 
-/** Runs sequences, each as a scenario of its own; only what did not pass keeps its folder. */
+/** Runs each sequence as its own scenario, and keeps only the folders of runs that did not pass. */
 class Player {
   readonly #options: ExploreOptions
 
@@ -191,7 +191,7 @@ class Player {
 
   async play(name: string, sequence: Sequence): Promise<Played> {
     const { target, defects, out, build, interrupts, screen } = this.#options
-    // A run that was killed has left its folder, and perhaps what has to be healed.
+    // Do not reuse the folder of a killed run: its journal may be needed for healing.
     const folder = unused(join(out, name))
     const file = `${folder}.ts`
     writeFileSync(
@@ -214,7 +214,7 @@ class Player {
     })
     await removed
     const [ended] = result.scenarios
-    if (!ended) throw new ExitError(exitCodes.inconclusive, 'the run ended without a word about its scenario')
+    if (!ended) throw new ExitError(exitCodes.inconclusive, 'the run ended without a result for the scenario')
     // A run-wide check can fail although the scenario passed.
     const { verdict, why } = ended.verdict === 'pass' ? { ...result, why: sayReasons(result.reasons) } : ended
     const failed = failuresOf({ verdict, why, failures: [...ended.failures, ...failuresIn(result.runChecks)] })

@@ -1,24 +1,23 @@
-// What failed in a sequence, and when: that tells which check to begin with, and which faults came too late
-// to be its cause.
+// Finds which checks failed in a sequence and when, so that shrinking can skip faults that came after the failure.
 import type { HistoryEvent } from '../../harness/history.ts'
 import type { Failure } from '../../reports/run-file.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 
 export interface Failed extends Pick<Failure, 'check' | 'why'> {
-  /** how many faults of the sequence had begun when it broke */
+  /** how many of the sequence's faults had started when the check failed */
   begun?: number
 }
 
-/** A node that does not come back is a failure, too, though no promise could be judged after it. */
+/** A node that does not come back is also a failure, although no check could run afterwards. */
 export function failuresOf({ verdict, why, failures }: Pick<ScenarioResult, 'verdict' | 'why' | 'failures'>): Failed[] {
   const failed = failures.filter(failure => failure.verdict === 'fail')
   return verdict === 'unhealed' ? [...failed, { check: 'every-fault-proven-and-healed', why }] : failed
 }
 
-/** The parts of one fault are asked for at once, and the faults of a sequence seconds apart. In ms. */
+/** Fault events closer than this belong to one fault. The faults of a sequence are seconds apart. */
 const togetherMs = 1000
 
-/** What broke later often follows from what broke first: that one is shortened, and names what was found. */
+/** Later failures often follow from the first, so the first is shrunk and gives the finding its name. */
 export function earliestFirst(failures: Failed[], history: readonly HistoryEvent[]): Failed[] {
   const since = new Map(
     history.flatMap(event =>

@@ -1,4 +1,4 @@
-// The morning after: what the explorations of a night have found, what of it is new, and whether all of them looked.
+// Summarizes several explorations: what they found, what is new, and whether any result is missing.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { sayLength } from '../../reports/html/words.ts'
@@ -19,20 +19,20 @@ interface News {
   met: number
   found: Told[]
   looked: Looked[]
-  /** why there may be news that nobody has seen */
+  /** reasons why a new failure could have gone unnoticed */
   unseen: string[]
 }
 
 interface Told extends Found {
-  /** the cluster, where that was written down */
+  /** the cluster, if it was recorded */
   target?: string
-  /** how many of the explorations have found it */
+  /** how many explorations found it */
   times: number
   isNew: boolean
   folder: string
-  /** the command that shows it again */
+  /** the command that reproduces it */
   again: string
-  /** of a run that shows it, where that was kept */
+  /** the report of a run that shows it, if one was kept */
   report?: string
 }
 
@@ -42,15 +42,15 @@ interface Looked {
   target?: string
   build?: string
   startedAt?: string
-  /** in all of its sessions */
+  /** total of all sessions */
   lengthMs: number
   sequences: number
   undecided: number
-  /** why it ended before its time */
+  /** why it ended early */
   stopped?: string
 }
 
-/** `expected`: how many explorations there should be, at least. */
+/** `expected` is the minimum number of explorations. */
 export function newsOf(explored: Explored[], earlier: Explored[], expected = 0): News {
   const looked = explored.map(lookedAt)
   const sum = (of: (one: Looked) => number): number => looked.reduce((sum, one) => sum + of(one), 0)
@@ -66,7 +66,7 @@ export function newsOf(explored: Explored[], earlier: Explored[], expected = 0):
       ...(explored.length < expected ? [`${expected - explored.length} of ${expected} explorations are missing`] : []),
       ...[...Map.groupBy(looked, ({ target }) => target)]
         .filter(([, those]) => those.every(({ sequences, undecided }) => sequences === undecided))
-        .map(([target, those]) => `nothing was decided on ${target ?? those.map(({ folder }) => folder).join(', ')}`),
+        .map(([target, those]) => `no conclusive result on ${target ?? those.map(({ folder }) => folder).join(', ')}`),
     ],
   }
 }
@@ -94,10 +94,7 @@ function lookedAt({ folder, record }: Explored): Looked {
   }
 }
 
-/**
- * Each failure once, the new ones first. What another cluster is known for says nothing of this one; early versions did not
- * write down which cluster it was.
- */
+/** Lists each failure once, new ones first. Failures are compared per cluster, if the record names one. */
 function together(explored: Explored[], earlier: Explored[]): Told[] {
   const foundIn = (those: Explored[]): (Found & Pick<Told, 'target' | 'folder' | 'again' | 'report'>)[] =>
     those.flatMap(({ folder, record }) =>
@@ -111,7 +108,7 @@ function together(explored: Explored[], earlier: Explored[]): Told[] {
     )
   const before = foundIn(earlier)
   const told: Told[] = []
-  // The shortest first: the others have more around it.
+  // Shortest first, because longer sequences contain the shorter ones.
   for (const found of foundIn(explored).toSorted((a, b) => a.sequence.length - b.sequence.length)) {
     const knownIn = (those: typeof before, check: string): boolean =>
       isKnown(
@@ -121,7 +118,7 @@ function together(explored: Explored[], earlier: Explored[]): Told[] {
       )
     const again = told.find(one => knownIn([one], found.check))
     if (again) again.times += 1
-    // A check that is known does not hide another one that fails by the same faults.
+    // A known failure must not hide another check that fails from the same faults.
     const untold = [found, ...(found.also ?? [])].filter(({ check }) => !knownIn(told, check))
     const fresh = untold.filter(({ check }) => !knownIn(before, check))
     const [head] = fresh.length > 0 ? fresh : untold
@@ -140,7 +137,7 @@ function reportOf(run: string): Pick<Told, 'report'> {
   return existsSync(report) ? { report } : {}
 }
 
-/** Indented, in lines that a page of CI shows whole. */
+/** Indents and wraps the text so that CI pages show it without scrolling. */
 function wrapped(text: string): string[] {
   return (text.match(/.{1,110}(?:\s|$)|\S+/g) ?? []).map(line => `       ${line.trimEnd()}`)
 }
@@ -149,22 +146,22 @@ export function pageOf({ explorations, sequences, undecided, met, found, looked,
   const isNew = found.filter(one => one.isNew).length
   const stopped = looked.filter(one => one.stopped !== undefined)
   return [
-    `${isNew === 0 ? 'NOTHING NEW' : count(isNew, 'NEW failure')}, ${count(found.length - isNew, 'known one')}; ${count(sequences, 'sequence')} in ${count(explorations, 'exploration')}, ${undecided} undecided; ${count(met, 'pair')} of faults have met`,
-    ...unseen.map(why => `NOT SEEN  ${why}`),
+    `${isNew === 0 ? 'NOTHING NEW' : count(isNew, 'NEW failure')}, ${count(found.length - isNew, 'known failure')}; ${count(sequences, 'sequence')} in ${count(explorations, 'exploration')}, ${undecided} inconclusive; ${count(met, 'fault pair')} tested`,
+    ...unseen.map(why => `INCOMPLETE  ${why}`),
     ...stopped.map(({ folder, stopped = '' }) => `STOPPED  ${folder}: ${oneLine(stopped)}`),
     ...found.flatMap(({ isNew, target, check, also = [], sequence, isCut, why, times, again, report }) => [
       '',
       `${isNew ? 'NEW  ' : 'known'}  ${target === undefined ? '' : `${target}: `}${check}${times > 1 ? `   (found ${times} times)` : ''}`,
       ...wrapped(sayFaults({ sequence, isCut })),
       ...wrapped(oneLine(why.split('\n')[0] ?? '')),
-      ...(also.length > 0 ? [`       failed by it, too: ${also.map(other => other.check).join(', ')}`] : []),
+      ...(also.length > 0 ? [`       also failed: ${also.map(other => other.check).join(', ')}`] : []),
       `       ${again}`,
       ...(report === undefined ? [] : [`       ${report}`]),
     ]),
     '',
     ...table(
       [
-        ['explored', 'on', 'build', 'since', 'for', 'sequences', 'undecided'],
+        ['folder', 'target', 'build', 'started', 'duration', 'sequences', 'inconclusive'],
         ...looked.map(({ folder, target = '?', build = '?', startedAt, lengthMs, sequences, undecided }) => [
           folder,
           target,

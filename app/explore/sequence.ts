@@ -1,19 +1,21 @@
-// Faults in a row, each a while after the one before, some while others last.
+// A sequence of faults, each starting some time after the previous one, possibly overlapping.
 import { constantFrom, nat, noShrink, option, record, tuple, type Arbitrary } from 'fast-check'
 import { z } from 'zod'
 import type { Target } from '../../harness/target.ts'
 import { isKindName, kindOf, type KindName } from './kinds.ts'
 
-/** As a scenario calls them: the node that held the service at first, and the others in their order. */
+/** The nodes' variable names in a generated scenario: the original primary, then the others in order. */
 export const roles = ['holder', 'another', 'yetAnother'] as const
-/** Whichever node holds the service when all faults before are over, and the cluster is whole again; as it is stored. */
+/**
+ * The stored node number for the node that is primary once all earlier faults have ended and the cluster is healthy.
+ */
 export const nextHolder = 3
 
 const move = z.object({
-  does: z.custom<KindName>(isKindName, 'is no fault that exploring does'),
+  does: z.custom<KindName>(isKindName, 'is not a fault that `explore` supports'),
   /** one of `roles`, or `nextHolder` */
   to: z.int().min(0).max(nextHolder),
-  /** after the fault before it took effect, in s; the first fault and that of a next holder do not go by it */
+  /** seconds after the previous fault took effect; ignored for the first fault and for one on the next primary */
   afterS: z.number(),
   forS: z.number(),
 })
@@ -22,14 +24,14 @@ export const sequenceSchema = z.array(move).min(1).readonly()
 export type Move = z.infer<typeof move>
 export type Sequence = readonly Move[]
 
-/** In s: over before the cluster has decided anything; noticed, and hardly answered; answered, and settled. */
+/** Durations in seconds: too short for the cluster to react; long enough to be noticed; long enough to settle. */
 export const lengths = [3, 12, 30] as const
-/** Faults in one sequence. */
+/** The maximum number of faults in a sequence. */
 export const most = 8
-/** What is undone needs a moment until the same node can be asked again, in s. */
+/** Seconds to wait after healing a fault before the same node gets another. */
 const restS = 1
 
-/** When each fault begins and ends, in s after the first took effect, if all else took no time. */
+/** When each fault starts and ends, in seconds after the first took effect, assuming no other delays. */
 export function scheduleOf(sequence: Sequence): { move: Move; begins: number; ends: number }[] {
   let begins = 0
   let allOver = 0
@@ -41,8 +43,9 @@ export function scheduleOf(sequence: Sequence): { move: Move; begins: number; en
 }
 
 /**
- * What can be done of it: a node has one fault at a time, as one that is off can neither be cut off nor be asked whether it
- * is; and the next holder may be any of them. Of a cluster that may lose one node only, no two have a fault at once.
+ * Drops the faults that cannot be injected. A node has one fault at a time, because a node that is off cannot be
+ * isolated, and any node could be the next primary. If the cluster tolerates losing only one node, faults never
+ * overlap.
  */
 export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose']): Sequence {
   return moves.reduce<Sequence>((before, move) => {
@@ -62,8 +65,8 @@ export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose
 }
 
 /**
- * All that there can be of the kinds that the target can bear, for fast-check to choose from and to shorten: any fault can
- * go by itself, and each length becomes the next shorter one.
+ * Generates sequences of the supported faults for fast-check. When shrinking, each fault can be dropped and each
+ * duration can step down to the next shorter one.
  */
 export function sequences(possible: readonly KindName[], nodes: number): Arbitrary<(Move | null)[]> {
   const length = nat(lengths.length - 1).map(
@@ -79,28 +82,28 @@ export function sequences(possible: readonly KindName[], nodes: number): Arbitra
   return tuple(...Array.from({ length: most }, () => option(any, { freq: most })))
 }
 
-/** Whether it befalls the node that holds the service at that moment, for sure. */
+/** Whether the fault is certain to hit the node that is primary at that moment. */
 export function hitsHolder({ to }: Move, index: number): boolean {
   return to === (index === 0 ? 0 : nextHolder)
 }
 
-/** Whether all faults of the part are among those of the sequence, in that order. */
+/** Whether the sequence contains all faults of `part`, in the same order. */
 export function contains(sequence: Sequence, part: Sequence): boolean {
   let next = 0
   for (const { does, to } of sequence) {
     const wanted = part[next]
-    // What the first holder of a part suffers, a later one of the sequence may.
+    // A fault on the original primary in `part` also matches one on a later primary in the sequence.
     if (wanted?.does === does && wanted.to === (next === 0 && to === nextHolder ? 0 : to)) next += 1
   }
   return next === part.length
 }
 
-/** What ended longer ago than that has left no trace that a fault could meet, in s. */
+/** A fault that ended more than this many seconds ago no longer interacts with a new one. */
 const forgottenAfterS = 60
-/** What lasted no longer, or ended no longer ago, is told apart, in s: a cluster has not decided by then. */
+/** A cluster has not reacted within this many seconds, so shorter faults and gaps count as separate cases. */
 const undecidedS = 5
 
-/** Which fault met which other one, in force or over: a cluster that has settled is another one than one that has not. */
+/** Lists the fault pairs that a sequence tests. A pair can overlap, follow closely or follow after a pause. */
 export function encounters(sequence: Sequence): string[] {
   const schedule = scheduleOf(sequence)
   const met = schedule.flatMap(({ move, begins }, index) =>
@@ -118,19 +121,19 @@ export function encounters(sequence: Sequence): string[] {
 const nameOf = ({ does, to, forS }: Move): string =>
   `${forS > undecidedS ? 'long ' : ''}${does} of ${roles[to] ?? 'next holder'}`
 
-/** What a person reads: `The holder loses power for 20 s. 3 s later another node is cut off for 8 s.` */
+/** Describes a sequence: `the primary loses power for 20 s, 3 s later another node loses power for 8 s`. */
 export function say(sequence: Sequence): string {
-  const called = ['the first holder', 'another node', 'a third node']
+  const called = ['the original primary', 'another node', 'a third node']
   return sequence
     .map(({ does, to, afterS, forS }, index) => {
       const { says, isOver } = kindOf(does)
-      const who = (index > 0 || to > 0 ? called[to] : undefined) ?? 'the node that holds the service'
+      const who = (index > 0 || to > 0 ? called[to] : undefined) ?? 'the primary'
       const length = isOver ? '' : ` for ${forS} s`
       const what = `${who} ${says}${length}`
       if (index === 0) return what
       const before = sequence[index - 1]
       if (to === nextHolder && before?.does === does && hitsHolder(before, index - 1)) return `then again${length}`
-      return to === nextHolder ? `when all is well again ${what}` : `${afterS} s later ${what}`
+      return to === nextHolder ? `after recovery ${what}` : `${afterS} s later ${what}`
     })
     .join(', ')
 }

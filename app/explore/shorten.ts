@@ -1,24 +1,24 @@
-// The fewest faults and the shortest waits with which a sequence still fails.
+// Shrinks a failing sequence to the fewest faults and shortest waits that still fail.
 import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
 import { fitted, most, nextHolder, type Move, type Sequence } from './sequence.ts'
 
 interface ShortenOptions {
   sequence: Sequence
-  /** how many of its faults had begun when it broke, where that is known */
+  /** how many faults had started when the check failed, if known */
   begun?: number | undefined
   all: Arbitrary<(Move | null)[]>
   mayLose: Target['mayLose']
-  /** by `performance.now()` */
+  /** a `performance.now()` time */
   untilMs: number
   signal: AbortSignal
-  /** whether it fails as the first did; `n` counts from 1 */
+  /** whether the sequence fails in the same way as the original; `n` counts from 1 */
   fails(sequence: Sequence, n: number): Promise<boolean>
 }
 
 /**
- * The sequence itself, where nothing can be left out, or it does not fail again. `isCut`: there was no time to try all that
- * is shorter; `stopped`: why no further one could be tried.
+ * Returns the original sequence if no smaller one fails. `isCut` is true if time ran out first. `stopped` is the error
+ * that ended the shrinking, if any.
  */
 export async function shorten({
   sequence,
@@ -33,7 +33,7 @@ export async function shorten({
   let tries = 0
   let stopped: unknown
   const outcomes = new Map([[keyOf(sequence), 'fails']])
-  /** Whether it does not fail: nothing that is shorter than it is tried then. */
+  /** True if the sequence does not fail, in which case nothing smaller than it is tried. */
   const holds = async (shorter: Sequence): Promise<boolean> => {
     const key = keyOf(shorter)
     if (!outcomes.has(key)) {
@@ -49,10 +49,10 @@ export async function shorten({
     shortest = shorter
     return false
   }
-  // A run takes minutes, and mostly the last fault before the failure is its cause, or the last two are.
+  // A run takes minutes, so try the likeliest causes first: the last one or two faults before the failure.
   for (const faults of [1, 2, begun])
     if (!(await holds(fitted(sequence.slice(0, begun).slice(-faults), mayLose)))) break
-  // Faults go before lengths do: each that goes makes all further runs shorter.
+  // Remove faults before shortening them, because each removed fault speeds up all later runs.
   for (let kept = 0; kept < shortest.length;) if (await holds(fitted(shortest.toSpliced(kept, 1), mayLose))) kept += 1
 
   let last: Promise<boolean> | undefined
@@ -63,16 +63,16 @@ export async function shorten({
     examples: [[padded]],
     plugins: [interruptAfterTimeLimit(Math.max(0, untilMs - performance.now()))],
   }).catch((error: unknown) => {
-    // That is how it says that something fails, or that the time was over before anything could be tried.
+    // fast-check throws when the property fails, and when time runs out before the first try.
     if (!(error instanceof Error && /^Property (?:failed|interrupted)/.test(error.message))) throw error
   })
-  // When the time is over fast-check waits no longer, but the cluster still has its faults.
+  // At the time limit fast-check stops waiting, but the last run still has active faults.
   await last
   const isCut = stopped !== undefined || signal.aborted || performance.now() >= untilMs
   return { sequence: shortest, tries, isCut, stopped }
 }
 
-/** The same for sequences that do the same: not every fault goes by its wait. */
+/** Equivalent sequences get the same key, because some faults ignore `afterS`. */
 function keyOf(sequence: Sequence): string {
   return JSON.stringify(
     sequence.map(({ does, to, afterS, forS }, index) => [

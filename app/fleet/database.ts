@@ -1,11 +1,11 @@
-// The database that all machines of a fleet share, by one URL in the environment.
+// Connects to the database that the fleet's machines share, using the URL in HAYWIRE_FLEET.
 import type { Pool, PoolClient } from 'pg'
 import { messageOf } from '../../harness/error-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
-/** A query that is not answered by then is given up, in ms: the database is gone, or the way to it. */
+/** A query times out after this long; the database is then down or unreachable. */
 const answersWithinMs = 10_000
-/** A client that stands still in the middle of a change is cut off, in ms: others wait for what it has locked. */
+/** The server disconnects a client that idles in a transaction for this long, because others wait for its locks. */
 const changesWithinMs = 5000
 
 const urlVariable = 'HAYWIRE_FLEET'
@@ -15,21 +15,21 @@ export interface Queries {
 }
 
 export interface Database extends Queries, AsyncDisposable {
-  /** All of it, or nothing where the work rejects or gives undefined. */
+  /** Runs the work in a transaction, and rolls back if it rejects or returns undefined. */
   atOnce<T>(work: (queries: Queries) => Promise<T | undefined>): Promise<T | undefined>
 }
 
-/** Whether this user's machine belongs to a fleet. */
+/** Undefined if this machine is not part of a fleet. */
 export function fleetUrl(): string | undefined {
   return process.env[urlVariable] || undefined
 }
 
-/** Connects with the first query. Throws ExitError 2 where the environment names no database. */
+/** Connects on the first query. Throws ExitError 2 if the URL is missing or invalid. */
 export function openDatabase(url = fleetUrl(), { connections = 4 }: { connections?: number } = {}): Database {
   if (url === undefined)
     throw new ExitError(
       exitCodes.usage,
-      `${urlVariable} is not set: it says where the fleet's database is, such as postgresql://haywire:PASSWORD@db.example.com/haywire`,
+      `${urlVariable} is not set. Set it to the URL of the fleet's database, such as postgresql://haywire:PASSWORD@db.example.com/haywire`,
     )
   if (hasSeveralHosts(url))
     throw new ExitError(
@@ -45,7 +45,7 @@ export function openDatabase(url = fleetUrl(), { connections = 4 }: { connection
     executeSql: async (text, values) => queriesOf(await pool()).executeSql(text, values),
     async atOnce(work) {
       const client = await noted((await pool()).connect())
-      // Also in the middle of a change the connection may break; the query says so.
+      // If the connection breaks during the transaction, the query reports it.
       const broken = (): void => undefined
       client.on('error', broken)
       let failed: Error | undefined
@@ -84,7 +84,7 @@ function withSslModeOfLibpq(url: string): string {
   return differs ? `${url}&uselibpqcompat=true` : url
 }
 
-/** Its code is loaded where there is a fleet alone: every process of a run has this file. */
+/** Imports `pg` lazily, because every process of a run loads this file, with or without a fleet. */
 async function openPool(url: string, connections: number): Promise<Pool> {
   const { default: pg } = await import('pg')
   const pool = new pg.Pool({
@@ -94,10 +94,10 @@ async function openPool(url: string, connections: number): Promise<Pool> {
     connectionTimeoutMillis: answersWithinMs,
     query_timeout: answersWithinMs,
     keepAlive: true,
-    // A process that has done its work ends, whether or not somebody closes this.
+    // Let the process exit even if the pool was never closed.
     allowExitOnIdle: true,
   })
-  // A connection that breaks while nobody uses it is replaced by the next query.
+  // The next query replaces an idle connection that broke.
   pool.on('error', () => undefined)
   return pool
 }
@@ -109,7 +109,7 @@ function queriesOf(client: Pool | PoolClient): Queries {
   }
 }
 
-/** What the database, or the way to it, has refused; they stay as they are, as pg-boss reads their codes. */
+/** Errors from the database or the connection. They are marked and not wrapped, because pg-boss reads their codes. */
 const refusals = new WeakSet<Error>()
 
 async function noted<T>(asked: Promise<T>): Promise<T> {
@@ -121,13 +121,13 @@ async function noted<T>(asked: Promise<T>): Promise<T> {
   }
 }
 
-/** ExitError 3 for what went wrong there, which names the database without its password; any other error as it is. */
+/** Turns a database error into ExitError 3, naming the database without its password. Other errors are unchanged. */
 export function databaseTrouble(error: unknown, url = fleetUrl() ?? ''): Error {
   if (!(error instanceof Error)) return new Error(String(error))
   if (!refusals.has(error)) return error
   return new ExitError(
     exitCodes.unfit,
-    `the fleet's database ${withoutSecrets(url)} cannot be asked: ${messageOf(error) || 'no connection'}`,
+    `cannot query the fleet's database ${withoutSecrets(url)}: ${messageOf(error) || 'no connection'}`,
     { cause: error },
   )
 }

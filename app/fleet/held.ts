@@ -1,9 +1,9 @@
-// The hold under which this process breaks a lab, for all that it starts: a worker gives it to the run that it begins.
+// Passes a lab's lock to child processes through the environment, such as from a worker to its run.
 import type { Hold } from './labs.ts'
 
 const variable = 'HAYWIRE_HOLD'
 
-/** Its number; undefined where that lab is not held by this process, or who began it. */
+/** Undefined if neither this process nor its parent has locked the lab. */
 export function heldEpoch(lab: string): number | undefined {
   const [held, epoch] = (process.env[variable] ?? '').split(' ')
   return held === lab ? Number(epoch) : undefined

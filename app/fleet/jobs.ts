@@ -1,5 +1,4 @@
-// The fleet's queue: what is to be run, who runs it, and how it ended. Each time a job is taken is an attempt of its own, and
-// only the attempt that holds the job now can end it, so that nothing is counted twice.
+// The fleet's job queue, in which only a job's current attempt can complete it, so that no result counts twice.
 import { hostname } from 'node:os'
 import type { JobWithMetadata, PgBoss } from 'pg-boss'
 import { openDatabase, type Database } from './database.ts'
@@ -8,11 +7,11 @@ import { person } from './shared-lab.ts'
 import { isSteady, startSupervision } from './supervision.ts'
 import { hasSchema, makeTables } from './tables.ts'
 
-/** What `haywire` is told, without the target: that is the lab as the worker's own file has it, or a twin. */
+/** A `haywire` command. For a lab, the worker adds the path of its own target file. */
 export interface Job {
-  /** what was added together; its runs lie in one folder */
+  /** the jobs that were added together; their runs share a folder */
   batch: string
-  /** within the batch, and the name of its run's folder */
+  /** unique within the batch; also the name of the run's folder */
   name: string
   words: string[]
   lab?: string
@@ -22,12 +21,12 @@ export interface Outcome {
   exitCode: number
   /** folder of the run */
   run?: string
-  /** what it said last, where it did not pass */
+  /** the reason, if it did not pass */
   why?: string
 }
 
 export interface Performed extends Outcome {
-  /** Puts its files in their place, just before the result counts; it may be called again. */
+  /** Moves its files into place just before the result is committed. It is safe to call again. */
   keep?(): void
 }
 
@@ -40,13 +39,13 @@ export interface Taken {
   job: Job
   queue: string
   attempt: { id: string; retryCount: number }
-  /** of a lab */
+  /** the lock on the lab, for a job on a lab */
   hold?: Hold
 }
 
-/** A job whose worker died that often is given up: it may be what kills them. */
+/** A job is given up after this many attempts, because it may be what kills the workers. */
 const attempts = 6
-/** Longest that pg-boss lets a job take. */
+/** The longest job that pg-boss allows. */
 export const longestSeconds = 24 * 60 * 60
 const keptSeconds = 30 * 24 * 60 * 60
 const schema = 'haywire_jobs'
@@ -54,9 +53,9 @@ const twins = 'twins'
 
 export interface FleetOptions {
   url?: string
-  /** the name of the worker that this process is; absent for a command that only adds or looks */
+  /** this worker's name; absent for commands that only add or list jobs */
   worker?: string
-  /** how often workers that died are looked for, in s */
+  /** how often to check for dead workers */
   lookEverySeconds?: number
 }
 
@@ -74,7 +73,7 @@ export class Fleet implements AsyncDisposable {
     this.#supervision = supervision
   }
 
-  /** Makes the tables where they are not there yet. */
+  /** Creates the tables if they do not exist. */
   static async open({ url, worker, lookEverySeconds = 5 }: FleetOptions = {}): Promise<Fleet> {
     const database = openDatabase(url)
     const { PgBoss } = await import('pg-boss')
@@ -89,11 +88,11 @@ export class Fleet implements AsyncDisposable {
         supervise: false,
         monitorIntervalSeconds: lookEverySeconds,
         registerInstance: worker !== undefined,
-        // After three of these it is taken for gone.
+        // A worker that misses three heartbeats counts as dead.
         instanceHeartbeatSeconds: holdSeconds / 3,
         ...(worker === undefined ? {} : { instanceName: worker }),
       })
-      // It says so and goes on; what we asked for ourselves rejects.
+      // pg-boss carries on after background errors. Calls made here reject by themselves.
       boss.on('error', () => undefined)
       await boss.start()
       if (worker === undefined) return new Fleet(database, boss, `${person()}@${hostname()}`)
@@ -108,12 +107,12 @@ export class Fleet implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#supervision?.[Symbol.asyncDispose]()
-    // Its last words are for the database, which may be gone.
+    // Stopping writes to the database, which may be down.
     await this.#boss.stop({ graceful: false }).catch(() => undefined)
     await this.database[Symbol.asyncDispose]()
   }
 
-  /** Jobs for that lab, or for twins, can be added and taken from then on. */
+  /** Creates the queue for a lab, or for twins, if it does not exist. */
   async #queueOf(lab: string | undefined): Promise<string> {
     const queue = lab === undefined ? twins : `lab/${lab}`
     if (this.#queues.has(queue)) return queue
@@ -137,10 +136,10 @@ export class Fleet implements AsyncDisposable {
       )
   }
 
-  /** The next job for that lab, and the lab with it; or for a twin. */
+  /** Takes the next job for the lab and locks the lab. Without a lab, takes the next job for a twin. */
   async take(lab: string | undefined): Promise<Taken | undefined> {
     const queue = await this.#queueOf(lab)
-    // The holder may be alive, and only the database was away.
+    // The lock's owner may be alive, and only the database was down.
     if (lab !== undefined && (await hasLapsedHold(this.database, lab)) && !(await isSteady(this.database)))
       return undefined
     return this.database.atOnce(async db => {
@@ -158,13 +157,13 @@ export class Fleet implements AsyncDisposable {
     })
   }
 
-  /** Whether the job, and its lab, are still this worker's; they are for another while then. */
+  /** Renews the job and its lab's lock. Returns false if this worker has lost either. */
   async keep({ queue, attempt, hold }: Taken): Promise<boolean> {
     const { affected } = (await this.#boss.touch(queue, attempt)) as { affected: number }
     return affected === 1 && (hold === undefined || (await renewHold(this.database, hold)))
   }
 
-  /** False where somebody else has the job since: then their result counts. */
+  /** Returns false if another worker has taken over the job; that worker's result then counts. */
   async end({ queue, attempt, hold }: Taken, { keep, ...outcome }: Performed, rest?: Rest): Promise<boolean> {
     const ended: Ended = { ...outcome, worker: this.#worker, attempt: attempt.retryCount }
     const counted = await this.database.atOnce(async db => {
@@ -176,14 +175,14 @@ export class Fleet implements AsyncDisposable {
     return counted === true || this.#hasEnded(queue, ended, attempt.id)
   }
 
-  /** The connection may have broken when the database had done it already, but not said so. */
+  /** The connection may have broken after the database committed, but before it answered. */
   async #hasEnded(queue: string, { worker, attempt }: Ended, id: string): Promise<boolean> {
     const [job] = await this.#boss.findJobs<Job>(queue, { id })
     const output = job?.output as Partial<Ended> | null | undefined
     return job?.state === 'completed' && output?.worker === worker && output.attempt === attempt
   }
 
-  /** Somebody will take it again. */
+  /** Returns the job to the queue for another attempt. */
   async putBack({ queue, attempt, hold }: Taken, why: string, rest?: Rest): Promise<void> {
     await this.database.atOnce(async db => {
       await this.#boss.fail(queue, attempt, { why, worker: this.#worker }, { db })
@@ -210,7 +209,7 @@ export class Fleet implements AsyncDisposable {
     return this.#boss.findJobs<Job>(queue, { limit, ...(after === undefined ? {} : { after }) })
   }
 
-  /** Those that have not ended; a worker that is at one of them stops. */
+  /** Cancels unfinished jobs. A worker that is running one of them stops it. */
   async cancel(jobs: JobWithMetadata<Job>[]): Promise<void> {
     for (const [queue, those] of Map.groupBy(jobs, ({ name }) => name))
       await this.#boss.cancel(
@@ -219,13 +218,13 @@ export class Fleet implements AsyncDisposable {
       )
   }
 
-  /** Who began each job last. */
+  /** Maps each job to the worker that last started it. */
   async atWork(): Promise<Map<string, string>> {
     const { rows } = await this.database.executeSql<{ job: string; worker: string }>('select * from haywire.at_work')
     return new Map(rows.map(({ job, worker }) => [job, worker]))
   }
 
-  /** Names of the workers that are there. */
+  /** Names of the live workers. */
   async workers(): Promise<string[]> {
     const instances = await this.#boss.getInstances()
     return instances.flatMap(({ live, name }) => (live && name !== null ? [name] : [])).toSorted()

@@ -1,8 +1,8 @@
-// A lab is a real cluster that several machines reach. One run holds it at a time; each hold has a number, its epoch, by
-// which a run that was away for a while learns that the lab has gone on to somebody else.
+// Locks and reservations for labs, the real clusters that several machines share. One run holds a lab at a time. Each
+// hold has a fencing number, its epoch, which tells a stalled run that it has lost the lab.
 import type { Queries } from './database.ts'
 
-/** A hold that nobody renews ends after that many seconds. */
+/** A hold expires after this many seconds unless it is renewed. */
 export const holdSeconds = 15
 
 export interface Hold {
@@ -10,19 +10,19 @@ export interface Hold {
   epoch: number
 }
 
-/** As the database has it. Times are the database's, so that no machine's clock matters. */
+/** All times come from the database, so the machines' clocks do not matter. */
 export interface LabState {
   name: string
-  /** the process that holds it, and what it does there */
+  /** the process that holds the lab; `doing` is what it runs there */
   holder?: string
   doing?: string
   since?: Date
   bookedBy?: string
   bookedUntil?: Date
-  /** why nothing is run on it for a while */
+  /** why jobs are suspended on it */
   unfit?: string
   restsUntil?: Date
-  /** a run that was cut off, and has left what the next one heals first */
+  /** a crashed run whose faults the next run has to heal first */
   leftBy?: string
 }
 
@@ -32,14 +32,14 @@ const bookedByOther = (who: string): string =>
   `(booked_until is not null and booked_until > now() and booked_by <> ${who})`
 const holdLength = `interval '${holdSeconds} s'`
 
-/** From then on it can be booked, and its state is shown. */
+/** Registers the lab, so that it can be reserved and appears in the status. */
 export async function addLab(queries: Queries, lab: string): Promise<void> {
   await queries.executeSql('insert into haywire.lab (name) values ($1) on conflict (name) do update set used = now()', [
     lab,
   ])
 }
 
-/** Undefined where somebody else holds or has booked it, or where it rests and `rested` is wanted. */
+/** Returns undefined if someone else holds or has reserved the lab, or if `rested` is set and the lab is suspended. */
 export async function takeLab(
   queries: Queries,
   lab: string,
@@ -65,8 +65,8 @@ export async function hasLapsedHold(queries: Queries, lab: string): Promise<bool
 }
 
 /**
- * Whether the hold is still this one; then it is as long as at first again. `left` is what the next one would have to heal,
- * were this the last word of the run; without it, what was said before stands.
+ * Renews the hold, and returns false if it was lost. `left` is what the next run must heal if this one crashes now;
+ * without it, the stored value is kept.
  */
 export async function renewHold(
   queries: Queries,
@@ -81,7 +81,7 @@ export async function renewHold(
   return rows.length === 1
 }
 
-/** A hold that has ended is never renewed: its epoch goes with it. */
+/** Increments the epoch, so that a released hold can never be renewed. */
 export async function releaseHold(queries: Queries, { lab, epoch }: Hold): Promise<void> {
   await queries.executeSql(
     `update haywire.lab set epoch = epoch + 1, holder = null, doing = null, since = null, held_until = null
@@ -90,7 +90,7 @@ export async function releaseHold(queries: Queries, { lab, epoch }: Hold): Promi
   )
 }
 
-/** Workers leave it alone for that long, unless a person says that it is fit again. */
+/** Suspends jobs on the lab for that long, or until someone runs `fleet release`. */
 export async function restLab(
   queries: Queries,
   { lab, epoch }: Hold,
@@ -103,8 +103,8 @@ export async function restLab(
 }
 
 /**
- * What a run that was cut off may still undo. Its own hold is good for it, and so is a lab that nobody holds now, which it
- * then holds again. Otherwise `holder` has the lab, and has healed it first.
+ * Gets a hold under which a stalled run may heal its faults: its own, or a new one if the lab is free. Otherwise
+ * returns who has the lab now; that run has already healed it.
  */
 export async function holdToHeal(
   queries: Queries,
@@ -125,9 +125,8 @@ export async function holdToHeal(
 }
 
 /**
- * From then on only runs of that person begin on it; whoever has it still may end what runs. Again by the same person, it is
- * booked anew. Undefined where there is no such lab, or somebody else has booked it. The lab has a new epoch once it is
- * `free`, so that nothing of an earlier run disturbs them.
+ * Reserves the lab for a person, or extends their reservation. A current run may finish. Returns undefined if the lab
+ * is unknown or reserved by someone else. Once the lab is `free` it gets a new epoch, which fences off earlier runs.
  */
 export async function bookLab(
   queries: Queries,
@@ -143,7 +142,7 @@ export async function bookLab(
   return rows[0]
 }
 
-/** Until the same time. False where the lab is not booked by them. */
+/** Transfers a reservation and keeps its end time. Returns false if `from` has not reserved the lab. */
 export async function handOver(queries: Queries, lab: string, from: string, to: string): Promise<boolean> {
   const { rows } = await queries.executeSql(
     `update haywire.lab set booked_by = $3 where name = $1 and booked_by = $2 and booked_until > now() returning name`,
@@ -152,7 +151,7 @@ export async function handOver(queries: Queries, lab: string, from: string, to: 
   return rows.length === 1
 }
 
-/** Workers may use it again, also one that was not fit. False where somebody else has booked it. */
+/** Ends a reservation or a suspension. Returns false if someone else has reserved the lab. */
 export async function freeLab(queries: Queries, lab: string, person: string): Promise<boolean> {
   const { rows } = await queries.executeSql(
     `update haywire.lab set booked_by = null, booked_until = null, unfit = null, rests_until = null
@@ -170,7 +169,7 @@ export async function leftBehind(queries: Queries, lab: string): Promise<unknown
   return rows[0]?.left ?? undefined
 }
 
-/** All of them, or that one. */
+/** Returns all labs, or only the named one. */
 export async function labStates(queries: Queries, lab?: string): Promise<LabState[]> {
   const { rows } = await queries.executeSql<Record<keyof LabState, unknown>>(
     `select name,

@@ -1,4 +1,4 @@
-// What another machine needs to heal a run that was cut off: its journal, and the files that this speaks of.
+// Packs what another machine needs to heal a crashed run: its journal and the files that the journal refers to.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
@@ -10,17 +10,17 @@ export interface LeftBehind {
   host: string
   context: RunContext
   journal: string
-  /** the cluster's own configuration, as it was before the first fault */
+  /** the cluster's configuration before the first fault */
   configuration?: string
 }
 
-/** Null where nothing is left to heal. */
+/** Returns null if there is nothing to heal. */
 export function packed(context: RunContext): LeftBehind | null {
   if (!existsSync(context.journalPath)) return null
   const journal = readFileSync(context.journalPath, 'utf8')
   const state = parseJournal(journal)
   const { configuration, processes, made } = state
-  // This machine's own processes end after the scenarios, and are its guardian's to end.
+  // Ignore local processes: they outlive the scenarios, and this machine's guardian stops them.
   const open = openLeases(state).length + made.length + processes.filter(({ node, ended }) => node && !ended).length
   if (open === 0 && configuration?.phase !== 'noted') return null
   return {
@@ -34,7 +34,7 @@ export function packed(context: RunContext): LeftBehind | null {
   }
 }
 
-/** The run's context, with its files in that folder. */
+/** Writes the run's files to the folder, and returns a context that points to them. */
 export function unpacked({ host, context, journal, configuration }: LeftBehind, folder: string): RunContext {
   const path = join(folder, 'configuration.txt')
   const lines = journal
@@ -42,7 +42,7 @@ export function unpacked({ host, context, journal, configuration }: LeftBehind, 
     .filter(line => line !== '')
     .flatMap(line => {
       const entry = entryIn(line)
-      // Processes of that machine are its own to end; here, their numbers are those of others.
+      // Skip the other machine's local processes: their ids mean different processes here.
       if (entry?.type === 'process' && entry.phase === 'started' && entry.node === undefined && host !== hostname())
         return []
       return [entry?.type === 'configuration' ? JSON.stringify({ ...entry, path }) : line]
@@ -60,7 +60,7 @@ export function unpacked({ host, context, journal, configuration }: LeftBehind, 
   }
 }
 
-/** Undefined for half a line: what reads the journal says so. */
+/** Returns undefined for a truncated line, which the journal's reader reports. */
 function entryIn(line: string): JournalEntry | undefined {
   try {
     return JSON.parse(line) as JournalEntry

@@ -1,4 +1,4 @@
-// What a run's own processes ask the fleet before they break or heal a cluster that others use, too.
+// Lets a run's processes confirm that they still own a shared cluster before they inject or heal a fault.
 import { userInfo } from 'node:os'
 import { textOf } from '../../harness/error-text.ts'
 import type { Ownership } from '../../harness/leases/ownership.ts'
@@ -7,12 +7,12 @@ import { fleetUrl, openDatabase, type Database } from './database.ts'
 import { holdSeconds, holdToHeal, renewHold, type Hold } from './labs.ts'
 import { packed } from './left-behind.ts'
 
-/** So often the journal is looked at, in ms: what it says of processes and accounts is known elsewhere that soon. */
+/** How often the journal is checked for changes to publish to the fleet. */
 const lookEveryMs = 500
-/** So often a hold is renewed: three times may fail. In ms. */
+/** Four renewals per hold, so that three may fail. */
 export const renewEveryMs = (holdSeconds * 1000) / 4
 
-/** By which bookings know a person: the login name, also under sudo. */
+/** The login name that reservations use, also under sudo. */
 export function person(): string {
   return process.env.SUDO_USER || userInfo().username
 }
@@ -20,9 +20,9 @@ export function person(): string {
 export class SharedLab implements Ownership, AsyncDisposable {
   readonly #context: RunContext
   readonly #database: Database
-  /** under which the run began */
+  /** the hold that the run started with */
   readonly #hold: Hold
-  /** under which it is healed; another one where the lab had gone on and is free again */
+  /** the hold used for healing; a new one if the lab was lost and is free again */
   #healsUnder: Hold
   #told = ''
   #toldAtMs = 0
@@ -37,7 +37,7 @@ export class SharedLab implements Ownership, AsyncDisposable {
     this.#database = openDatabase(undefined, { connections: 1 })
   }
 
-  /** Undefined where the cluster is this machine's alone. */
+  /** Returns undefined if the cluster is not shared. */
   static of(context: RunContext): SharedLab | undefined {
     return context.epoch === undefined || fleetUrl() === undefined ? undefined : new SharedLab(context, context.epoch)
   }
@@ -45,19 +45,19 @@ export class SharedLab implements Ownership, AsyncDisposable {
   async confirm(): Promise<void> {
     const { lab } = this.#hold
     const ours = await this.#tell().catch((cause: unknown) => {
-      throw new Error(`the fleet's database cannot be asked whether ${lab} is still this run's: ${textOf(cause)}`, {
+      throw new Error(`cannot check in the fleet's database that this run still holds ${lab}: ${textOf(cause)}`, {
         cause,
       })
     })
-    if (!ours) throw new Error(`${lab} is not this run's any more: somebody else has it since`)
+    if (!ours) throw new Error(`this run no longer holds ${lab}: someone else has taken it`)
   }
 
-  /** Where the fleet cannot be asked, nobody is known to be disturbed, and the fault is ours to undo. */
+  /** If the database is unreachable, no other owner is known, so this run undoes its own faults. */
   async successor(): Promise<string | undefined> {
     const answer = await holdToHeal(this.#database, this.#healsUnder, person()).catch(() => this.#healsUnder)
     if ('holder' in answer) return answer.holder
     this.#healsUnder = answer
-    // One fault may take minutes to undo.
+    // Undoing one fault may take minutes.
     this.#healing ??= setInterval(
       () => void renewHold(this.#database, this.#healsUnder).catch(() => undefined),
       renewEveryMs,
@@ -65,9 +65,9 @@ export class SharedLab implements Ownership, AsyncDisposable {
     return undefined
   }
 
-  /** Keeps what the journal says known to others; `lost` is called once when the lab has gone on to somebody else. */
+  /** Keeps publishing the journal. Calls `lost` once if someone else takes the lab. */
   follow(lost: () => void): void {
-    // One at a time: while the database does not answer, a fault has to be refused, and not to wait for many looks.
+    // Poll one at a time, so that during a database outage a fault is refused instead of queuing behind many polls.
     const look = async (): Promise<void> => {
       const ours = await this.#tell({ onlyNews: true }).catch(() => true)
       if (!ours) lost()
@@ -85,7 +85,7 @@ export class SharedLab implements Ownership, AsyncDisposable {
     await this.#database[Symbol.asyncDispose]()
   }
 
-  /** One after the other, so that an earlier state of the journal never replaces a later one. */
+  /** Serializes the updates, so that an older journal never replaces a newer one. */
   #tell({ onlyNews = false } = {}): Promise<boolean> {
     const telling = this.#turn.then(async () => {
       const left = packed(this.#context)

@@ -1,11 +1,11 @@
-// What the database tells of labs and jobs, for people and for other programs.
+// Reads the state of the labs and jobs from the fleet's database.
 import type { JobWithMetadata } from 'pg-boss'
 import type { FleetJob, FleetLab, FleetStatus } from '../../reports/fleet.ts'
 import { exitCodes } from '../exit.ts'
 import type { Ended, Fleet, Job } from './jobs.ts'
 import { labStates } from './labs.ts'
 
-/** Jobs that ended earlier are told only where they are asked for, in ms. */
+/** Older jobs are shown only if their batch is named. */
 const recentMs = 24 * 60 * 60 * 1000
 
 export async function statusOf(fleet: Fleet, batch?: string): Promise<FleetStatus> {
@@ -21,7 +21,7 @@ export async function statusOf(fleet: Fleet, batch?: string): Promise<FleetStatu
   return {
     at: new Date().toISOString(),
     workers,
-    // Dates become what JSON has for them.
+    // Converts the dates to ISO strings.
     labs: JSON.parse(JSON.stringify(labs)) as FleetLab[],
     batches,
   }
@@ -53,8 +53,8 @@ const verdicts: Partial<Record<number, FleetJob['verdict']>> = {
 
 function told({ data, state, output, retryCount, startedOn }: JobWithMetadata<Job>, worker?: string): FleetJob {
   const { exitCode, run, value, ...more } = (output ?? {}) as Partial<Ended> & { value?: { message?: string } }
-  // Of a worker that was not heard of any more, pg-boss has the last word. Of a job that runs again it says nothing.
-  const why = state === 'active' ? undefined : (more.why ?? (value && `its worker was gone: ${value.message}`))
+  // If a worker died, the reason comes from pg-boss. A job that is running again has no reason.
+  const why = state === 'active' ? undefined : (more.why ?? (value && `its worker died: ${value.message}`))
   const verdict = exitCode === undefined ? undefined : verdicts[exitCode]
   return {
     name: data.name,

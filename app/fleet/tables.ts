@@ -1,10 +1,10 @@
-// The tables that are Haywire's own; those of the queue are pg-boss's. Later versions add columns, so that machines with
-// different ones can share a database.
+// Creates Haywire's own tables; pg-boss creates the queue's. New versions only add columns, so that machines with
+// different versions can share a database.
 import type { Queries } from './database.ts'
 
 /**
- * The number is any that nobody else locks by: tables are made by one client at a time. `create schema if not exists`
- * would need the CREATE privilege on the database even if the schema exists.
+ * The advisory lock, with an arbitrary number, lets one client at a time create the tables. `create schema if not
+ * exists` would need the CREATE privilege on the database even if the schema exists.
  */
 const script = `
   begin;

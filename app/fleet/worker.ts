@@ -1,4 +1,4 @@
-// A worker takes one job after the other, and says all the time that it is still there.
+// A fleet worker runs one job at a time and sends heartbeats while it does.
 import { setTimeout as pause } from 'node:timers/promises'
 import { textOf } from '../../harness/error-text.ts'
 import { either } from '../../harness/time/limit.ts'
@@ -6,31 +6,31 @@ import { exitCodes } from '../exit.ts'
 import type { Fleet, Outcome, Performed, Rest, Taken } from './jobs.ts'
 import { renewEveryMs } from './shared-lab.ts'
 
-/** So often an idle worker looks for work, and one whose database is gone for that, in ms. */
+/** How often a worker polls for a job, or retries an unreachable database. */
 const lookEveryMs = 1000
-/** What was not fit to run on is left alone for that long: a person may mend it, or a reboot. */
+/** How long to suspend jobs on a cluster that was not ready, so that a person or a reboot can fix it. */
 const restMinutes = 10
 
 interface WorkerOptions {
   fleet: Fleet
-  /** labs that it reaches; undefined stands for twins */
+  /** the labs that it can reach; undefined stands for twins */
   places: (string | undefined)[]
-  /** Runs it. Aborted when the worker is told to stop, or when somebody else has the job since. */
+  /** Runs the job. The signal aborts if the worker is stopped or another worker takes over the job. */
   perform(taken: Taken, signal: AbortSignal): Promise<Performed>
-  /** told of each job whose result counts */
+  /** called for each job whose result counts */
   counted?(taken: Taken, outcome: Outcome): void
   say(text: string): void
-  /** it ends, and puts back what it is at */
+  /** stops the worker, which returns its current job to the queue */
   signal: AbortSignal
 }
 
-/** Until it is told to stop. */
+/** Runs until the signal aborts. */
 export async function work(options: WorkerOptions): Promise<void> {
   const { places, say, signal } = options
   const database = new Answering(options)
   const restUntilMs = new Map<string | undefined, number>()
   for (let turn = 0; !signal.aborted; turn++) {
-    // Another place comes first each time, so that a long queue of one lab keeps no other waiting.
+    // Rotate the order, so that one lab's long queue does not starve the others.
     const order = places
       .map((_, index) => places[(index + turn) % places.length])
       .filter(place => (restUntilMs.get(place) ?? 0) < performance.now())
@@ -41,7 +41,7 @@ export async function work(options: WorkerOptions): Promise<void> {
     }
     const rest = await doOne(taken, options, database)
     if (!rest) continue
-    say(`nothing more on ${taken.job.lab ?? 'twins'} for ${rest.minutes} minutes: ${rest.why}`)
+    say(`suspending jobs on ${taken.job.lab ?? 'twins'} for ${rest.minutes} minutes: ${rest.why}`)
     restUntilMs.set(taken.job.lab, performance.now() + (taken.hold ? 0 : rest.minutes * 60_000))
   }
 }
@@ -58,7 +58,7 @@ async function firstOf(
   return undefined
 }
 
-/** Gives why nothing more should run there for a while, if so. */
+/** Returns why jobs on that cluster should be suspended, if they should. */
 async function doOne(
   taken: Taken,
   { fleet, perform, counted, say, signal }: WorkerOptions,
@@ -66,9 +66,9 @@ async function doOne(
 ): Promise<Rest | undefined> {
   const lost = new AbortController()
   const keeping = setInterval(() => {
-    // Where the database does not answer, the job may still be ours.
+    // If the database is unreachable, this worker may still own the job.
     fleet.keep(taken).then(
-      ours => ours || lost.abort(new Error('somebody else has the job since')),
+      ours => ours || lost.abort(new Error('another worker has taken over the job')),
       () => undefined,
     )
   }, renewEveryMs)
@@ -81,22 +81,22 @@ async function doOne(
   await database.told(async () => {
     if ('error' in outcome || why !== undefined) await fleet.putBack(taken, why ?? '', rest)
     else if (await fleet.end(taken, outcome, rest)) counted?.(taken, outcome)
-    else say(`${taken.job.name}: somebody else has it since, so this result does not count`)
+    else say(`${taken.job.name}: another worker has taken over the job, so this result does not count`)
   })
   return rest
 }
 
-/** Of a run that tells nothing of the cluster: somebody runs it again. */
+/** Returns a reason if the run says nothing about the cluster and has to be repeated. */
 function whyUnknown({ exitCode, why }: Outcome): string | undefined {
-  if (exitCode === exitCodes.unfit) return why ?? 'it was not fit to run on'
+  if (exitCode === exitCodes.unfit) return why ?? 'the machine or cluster was not ready'
   return exitCode === exitCodes.interrupted ? 'the run was interrupted' : undefined
 }
 
 function unhealed(outcome: Outcome | { error: string }): string | undefined {
-  return 'exitCode' in outcome && outcome.exitCode === exitCodes.unhealed ? 'it was not healed' : undefined
+  return 'exitCode' in outcome && outcome.exitCode === exitCodes.unhealed ? 'some faults could not be healed' : undefined
 }
 
-/** The database may restart at any moment: it is asked again, and people hear of it once. */
+/** Retries while the database is down, and reports each outage once. */
 class Answering {
   readonly #say: (text: string) => void
   readonly #signal: AbortSignal
@@ -107,7 +107,7 @@ class Answering {
     this.#signal = signal
   }
 
-  /** Undefined where it does not answer. */
+  /** Returns undefined if the database does not answer. */
   async asked<T>(question: () => Promise<T>): Promise<T | undefined> {
     try {
       const answer = await question()
@@ -121,7 +121,7 @@ class Answering {
     }
   }
 
-  /** The end of a job must not be lost. A worker that is told to stop leaves it to others to run it again. */
+  /** Retries so that a job's result is not lost. If the worker is stopped first, another one repeats the job. */
   async told(work: () => Promise<void>): Promise<void> {
     while (!(await this.asked(async () => (await work(), true))) && !this.#signal.aborted)
       await pause(lookEveryMs, undefined, { signal: this.#signal }).catch(() => undefined)

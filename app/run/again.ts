@@ -1,9 +1,9 @@
-// The command that runs scenarios again on the same cluster, as a person pastes it into a shell.
+// Builds the shell command that reruns scenarios on the same cluster.
 import { quote } from '../../harness/access.ts'
 
 interface Again {
   target?: string | undefined
-  demonstration?: string | undefined
+  variant?: string | undefined
   handBack?: boolean | undefined
   destroy?: boolean | undefined
   short?: boolean | undefined
@@ -16,9 +16,9 @@ interface Again {
   seed?: number | undefined
 }
 
-/** Without names it runs all scenarios that these options leave. */
+/** Without names, the command runs all scenarios that the options select. */
 export function againCommand(names: readonly string[], options: Again): string {
-  const { target, demonstration, handBack, destroy, short, yes, defect = [], without = [], build, seed } = options
+  const { target, variant, handBack, destroy, short, yes, defect = [], without = [], build, seed } = options
   const given = (option: string, value: string | number | undefined): string[] =>
     value === undefined ? [] : [option, String(value)]
   return [
@@ -27,7 +27,7 @@ export function againCommand(names: readonly string[], options: Again): string {
     'run',
     ...names,
     ...given('--target', target),
-    ...given('--demonstration', demonstration),
+    ...given('--variant', variant),
     ...(handBack ? ['--hand-back'] : []),
     ...(destroy ? ['--destroy'] : []),
     ...(short && names.length === 0 ? ['--short'] : []),

@@ -1,5 +1,4 @@
-// The files that every process of a run is started with: the run's context, and its history, which begins with what the
-// run is.
+// Writes the files that every process of a run starts from: the context, and the history with its first event.
 import { join } from 'node:path'
 import { HistoryWriter, type RunPlan } from '../../harness/history.ts'
 import { writeRunContext, type RunContext } from '../../harness/run-context.ts'
@@ -14,7 +13,7 @@ export interface BegunRun {
   history: HistoryWriter
 }
 
-/** Throws where the run's folder cannot be written. */
+/** Throws if the run's folder cannot be written. */
 export function beginRun(
   clock: RunClock,
   run: Pick<RunContext, 'runDir' | 'target' | 'seed' | 'scenarios' | 'without' | 'until' | 'defects' | 'paced'>,

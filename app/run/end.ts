@@ -9,7 +9,7 @@ import { verdictOf, type RunVerdict } from '../../reports/verdict/verdict.ts'
 import type { RunResult, ScenarioResult } from '../scenario/result.ts'
 import { glossary } from './glossary.ts'
 
-/** Call it when nothing else writes to the history any more. */
+/** Call it only after all other writers of the history have stopped. */
 export function endRun(
   { historyPath, runDir }: Pick<RunContext, 'historyPath' | 'runDir'>,
   writer: HistoryWriter,

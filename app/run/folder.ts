@@ -1,4 +1,4 @@
-// A run's folder: made new and empty, never written over.
+// Creates and finds run folders, and never overwrites one.
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { HistoryError } from '../../harness/history.ts'
@@ -7,14 +7,14 @@ import type { RunFile } from '../../reports/run-file.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 
-/** `runs/<UTC>-<name>/`, or the folder asked for. Throws ExitError 2 when that one is not empty. */
+/** Creates `out`, or `runs/<UTC>-<name>/` by default. Throws ExitError 2 if `out` is not empty. */
 export function makeRunFolder({ name, out, at = new Date() }: { name: string; out?: string; at?: Date }): string {
   const dir = out === undefined ? unused(join(runsDir(), `${stamp(at)}-${name}`)) : resolve(out)
   if (out !== undefined) requireEmpty(out)
   try {
     mkdirSync(join(dir, 'evidence'), { recursive: true })
   } catch (cause) {
-    throw new ExitError(exitCodes.usage, `the run's folder ${dir} cannot be made: ${(cause as Error).message}`, {
+    throw new ExitError(exitCodes.usage, `cannot create the run folder ${dir}: ${(cause as Error).message}`, {
       cause,
     })
   }
@@ -22,19 +22,19 @@ export function makeRunFolder({ name, out, at = new Date() }: { name: string; ou
   return dir
 }
 
-/** As in the names of runs: `20261120T142508Z`. */
+/** The timestamp in run names: `20261120T142508Z`. */
 export function stamp(at = new Date()): string {
   return at.toISOString().replaceAll(/[-:]|\.\d+/g, '')
 }
 
-/** Of a run that is there: by a path, or by its name under runs/. */
+/** Finds an existing run by its path, or by its name under runs/. */
 export function findRun(run: string): string | undefined {
   return [resolve(run), join(runsDir(), run)].find(path => existsSync(path))
 }
 
-/** A run's folder, or those of the runs that ended in it. Throws ExitError 2 where there is none. */
+/** Returns the folder if it is a run, otherwise the finished runs in it. Throws ExitError 2 if there are none. */
 export function runFolders(folder: string): string[] {
-  if (!existsSync(folder)) throw new ExitError(exitCodes.usage, `there is no folder ${folder}`)
+  if (!existsSync(folder)) throw new ExitError(exitCodes.usage, `folder ${folder} does not exist`)
   const folders = hasResult(folder)
     ? [folder]
     : readdirSync(folder, { withFileTypes: true })
@@ -45,11 +45,11 @@ export function runFolders(folder: string): string[] {
   if (folders.length > 0) return folders
   throw new ExitError(
     exitCodes.usage,
-    `${folder} is neither the folder of a run that ended nor one of run --repeat: there is no run.json in it`,
+    `${folder} contains no finished run: there is no run.json in it or in its subfolders`,
   )
 }
 
-/** How the run in that folder ended. Throws ExitError 2 where its run.json is damaged. */
+/** Reads a run's result. Throws ExitError 2 if its run.json is damaged. */
 export function endingIn(folder: string): RunFile {
   try {
     return readConcluded(folder)
@@ -58,23 +58,23 @@ export function endingIn(folder: string): RunFile {
   }
 }
 
-/** What a run's folder holds may be anything: that is the user's to mend. */
+/** Reports a damaged run folder as a usage error. */
 export function asUsage(folder: string, error: unknown): unknown {
   return error instanceof HistoryError || error instanceof SyntaxError
     ? new ExitError(exitCodes.usage, `${folder}: ${error.message}`, { cause: error })
     : error
 }
 
-/** Throws ExitError 2 when there is something in it: to be asked before a cluster is touched or made. */
+/** Throws ExitError 2 if the folder is not empty. Call it before touching or starting a cluster. */
 export function requireEmpty(out: string): void {
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new ExitError(
       exitCodes.usage,
-      `--out ${out} is not empty; a run never writes over another. Name a new folder, or empty that one.`,
+      `--out ${out} is not empty, and Haywire never overwrites a run. Choose a new folder, or empty this one.`,
     )
 }
 
-/** That path, or one with a number after it: two runs in the same second do not share a folder. */
+/** Appends a number if the path exists, so that two runs in the same second do not share a folder. */
 export function unused(dir: string, n = 1): string {
   const candidate = n === 1 ? dir : `${dir}-${n}`
   return existsSync(candidate) ? unused(dir, n + 1) : candidate

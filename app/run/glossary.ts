@@ -1,4 +1,4 @@
-// What reports need in order to speak to people who do not know the project: what each fault, check and row means.
+// Gives the reports a plain description of each fault, check and requirement.
 import type { Glossary } from '../../reports/glossary.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
 import { convergences, made, outages, sightings } from '../../harness/systems/checks.ts'

@@ -1,5 +1,5 @@
-// The guardian's process: `guardian-process.ts CONTEXT PID STARTTIME`, started by the harness with a pipe as its standard
-// input.
+// The guardian, which heals a run's faults if the harness dies. The harness starts it as `guardian-process.ts CONTEXT
+// PID STARTTIME`, with a pipe on its standard input.
 import { accessTo } from '../../harness/systems/index.ts'
 import { guard } from '../../harness/leases/guardian.ts'
 import { noted } from '../../harness/leases/heal.ts'
@@ -11,10 +11,10 @@ const context = readRunContext(contextPath)
 const access = accessTo(context.target)
 const say = (text: string): void => noted(() => process.stderr.write(`${new Date().toISOString()} ${text}\n`))
 
-// Signals are for the harness. What it leaves open when it is gone is for us, however it went.
+// Ignore signals: the guardian must outlive the harness to heal whatever it leaves.
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
   process.on(signal, () => say(`${signal} ignored: the guardian ends when the run does`))
-// The harness reads one line from us and then nothing more.
+// The harness reads only the first line.
 process.stdout.on('error', () => undefined)
 
 process.stdout.write('ready\n')

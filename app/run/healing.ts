@@ -1,4 +1,4 @@
-// What heals a run, from its folder alone: for its guardian, and for `haywire heal`.
+// Sets up healing from nothing but a run's folder, for the guardian and for `haywire heal`.
 import { join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
 import { faultKinds, writerFor } from '../../harness/systems/index.ts'
@@ -10,7 +10,7 @@ import { SharedLab } from '../fleet/shared-lab.ts'
 import { configurationLeft } from '../scenario/configuration.ts'
 import { clockOf, type RunContext } from '../../harness/run-context.ts'
 
-/** The file that a guardian's process runs. */
+/** The guardian's entry point. */
 export const guardianProgram = join(import.meta.dirname, `guardian-process${codeEnding}`)
 
 export function healingOf(context: RunContext, access: Access, by: Healer): RunHealing {

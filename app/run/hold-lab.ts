@@ -1,5 +1,4 @@
-// Where several machines share real clusters, a run holds its own before it looks at it, and heals first what a run that was
-// cut off has left there.
+// Locks a shared cluster before a run touches it, and first heals any faults that a crashed run left there.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -28,15 +27,15 @@ import { makeTables } from '../fleet/tables.ts'
 import { healingOf } from './healing.ts'
 
 interface HoldOptions {
-  /** what is done there, for others who want it */
+  /** what runs there, shown to others who want the lab */
   doing: string
   say(text: string): void
   signal: AbortSignal
 }
 
 /**
- * Until disposed; nothing where this machine is in no fleet. Throws ExitError 3 when somebody else has the lab, or when what
- * was left there cannot be healed.
+ * Holds the lab until disposed, and does nothing outside a fleet. Throws ExitError 3 if someone else has the lab, or if
+ * leftover faults cannot be healed.
  */
 export async function holdLab(real: Target | undefined, options: HoldOptions): Promise<AsyncDisposable | undefined> {
   if (!real || fleetUrl() === undefined) return undefined
@@ -44,14 +43,14 @@ export async function holdLab(real: Target | undefined, options: HoldOptions): P
   const given = heldEpoch(real.name)
   let keeping: NodeJS.Timeout | undefined
   const hold = given === undefined ? await take(database, real.name, options) : { lab: real.name, epoch: given }
-  // A worker keeps what it has taken itself.
+  // A hold that came from a worker is renewed by that worker.
   if (given === undefined) {
     holdIs(hold)
     keeping = setInterval(() => void renewHold(database, hold).catch(() => undefined), renewEveryMs)
   }
   const release = async (): Promise<void> => {
     clearInterval(keeping)
-    // Nobody renews it any more: it ends by itself where the database does not answer.
+    // If the database is unreachable, the hold expires by itself.
     if (given === undefined) await releaseHold(database, hold).catch(() => undefined)
     holdIs(undefined)
     await database[Symbol.asyncDispose]()
@@ -76,8 +75,8 @@ async function take(database: Database, lab: string, { doing }: HoldOptions): Pr
     throw new ExitError(
       exitCodes.unfit,
       state?.holder === undefined
-        ? `${lab} is booked by ${state?.bookedBy ?? 'somebody else'} until ${time(state?.bookedUntil)}`
-        : `${lab} is held by ${state.holder} (${state.doing ?? 'in use'}). Wait for it; haywire fleet status says what it does. One that is gone holds it for ${sayMs(holdSeconds * 1000)} more.`,
+        ? `${lab} is reserved by ${state?.bookedBy ?? 'someone else'} until ${time(state?.bookedUntil)}`
+        : `${lab} is held by ${state.holder} (${state.doing ?? 'in use'}). Wait until it is free; see \`haywire fleet status\`. If that run has died, its hold expires within ${sayMs(holdSeconds * 1000)}.`,
     )
   } catch (error) {
     await database[Symbol.asyncDispose]()
@@ -93,24 +92,24 @@ async function healFirst(
 ): Promise<void> {
   const left = (await leftBehind(database, hold.lab)) as LeftBehind | undefined
   if (!left) return
-  say(`${hold.lab}: ${left.run}, on ${left.host}, was cut off; healing what it has left`)
+  say(`${hold.lab}: ${left.run} on ${left.host} did not finish; healing its faults`)
   const folder = mkdtempSync(join(tmpdir(), 'haywire-left-'))
-  // This machine has its own ways to the nodes, and its own secrets. The hold is kept by who took it.
+  // Use this machine's target file and secrets. Drop the epoch, because the caller renews the hold.
   const { epoch: _, ...context } = { ...unpacked(left, folder), target }
   const access = accessTo(target)
   try {
     const healing = healingOf(context, access, 'heal')
     const report = await healRun(healing, signal)
     for (const text of report.healed) say(`${hold.lab}: healed: ${text}`)
-    for (const text of report.left) say(`${hold.lab}: LEFT: ${text}`)
+    for (const text of report.left) say(`${hold.lab}: NOT HEALED: ${text}`)
     const open = openLeases(healing.journal.read()).length > 0
-    // Faults that are gone need not be undone by the next one again.
+    // Store only the faults that are still active, so that the next run does not undo the others again.
     const behind = open ? { ...left, ...packed(context), run: left.run, host: left.host, context: left.context } : null
     await renewHold(database, hold, { behind })
     if (open)
       throw new ExitError(
         exitCodes.unfit,
-        `${hold.lab} is not healed yet, so nothing is run on it:\n${report.left.join('\n')}`,
+        `${hold.lab} still has active faults, so the run cannot start:\n${report.left.join('\n')}`,
       )
   } finally {
     await access.close()

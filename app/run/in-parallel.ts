@@ -1,12 +1,11 @@
-// Jobs in lanes beside each other: each lane takes the next when it is done with its last.
+// Runs jobs on a pool of workers, each of which takes the next job when it is free.
 
-/** What is done in a lane; it gets the lane's number, from 0 on. */
+/** A job gets its worker's number, starting at 0. */
 export type Job = (lane: number) => Promise<void>
 
 /**
- * Resolves when all are done, or when the signal is aborted and those under way have ended. `others`: the lanes beside
- * the first begin when it resolves, or the first has ended.
- * The first job that fails ends all lanes, each with the job that it is at; its error is what this rejects with.
+ * Resolves when all jobs are done, or after an abort once the running ones end. The other workers start when `others`
+ * resolves or the first worker finishes. If a job fails, no new job starts, and this rejects with the first error.
  */
 export async function inLanes(
   jobs: Job[],

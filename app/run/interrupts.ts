@@ -1,12 +1,10 @@
-// Ctrl-C once: heal and stop. Twice: stop healing, and say what is left. `haywire stop` of the same user: as Ctrl-C once.
+// Handles Ctrl-C and `haywire stop`: the first interrupt heals and stops, and a second Ctrl-C exits without healing.
 import { stoppedSince } from '../../harness/host/stopped.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
-/**
- * One Ctrl-C under npx comes twice, from the terminal and from npm; a person who means it twice needs longer. In ms.
- */
+/** Under npx one Ctrl-C arrives twice, from the terminal and from npm. Two real key presses are further apart. */
 const sameSignalMs = 300
-/** A look whether a file is there costs next to nothing. In ms. */
+/** How often to check for the file that `haywire stop` writes. */
 const lookEveryMs = 200
 
 export interface Interrupts {
@@ -15,7 +13,7 @@ export interface Interrupts {
   stop(): void
 }
 
-/** Throws ExitError 3 where the user has stopped all runs. */
+/** Throws ExitError 3 if `haywire stop` has blocked new runs. */
 export function listenForInterrupts(
   say: (text: string) => void = text => void process.stderr.write(`${text}\n`),
 ): Interrupts {
@@ -23,7 +21,7 @@ export function listenForInterrupts(
   if (stopped)
     throw new ExitError(
       exitCodes.unfit,
-      `nothing starts since ${stopped}, when \`haywire stop\` ended all runs. To let them start again: haywire resume`,
+      `\`haywire stop\` has blocked all runs since ${stopped}. Run \`haywire resume\` to allow them again.`,
     )
   const interrupt = new AbortController()
   const abandon = new AbortController()
@@ -35,13 +33,13 @@ export function listenForInterrupts(
     if (since < sameSignalMs) return
     if (signalled) return abandon.abort(new Error(`${name} for the second time`))
     signalled = true
-    say(`\n${name}: healing what was done, then stopping. Once more stops the healing, too.`)
+    say(`\n${name}: healing all faults, then stopping. Press Ctrl-C again to exit without healing.`)
     interrupt.abort(new Error(`interrupted by ${name}`))
   }
   const looking = setInterval(() => {
     if (!stoppedSince()) return
     clearInterval(looking)
-    say('\nhaywire stop: healing what was done, then stopping.')
+    say('\nhaywire stop: healing all faults, then stopping.')
     interrupt.abort(new Error('interrupted by haywire stop'))
   }, lookEveryMs).unref()
   process.on('SIGINT', onSignal)

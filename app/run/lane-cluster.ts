@@ -1,12 +1,12 @@
-// The cluster that a lane works on: the same for run after run, until another one is needed or it is not surely as before.
+// A worker's cluster, reused from run to run until a different one is needed or its health is in doubt.
 import { whileWaiting } from '../../reports/waiting.ts'
 import { ExitError, exitCodes, gravest, type ExitCode } from '../exit.ts'
 import type { OpenTarget, UpOptions, UpTarget } from '../targets/open-target.ts'
 
 export class LaneCluster {
-  /** where one could not be removed */
+  /** the exit code if a cluster could not be removed */
   trouble: ExitCode = exitCodes.pass
-  /** what ran there last leaves doubt about it */
+  /** the last run may have left the cluster unhealthy */
   inDoubt = false
   readonly #options: Omit<UpOptions, 'wanted'>
   #up: { target: UpTarget; of: OpenTarget } | undefined
@@ -26,7 +26,7 @@ export class LaneCluster {
     return this.#up.target
   }
 
-  /** What cannot be removed takes no verdict with it. */
+  /** A failed removal is reported without discarding the verdicts. */
   async remove(): Promise<void> {
     const former = this.#up
     this.#up = undefined
@@ -40,7 +40,7 @@ export class LaneCluster {
   }
 }
 
-/** Starts a twin, or reaches a real cluster. */
+/** Starts a twin, or connects to a real cluster. */
 export function bringUp(target: OpenTarget, options: UpOptions): Promise<UpTarget> {
   return whileWaiting(target.up(options), `${target.name} to ${target.real ? 'answer' : 'start'}`, options.say)
 }

@@ -1,4 +1,4 @@
-// What several machines ran becomes one run: one folder, one verdict, one report.
+// Merges the runs of several machines into one folder, one verdict and one report.
 import { cpSync } from 'node:fs'
 import { isRunFolder, tellConclusion } from '../../reports/index.ts'
 import { openConcluded } from '../../reports/verdict/open-run.ts'
@@ -8,7 +8,7 @@ import { asUsage, findRun, makeRunFolder } from './folder.ts'
 import { glossary } from './glossary.ts'
 import { conclude, retakeFolder, writeConclusion, type ConcludedRun, type Take } from './retakes.ts'
 
-/** Throws ExitError 2 where they are not the parts of one whole. */
+/** Throws ExitError 2 if the runs are not the shards of one test run. */
 export async function mergeRuns(
   asked: string[],
   { out, strict = false }: { out?: string; strict?: boolean } = {},
@@ -40,7 +40,7 @@ interface Shard {
 function read(asked: string): Shard {
   const folder = findRun(asked)
   if (folder === undefined || !isRunFolder(folder))
-    throw new ExitError(exitCodes.usage, `${asked} is not the folder of a run that ended`)
+    throw new ExitError(exitCodes.usage, `${asked} is not the folder of a finished run`)
   try {
     return { asked, folder, result: openConcluded(folder, glossary()).run as ConcludedRun }
   } catch (error) {
@@ -48,21 +48,21 @@ function read(asked: string): Shard {
   }
 }
 
-/** A shard that is missing would let the others pass for the whole; of what ran twice, one verdict would hide the other. */
+/** A missing shard could hide a failure, and so could a scenario with two verdicts. */
 function requireWhole(runs: Shard[]): void {
   const wrong = (why: string): never => {
     throw new ExitError(exitCodes.usage, why)
   }
   const targets = new Set(runs.map(({ result }) => withoutNumber(result.target)))
   if (targets.size > 1) wrong(`these are runs of different clusters: ${[...targets].join(', ')}`)
-  const builds = new Set(runs.map(({ result }) => result.versions.build ?? 'none that was named'))
+  const builds = new Set(runs.map(({ result }) => result.versions.build ?? 'unnamed'))
   if (builds.size > 1) wrong(`these are runs of different builds: ${[...builds].join(', ')}`)
   const ranIn = new Map<string, string>()
   for (const { asked, result } of runs)
     for (const { id } of result.scenarios) {
       const other = ranIn.get(id)
       if (other !== undefined)
-        wrong(`${id} is in ${other} and in ${asked}: what ran more than once is shown by haywire report --over`)
+        wrong(`${id} ran in both ${other} and ${asked}. To summarize repeated runs, use \`haywire report --summary\`.`)
       ranIn.set(id, asked)
     }
   const shards = new Set(runs.flatMap(({ result }) => result.shard ?? []))
@@ -71,7 +71,7 @@ function requireWhole(runs: Shard[]): void {
   if (missing.length > 0) wrong(`the shard ${missing.join(' and ')} is missing`)
 }
 
-/** Each machine has a twin of its own; their names differ by what keeps two on one machine apart. */
+/** Each machine has its own twin, whose name ends in a random suffix. */
 function withoutNumber(target: string): string {
   return target.replace(/-[0-9a-f]{8}$/, '')
 }

@@ -1,12 +1,12 @@
-// Who says when a run with pauses goes on: a key at the terminal, or a button on the board.
+// Continues a paused run when the presenter presses a key or a button on the dashboard.
 import { EventEmitter } from 'node:events'
 import type { ReadStream } from 'node:tty'
 
 export class Presenter extends EventEmitter<{ 'go on': [by: 'terminal' | 'board'] }> {
-  /** Enter or the space bar. A line would be echoed into what is drawn anew in place. */
+  /** Listens for Enter or space in raw mode, because echoed input would disturb the live display. */
   listenAt(terminal: ReadStream): Disposable {
     const hear = (keys: Buffer): void => {
-      // The terminal itself no longer turns it into a signal.
+      // In raw mode the terminal does not turn Ctrl-C into a signal.
       if (keys.includes(0x03)) process.kill(process.pid, 'SIGINT')
       else if (/[\r\n ]/.test(keys.toString())) this.emit('go on', 'terminal')
     }

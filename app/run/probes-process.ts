@@ -1,7 +1,7 @@
-// The probes' own process: `probes-process.ts CONTEXT.json`, from its line `ready` until its standard input ends.
+// The probe process: `probes-process.ts CONTEXT.json` prints `ready` and runs until its standard input closes.
 //
-//   main thread, at raised priority: the doors by TCP and HTTP
-//   its worker: everything that takes its time (slow-probes.ts)
+//   main thread, at raised priority: TCP and HTTP probes of the endpoints
+//   worker thread: all slow probes (slow-probes.ts)
 import { once } from 'node:events'
 import { setPriority } from 'node:os'
 import { join } from 'node:path'
@@ -13,10 +13,7 @@ import { watchCrowd } from '../../harness/probes/crowd.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
 
-/**
- * Closing a browser and some connections takes well under a second; what hangs then is left to the end of the process,
- * in ms.
- */
+/** Closing the browser and the connections takes under a second. After this time the process exits anyway. */
 const endLimitMs = 5000
 
 const contextPath = process.argv[2] ?? ''
@@ -24,16 +21,16 @@ const context = readRunContext(contextPath)
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 
-// Before the priority is raised: threads and browsers inherit it, and those must not push the cluster aside.
+// Start before raising the priority: threads and browsers inherit it, and must not starve a twin.
 const views = new Worker(join(import.meta.dirname, `slow-probes${codeEnding}`), { workerData: contextPath })
 const viewsEnded = once(views, 'exit')
 views.on('error', error => {
   throw error
 })
 views.on('exit', code => {
-  if (!stop.signal.aborted) throw new Error(`the views' thread ended by itself with ${code}`)
+  if (!stop.signal.aborted) throw new Error(`the thread of the slow probes exited unexpectedly with code ${code}`)
 })
-// The nodes of a real cluster have processors of their own, and consoles and pages are still asked from here.
+// Measure CPU contention even for a real cluster, because its consoles and pages are queried from this host.
 const crowd = watchCrowd(stop.signal)
 raisePriority()
 
@@ -47,7 +44,7 @@ const watching = watchFromHere({
 
 process.stdin.resume().once('end', () => void end())
 process.once('SIGTERM', () => void end())
-// Ctrl-C is for the harness: what happens while it heals has to be seen too.
+// Ignore Ctrl-C: the probes must keep recording while the harness heals.
 process.on('SIGINT', () => undefined)
 process.stdout.on('error', () => undefined)
 process.stdout.write('ready\n')
@@ -62,10 +59,10 @@ async function end(): Promise<void> {
   process.exit(0)
 }
 
-/** In vain where that is not allowed: then the slip tells what it costs. */
+/** Does nothing without the privilege. The probes then record how late they run. */
 function raisePriority(): void {
   try {
-    // Of the main thread only: on Linux each thread has a priority of its own.
+    // This affects only the main thread: on Linux each thread has its own priority.
     setPriority(process.pid, -10)
   } catch (error) {
     if (!['EACCES', 'EPERM'].includes((error as { info?: { code?: string } }).info?.code ?? '')) throw error

@@ -1,4 +1,4 @@
-// Starts the probes in a process of their own, and notices when that ends before it was asked to.
+// Starts the probes in their own process, and detects if it exits early.
 import { join } from 'node:path'
 import { codeEnding } from '../../harness/code-ending.ts'
 import type { Journal } from '../../harness/leases/journal.ts'
@@ -7,18 +7,18 @@ import { readRunContext } from '../../harness/run-context.ts'
 
 export interface ProbeProcess {
   readonly pid: number
-  /** Settles when it ends; `crash` says how if nobody had asked it to. A history without its probes proves nothing. */
+  /** Resolves when the process exits. `crash` is set if it was not asked to, which makes the history unreliable. */
   readonly ended: Promise<{ crash?: string }>
-  /** Everything seen so far is in the history when this settles. */
+  /** Resolves once all samples are in the history. */
   stop(): Promise<void>
 }
 
-/** Loading the code takes half a second; on an overloaded machine a few, in ms. */
+/** Loading the code takes half a second, or a few seconds on an overloaded machine. */
 const readyLimitMs = 20_000
-/** It ends within 5 s by itself; one that does not hangs, in ms. */
+/** The process exits within 5 s unless it is stuck. */
 const stopLimitMs = 10_000
 
-/** The promise settles when the first look at a door has begun. */
+/** Resolves once the first endpoint probe has started. */
 export async function startProbes({
   contextPath,
   journal,

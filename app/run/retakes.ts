@@ -1,5 +1,4 @@
-// What the harness's own host spoiled shows nothing, either way: it is taken again when the host keeps time. Nothing
-// else ever is.
+// Reruns scenarios that were inconclusive because the test host was overloaded, and never any others.
 import { textOf } from '../../harness/error-text.ts'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -17,33 +16,33 @@ export interface Take {
   runDir: string
 }
 
-/** A run and its retakes, in their order. */
+/** A run and its reruns, in order. */
 export type Takes = [Take, ...Take[]]
 
-/** A run with its retakes: of each scenario the take that counts. */
+/** A run with its reruns, holding for each scenario the attempt that counts. */
 export interface ConcludedRun extends RunResult {
-  /** by scenario, the folder of that take, relative to the first's; only where something was taken again */
+  /** by scenario, the folder of that attempt, relative to the first; present only if there was a rerun */
   takes?: Record<string, string>
 }
 
-/** Longest that a retake waits for the host; and no retake begins later than that after the first take began. */
+/** How long a rerun waits for the load to drop, and how long after the first attempt it may still start. */
 const calmWithin: Duration = '5min'
 const retakesWithin: Duration = '60min'
 
 export interface Retaking {
-  /** how often at most */
+  /** the maximum number of reruns */
   retakes: number
-  /** whether the cluster was left as a retake needs it */
+  /** whether the cluster was left in a state that allows a rerun */
   mayGoOn?(take: Take): boolean
   signal: AbortSignal
   say(text: string): void
-  /** waits for a calm host (default: hostCalm) */
+  /** waits for the host's load to drop (default: hostCalm) */
   calm?: typeof hostCalm
 }
 
 /**
- * Runs the scenarios, and then those that the host spoiled. One that failed, or that is unknown for any other reason,
- * stands as it is. A retake that cannot be made leaves what there is.
+ * Runs the scenarios, then reruns those that an overloaded host made inconclusive. All other verdicts stand. If a rerun
+ * cannot start, the earlier results are kept.
  */
 export async function withRetakes(
   scenarios: CatalogueEntry[],
@@ -54,43 +53,43 @@ export async function withRetakes(
   const takes: Takes = [await run(scenarios)]
   for (;;) {
     const last = takes.at(-1)
-    const spoiled = last?.result.scenarios.filter(mayBeRerun) ?? []
-    if (!last || spoiled.length === 0 || takes.length > retakes) return takes
-    const why = whyNot(last) ?? (await lateHost(spoiled))
+    const affected = last?.result.scenarios.filter(mayBeRerun) ?? []
+    if (!last || affected.length === 0 || takes.length > retakes) return takes
+    const why = whyNot(last) ?? (await lateHost(affected))
     if (why !== undefined) {
-      say(`not taken again: ${why}`)
+      say(`no rerun: ${why}`)
       return takes
     }
-    // What ends a run ends every one.
+    // A closing scenario, such as the one for --hand-back, is part of every attempt.
     const again = scenarios.filter(
-      ({ id, onlyWith }) => onlyWith !== undefined || spoiled.some(result => result.id === id),
+      ({ id, onlyWith }) => onlyWith !== undefined || affected.some(result => result.id === id),
     )
     try {
       takes.push(await run(again, takes))
     } catch (error) {
       if (!signal.aborted && !(error instanceof ExitError)) throw error
-      say(`the retake could not be made: ${textOf(error)}`)
+      say(`the rerun could not start: ${textOf(error)}`)
       return takes
     }
   }
 
   function whyNot(last: Take): string | undefined {
-    if (last.result.scenarios.some(({ verdict }) => verdict === 'unhealed')) return 'not everything is healed'
-    if (!mayGoOn(last)) return 'the cluster was not left as it was'
+    if (last.result.scenarios.some(({ verdict }) => verdict === 'unhealed')) return 'some faults are not healed'
+    if (!mayGoOn(last)) return 'the cluster is not in its original state'
     return performance.now() - began > milliseconds(retakesWithin)
-      ? `the first take began more than ${retakesWithin} ago`
+      ? `the first attempt started more than ${retakesWithin} ago`
       : undefined
   }
 
-  /** Of several scenarios each has had its own line. */
-  async function lateHost(spoiled: ScenarioResult[]): Promise<string | undefined> {
-    const [only] = scenarios.length === 1 ? spoiled : []
-    const what = only?.spoiled?.split(';')[0] ?? `the host spoiled ${spoiled.length} of ${scenarios.length} scenarios`
-    say(`? ${what}; taken again once it keeps time`)
+  /** Waits for the load to drop. With several scenarios it prints only a count, since each has had its own line. */
+  async function lateHost(affected: ScenarioResult[]): Promise<string | undefined> {
+    const [only] = scenarios.length === 1 ? affected : []
+    const what = only?.spoiled?.split(';')[0] ?? `the host was overloaded during ${affected.length} of ${scenarios.length} scenarios`
+    say(`? ${what}; rerunning once the load drops`)
     try {
       return (await whileWaiting(calm({ within: calmWithin, signal }), 'the load on this host to drop', say))
         ? undefined
-        : `the host did not keep time within ${calmWithin}`
+        : `the host was still overloaded after ${calmWithin}`
     } catch (error) {
       if (signal.aborted) return 'interrupted'
       throw error
@@ -98,7 +97,7 @@ export async function withRetakes(
   }
 }
 
-/** Scenarios that no run was made for: left out, they would let the others pass for the whole. */
+/** Records scenarios that never ran, so that the run cannot pass without them. */
 export function notRun(
   { result, runDir }: Take,
   scenarios: CatalogueEntry[],
@@ -108,7 +107,7 @@ export function notRun(
   return { runDir, result: withoutHistory(result, ended) }
 }
 
-/** How it all ended. */
+/** Combines the attempts into one result. */
 export function conclude(
   takes: Takes,
   askedByName: boolean,
@@ -121,8 +120,8 @@ export function conclude(
 }
 
 /**
- * Where a retake goes: into the first take's folder, so that whoever keeps or counts runs sees one. What is there already,
- * such as the retakes of a run that was merged, stays.
+ * Returns a new folder inside the first attempt's, so that tools that keep or count runs see one run. Existing folders,
+ * such as the reruns of a merged run, are kept.
  */
 export function retakeFolder([first, ...others]: [Pick<Take, 'runDir'>, ...unknown[]]): string {
   const numbered = (n: number): string => {
@@ -132,7 +131,7 @@ export function retakeFolder([first, ...others]: [Pick<Take, 'runDir'>, ...unkno
   return numbered(others.length + 1)
 }
 
-/** Kept beside the first take's own run.json, for reports over several runs and for coverage. */
+/** Saves the combined result next to the first attempt's run.json, for summaries and coverage. */
 export function writeConclusion(runDir: string, run: ConcludedRun): void {
   writeFileSync(join(runDir, 'conclusion.json'), `${JSON.stringify(run, null, 2)}\n`)
 }

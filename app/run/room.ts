@@ -1,28 +1,28 @@
-// How many twins can stand beside each other on this machine.
+// Decides how many twins can run in parallel on this machine.
 import { availableParallelism } from 'node:os'
 import { InvalidArgumentError } from 'commander'
 import { ExitError, exitCodes } from '../exit.ts'
 import type { TwinKind } from '../targets/twins.ts'
 
-/** `auto`: as many as the machine bears */
+/** `auto`: as many as CPU and memory allow */
 export type Lanes = number | 'auto'
 
-/** What else runs here needs memory, too. */
+/** Leaves some memory for everything else on the machine. */
 const shareForTwins = 0.8
 
 export function lanes(text: string): Lanes {
   if (text === 'auto') return text
-  if (!/^[1-9]\d?$/.test(text)) throw new InvalidArgumentError('a number from 1 to 99 is wanted, or auto')
+  if (!/^[1-9]\d?$/.test(text)) throw new InvalidArgumentError('Expected a number from 1 to 99, or "auto".')
   return Number(text)
 }
 
 interface Wanted {
   lanes: Lanes
   scenarios: number
-  /** the target's name, and its twin where it is one that is started here */
+  /** the target's name; `twin` is set if Haywire starts the cluster itself */
   target: string
   twin: Pick<TwinKind, 'uses'> | undefined
-  /** options that only a single cluster can do */
+  /** the given options that work only with a single cluster */
   forOne: string[]
 }
 
@@ -36,18 +36,18 @@ function thisMachine(): Machine {
 }
 
 /**
- * As many as were asked for, as far as there is memory: without it a run ends others. Too few processors make it slow, and
- * what that spoils is taken again, so they count only where no number was asked for. Throws ExitError 2 where one cluster
- * has to do.
+ * Returns the requested number, capped by free memory, because running out of memory kills other runs. CPUs count only
+ * for `auto`: too few just slow the runs down, and affected scenarios are rerun. Throws ExitError 2 if an option needs
+ * a single cluster.
  */
 export function lanesFor(
   { lanes, scenarios, target, twin, forOne }: Wanted,
   machine: Machine = thisMachine(),
 ): { lanes: number; told?: string } {
   if (lanes === 1) return { lanes }
-  if (!twin) return { lanes: 1, told: `${target} is one cluster: its scenarios run one after the other` }
+  if (!twin) return { lanes: 1, told: `${target} is a single cluster, so its scenarios run one at a time` }
   if (forOne.length > 0)
-    throw new ExitError(exitCodes.usage, `${forOne.join(', ')}: with one cluster only, so without --lanes`)
+    throw new ExitError(exitCodes.usage, `${forOne.join(', ')} cannot be used with --workers`)
   const { processors, memoryMiB } = twin.uses
   const byMemory = Math.max(1, Math.floor((machine.freeMiB * shareForTwins) / memoryMiB))
   const wanted = Math.min(
@@ -55,6 +55,6 @@ export function lanesFor(
     lanes === 'auto' ? Math.max(1, Math.floor(machine.processors / processors)) : lanes,
   )
   const count = Math.min(wanted, byMemory)
-  const said = count === 1 ? 'one lane' : `${count} lanes`
-  return { lanes: count, told: count < wanted ? `${said}: there is no memory for more` : said }
+  const said = count === 1 ? 'one worker' : `${count} workers`
+  return { lanes: count, told: count < wanted ? `${said}: not enough memory for more` : said }
 }

@@ -1,4 +1,4 @@
-// One run on a cluster of its own: a twin is started for it, and removed after it.
+// Performs one run on its own cluster: starts a twin for it, and removes the twin afterwards.
 import { randomInt } from 'node:crypto'
 import type { Screen } from '../../reports/screen.ts'
 import { nameOf, type CatalogueEntry } from '../catalogue/catalogue.ts'
@@ -20,9 +20,9 @@ interface OwnRun {
   /** checks whose first failure ends a scenario (default: none) */
   until?: string[]
   out: string
-  /** what the user calls the build that is tested */
+  /** the user's label for the build under test */
   build?: string
-  /** whether Allure's own HTML report is generated: some seconds of Java */
+  /** whether to generate the Allure HTML report, which takes a few seconds */
   allureReport?: boolean
   interrupts: Interrupts
   screen: Screen
@@ -31,8 +31,8 @@ interface OwnRun {
 }
 
 /**
- * Throws ExitError 3 when the twin does not form. It is removed in any case: `removed` settles when it is gone, and
- * nobody has to wait for that before the next one starts.
+ * Throws ExitError 3 if the twin does not form a cluster. The twin is always removed. `removed` resolves once it is
+ * gone, and the next run does not have to wait for that.
  */
 export async function runOn({
   target,
@@ -81,7 +81,7 @@ export async function runOn({
     () => up.down(),
     () => up.down(),
   )
-  // Whoever awaits it hears of it; until then it must not end the process.
+  // The caller gets the error when it awaits `removed`. Until then it must not be an unhandled rejection.
   removed.catch(() => undefined)
   try {
     const { result, allure } = await running

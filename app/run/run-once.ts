@@ -1,5 +1,4 @@
-// One run: its folder, its lock, its guardian, its probes, its scenarios, its reports; and nothing left behind, however
-// it ends.
+// Performs one run with its lock, guardian, probes, scenarios and reports, and cleans up however it ends.
 import { messageOf } from '../../harness/error-text.ts'
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
@@ -38,32 +37,32 @@ import { headOf, unfinished, type RunResult, type ScenarioResult } from '../scen
 export interface RunOptions {
   target: Target
   scenarios: CatalogueEntry[]
-  /** scenarios of the system that were not asked for, for the report */
+  /** the system's scenarios that were not selected, for the report */
   leftOut?: { id: string; why: string }[]
   askedByName: boolean
   /** anything that was not checked makes the run inconclusive */
   strict?: boolean
-  /** which part of all scenarios these are, where several machines share them */
+  /** the shard, such as 2/5, if several machines share the scenarios */
   shard?: string
   defects: Defect[]
   without: string[]
   /** checks whose first failure ends a scenario (default: none) */
   until?: string[]
   seed: number
-  /** what the user calls the build that is tested */
+  /** the user's label for the build under test */
   build?: string
   runDir: string
   /** the command that runs it again */
   again: string
-  /** whether Allure's own HTML report is generated; its results are written in any case */
+  /** whether to generate the Allure HTML report; the Allure results are always written */
   allureReport?: boolean
-  /** where people can follow it */
+  /** shows the progress */
   screen: Screen
-  /** a line for each scenario, and no more, also where there is only one */
+  /** print only one line per scenario, even for a single scenario */
   brief?: boolean
-  /** who goes on after its pauses; it makes none without */
+  /** continues the run after a pause; without a presenter the run does not pause */
   presenter?: Presenter
-  /** and what everybody in the room sees of it */
+  /** the live dashboard */
   board?: Board
   /** aborted by the first Ctrl-C: heal and stop */
   interrupted: AbortSignal
@@ -74,7 +73,8 @@ export interface RunOptions {
 export async function runOnce(options: RunOptions): Promise<{
   result: RunResult
   messages: string[]
-  /** why there is no Allure report, once that is known */ allure: Promise<string[]>
+  /** resolves with the reason if there is no Allure report */
+  allure: Promise<string[]>
 }> {
   const {
     target,
@@ -138,14 +138,14 @@ export async function runOnce(options: RunOptions): Promise<{
     if (!('ended' in message)) return
     live.ended(message.ended)
     left -= 1
-    // They end while the runner does.
+    // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
   })
   let answer: FromRunner
   try {
     answer = await runScenarios(runner, { presenter, interrupted, abandoned })
   } finally {
-    // It would heal what the user has just asked to leave.
+    // Otherwise the guardian would heal the faults that the user just chose to leave.
     if (abandoned.aborted) process.kill(guardian.pid, 'SIGKILL')
     await probes.stop()
     await live.stop()
@@ -155,18 +155,18 @@ export async function runOnce(options: RunOptions): Promise<{
   if (abandoned.aborted && unhealed.length > 0) {
     throw new ExitError(
       exitCodes.unhealed,
-      `interrupted twice: healing was stopped.\n${unhealed.join('\n')}\nTo undo all of it: haywire heal`,
+      `interrupted twice, so healing was stopped.\n${unhealed.join('\n')}\nRun \`haywire heal\` to undo all of it.`,
     )
   }
 
   const { crash } = await probes.ended
-  // What went wrong outside of any scenario may have kept one from seeing something.
+  // An error outside the scenarios may have hidden something from them.
   const blind = crash ?? (answer.errors.length > 0 ? answer.errors.join('\n') : undefined)
   const open = stillOpen(journal)
   const results = scenarios.map(scenario =>
     seenWhole(
       answer.results.find(({ id }) => id === scenario.id) ??
-        unfinished(scenario, answer.errors.join('\n') || 'the runner ended without a word about it'),
+        unfinished(scenario, answer.errors.join('\n') || 'the runner exited without a result for this scenario'),
       { blind, open },
     ),
   )
@@ -203,7 +203,7 @@ export async function runOnce(options: RunOptions): Promise<{
     const ending = gravestEnding(results.map(({ verdict }) => verdict))
     throw new ExitError(
       gravest([exitCodeOf[ending], exitCodes.inconclusive]),
-      `the run ended (${ending}), but its folder cannot be written, so it proves nothing: ${messageOf(cause)}\n${results.map(({ id, verdict, why }) => `  ${id}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`).join('\n')}\nMake room (or name another folder with --out) and run it again.`,
+      `the run ended (${ending}), but its results cannot be saved: ${messageOf(cause)}\n${results.map(({ id, verdict, why }) => `  ${id}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`).join('\n')}\nFree some disk space, or choose another folder with --out, and run it again.`,
       { cause },
     )
   }
@@ -215,19 +215,19 @@ function begun(begin: () => BegunRun): BegunRun {
   } catch (cause) {
     throw new ExitError(
       exitCodes.unfit,
-      `the run's folder cannot be written, so nothing was begun: ${messageOf(cause)}. Make room, or name another folder with --out.`,
+      `the run did not start because its folder cannot be written: ${messageOf(cause)}. Free some disk space, or choose another folder with --out.`,
       { cause },
     )
   }
 }
 
-/** What nobody has undone, with the way to do it by hand. */
+/** Lists what has not been undone, with instructions for undoing it by hand. */
 function stillOpen(journal: Journal): string[] {
   const state = journal.read()
   return [
     ...openLeases(state).map(inForce),
     ...state.made.map(
-      prefix => `  what the workload made is left\n    by hand: delete whatever has a name that begins with ${prefix}`,
+      prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`,
     ),
     ...(state.configuration?.phase === 'changed'
       ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]
@@ -236,12 +236,12 @@ function stillOpen(journal: Journal): string[] {
 }
 
 function inForce({ id, fault }: JournalLease): string {
-  return `  still in force on ${fault.node}: ${fault.title}\n    by hand: ${faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'}`
+  return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'}`
 }
 
 /**
- * Without its probes nobody has watched: what passed has not been seen to. What is left in force is no fault of the
- * host's, and neither is that.
+ * Applies run-wide problems to a scenario's result: active faults make it unhealed, and a crash of the probes makes a
+ * pass inconclusive. Neither is caused by an overloaded host, so neither allows a rerun.
  */
 function seenWhole(
   { spoiled, ...result }: ScenarioResult,
@@ -259,12 +259,11 @@ interface Runner {
   ended: Promise<FromRunner>
 }
 
-/** It loads its code at once, and begins when it is told to: the guardian and the probes stand first. */
+/** The runner loads its code at once, but waits for `begin` until the guardian and the probes are ready. */
 function startRunner(contextPath: string, runDir: string): Runner {
   const logPath = join(runDir, 'evidence', 'runner.log')
   const log = openSync(logPath, 'a')
-  // A process group of its own: Ctrl-C on the terminal reaches this command only, which then asks the runner to heal
-  // and stop.
+  // In its own process group, the runner does not get the terminal's Ctrl-C. This process asks it to heal and stop.
   const runner = spawn(process.execPath, [join(import.meta.dirname, `runner${codeEnding}`), contextPath], {
     cwd: projectRoot,
     detached: true,
@@ -280,14 +279,14 @@ function startRunner(contextPath: string, runDir: string): Runner {
       answer ?? {
         results: [],
         errors: [
-          `the runner ended with ${(killedBy as string | null) ?? `exit code ${String(code)}`}; its log: ${logPath}`,
+          `the runner exited with ${(killedBy as string | null) ?? `exit code ${String(code)}`}; its log: ${logPath}`,
         ],
       },
   )
   return { process: runner, ended }
 }
 
-/** Both or none. */
+/** Starts the guardian and the probes. If one fails to start, the other is stopped. */
 async function startWatchers(
   contextPath: string,
   journal: Journal,

@@ -1,5 +1,4 @@
-// The process that runs the scenarios as Vitest tests. The command starts it, may tell it to stop, and gets the
-// results.
+// The child process that runs the scenarios as Vitest tests and sends their results to the `haywire` command.
 import { startVitest, type TestCase } from 'vitest/node'
 import { codeEnding } from '../../harness/code-ending.ts'
 import type { GoneOn } from '../../harness/history.ts'
@@ -7,11 +6,11 @@ import { beginChannel, interruptChannel, paceChannel } from '../../harness/run-c
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'
 
-/** From the command to here: begin; heal and stop; somebody goes on after a pause. */
+/** Messages from the command: start; heal and stop; continue after a pause. */
 export type ToRunner = 'begin' | 'interrupt' | { goOn: GoneOn }
-/** From here to the command, as soon as a scenario has ended. */
+/** Sent to the command as soon as a scenario ends. */
 export type WhileRunning = { ended: ScenarioResult }
-/** From here to the command, in the end: how each scenario ended, and what went wrong outside of any. */
+/** Sent to the command at the end: each scenario's result, and any errors outside the scenarios. */
 export type FromRunner = { results: ScenarioResult[]; errors: string[] }
 
 declare module 'vitest' {
@@ -25,14 +24,14 @@ declare module 'vitest' {
 
 if (process.send) {
   const people = new BroadcastChannel(paceChannel)
-  // The command is our only reader: without it the guardian heals, and we must not go on injecting.
+  // If the command dies, the guardian starts healing, so no more faults may be injected.
   process.once('disconnect', () => process.exit(1))
   process.on('message', (message: ToRunner) => {
     if (message === 'begin') tell(beginChannel)
     else if (message === 'interrupt') tell(interruptChannel)
     else people.postMessage(message.goOn)
   })
-  // Vitest starts while the guardian and the probes do. The scenarios wait for the word.
+  // Vitest starts in parallel with the guardian and the probes. The scenarios wait for `begin`.
   void runScenarios(process.argv[2] ?? '')
 }
 
@@ -48,13 +47,13 @@ async function runScenarios(contextPath: string): Promise<void> {
     config: false,
     include: [`scenarios.test${codeEnding}`],
     watch: false,
-    // They would be written beside the code, which an installed package must not do.
+    // Caches would be written next to the code, which an installed package must not do.
     cache: false,
     fsModuleCache: false,
     pool: 'threads',
     maxWorkers: 1,
     isolate: false,
-    // Node itself loads TypeScript, quicker than Vite transforms it.
+    // Node loads TypeScript faster than Vite transforms it.
     experimental: { viteModuleRunner: false },
     testTimeout: 0,
     hookTimeout: 0,

@@ -1,25 +1,25 @@
-// Scenarios on several machines: each machine finds its own share, by the same rule, without asking the others.
+// Splits scenarios into shards deterministically, so that each machine finds its own without coordination.
 import { InvalidArgumentError } from 'commander'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { endingIn, runFolders } from './folder.ts'
 
 export interface Shard {
-  /** from 1 on */
+  /** starts at 1 */
   number: number
   of: number
 }
 
-/** `2/5` */
+/** Parses a shard such as `2/5`. */
 export function shard(text: string): Shard {
   const [, number, of] = /^\s*(\d{1,3})\s*\/\s*(\d{1,3})\s*$/.exec(text) ?? []
   const asked = { number: Number(number), of: Number(of) }
   if (!(asked.number >= 1 && asked.number <= asked.of))
-    throw new InvalidArgumentError('which of how many is wanted, such as 2/5')
+    throw new InvalidArgumentError('Expected a shard number and a total, such as 2/5.')
   return asked
 }
 
-/** By scenario, how long it took in the last of the runs in that folder that tell, in ms. */
+/** Returns each scenario's most recent duration in ms, from the runs in the folder. */
 export function earlierTimes(folder: string): Map<string, number> {
   return new Map(
     runFolders(folder)
@@ -30,8 +30,8 @@ export function earlierTimes(folder: string): Map<string, number> {
 }
 
 /**
- * That machine's share, in the order of all. The longest are dealt first, each to whoever has least to do; one that nobody
- * has timed counts as much as the middle one.
+ * Returns the shard's scenarios in their original order. The longest are assigned first, each to the shard with the
+ * least work. A scenario without a recorded duration counts as the median.
  */
 export function shareOf(
   scenarios: CatalogueEntry[],

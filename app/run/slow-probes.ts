@@ -1,5 +1,5 @@
-// The slow witnesses (consoles, databases, pages, the client), in a thread of their own: what they cost must not make the
-// doors' probes late.
+// Runs the slow probes (consoles, databases, pages, the client) in their own thread, so that they do not delay the
+// endpoint probes.
 import { parentPort, workerData } from 'node:worker_threads'
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import { watchFromClient } from '../../harness/probes/from-client.ts'

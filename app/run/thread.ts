@@ -1,5 +1,4 @@
-// What the runner's process tells the thread that runs the scenarios, which may not be listening yet: so it is said until
-// it is heard.
+// Signals the scenario thread from the runner, and repeats the signal until the thread is listening and confirms it.
 
 const everyMs = 50
 

@@ -1,5 +1,4 @@
-// All scenarios of a run, on as many twins as they need: one after the other, or on several beside each other. For whoever
-// reads it, that is one run.
+// Runs all scenarios on as many twins as they need, in sequence or in parallel, and presents them as one run.
 import { textOf } from '../../harness/error-text.ts'
 import { mayBeRerun } from '../../reports/verdict/conclusion.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
@@ -9,10 +8,10 @@ import { makeRunFolder } from './folder.ts'
 import { inLanes } from './in-parallel.ts'
 import { notRun, retakeFolder, withRetakes, type Retaking, type Take, type Takes } from './retakes.ts'
 
-/** Scenarios that one cluster is enough for. */
+/** Scenarios that can share one cluster. */
 export interface Part {
   target: OpenTarget
-  /** what its twin is to have, also for those of its scenarios that run elsewhere */
+  /** the features that its twin needs, including those for scenarios that another worker runs */
   wanted: string[]
   scenarios: CatalogueEntry[]
 }
@@ -22,20 +21,20 @@ export interface WholeRun extends Omit<Retaking, 'mayGoOn'> {
   out: string | undefined
   lanes: number
   mayGoOn(part: Part, done: Take): boolean
-  /** Runs its scenarios in that lane, in the folder that `begin` makes once the cluster stands. */
+  /** Runs the part on that worker. `begin` creates the run folder once the cluster is up. */
   take(part: Part, lane: number, begin: () => string): Promise<Take>
-  /** Removes the clusters of all lanes but the first: what is taken again has no neighbours. */
+  /** Removes the clusters of all workers but the first, so that reruns have the host to themselves. */
   clear(): Promise<void>
 }
 
-/** Throws ExitError 130 where it was interrupted before any cluster stood. */
+/** Throws ExitError 130 if it is interrupted before any cluster is up. */
 export async function takeAll(parts: [Part, ...Part[]], whole: WholeRun): Promise<Takes> {
   try {
     return await takeEach(parts, whole)
   } catch (error) {
     const { signal } = whole
     if (!signal.aborted || (error !== signal.reason && (error as Error).name !== 'AbortError')) throw error
-    throw new ExitError(exitCodes.interrupted, `${textOf(signal.reason)} before anything was done to a cluster`, {
+    throw new ExitError(exitCodes.interrupted, `${textOf(signal.reason)} before any cluster was touched`, {
       cause: error,
     })
   }
@@ -54,13 +53,13 @@ async function takeEach(parts: [Part, ...Part[]], whole: WholeRun): Promise<Take
   if (lanes === 1) return oneAfterTheOther(parts, [], begin, whole)
 
   const beside = await besideEachOther(parts, begin, whole)
-  const spoiled = new Set(beside.flatMap(({ result }) => result.scenarios.filter(isSpoiled).map(({ id }) => id)))
+  const affected = new Set(beside.flatMap(({ result }) => result.scenarios.filter(isSpoiled).map(({ id }) => id)))
   const alone = parts
-    .map(part => ({ ...part, scenarios: part.scenarios.filter(({ id }) => spoiled.has(id)) }))
+    .map(part => ({ ...part, scenarios: part.scenarios.filter(({ id }) => affected.has(id)) }))
     .filter(({ scenarios }) => scenarios.length > 0)
   if (alone.length === 0 || signal.aborted) return beside
   await whole.clear()
-  say(`taken again alone, as neighbours had spoiled it: ${[...spoiled].join(', ')}`)
+  say(`rerunning one at a time, because parallel load affected them: ${[...affected].join(', ')}`)
   return oneAfterTheOther(alone, beside, begin, whole)
 }
 
@@ -69,7 +68,7 @@ function isSpoiled(scenario: Take['result']['scenarios'][number]): boolean {
   return mayBeRerun(scenario) || (scenario.verdict === 'unfit' && !scenario.clusterInDoubt)
 }
 
-/** What keeps a later part from being run takes nothing from the others. */
+/** If a later part cannot run, the earlier results are kept. */
 async function oneAfterTheOther(
   parts: Part[],
   earlier: Take[],
@@ -93,12 +92,12 @@ async function oneAfterTheOther(
   return takes as Takes
 }
 
-/** An error of our own does, and what is not healed; anything else takes nothing from the other scenarios. */
+/** An internal error or an unhealed fault ends the run. Other errors affect only their own scenarios. */
 function endsAll(error: unknown, signal: AbortSignal): boolean {
   return error instanceof ExitError ? error.code === exitCodes.unhealed : !signal.aborted
 }
 
-/** Each lane takes the next piece when it is done with its last. The first to begin has the folder that holds the others. */
+/** Each worker takes the next piece when it is free. The first run's folder contains all the others. */
 async function besideEachOther(parts: Part[], begin: () => string, { lanes, signal, take }: WholeRun): Promise<Takes> {
   const stands = Promise.withResolvers<void>()
   let stood = false
@@ -127,7 +126,7 @@ async function besideEachOther(parts: Part[], begin: () => string, { lanes, sign
   await inLanes(jobs, { lanes, others: stands.promise, signal })
   if (!first) {
     signal.throwIfAborted()
-    throw new Error('no run was begun')
+    throw new Error('no run was started')
   }
   const base = first
   const verdict = signal.aborted ? 'interrupted' : 'unfit'
@@ -140,8 +139,8 @@ async function besideEachOther(parts: Part[], begin: () => string, { lanes, sign
 }
 
 /**
- * Long pieces first, which need few runs; short ones in the end, so that no lane works alone. Each is of one part, whose twin
- * its lane can keep for the next.
+ * Cuts the parts into pieces: large ones first to keep the number of runs low, and small ones last so that the workers
+ * finish together. A piece never spans parts, so a worker can reuse its twin.
  */
 export function piecesOf(parts: Part[], lanes: number): Part[] {
   let left = parts.flatMap(({ scenarios }) => scenarios).length

@@ -1,4 +1,4 @@
-// Reads details.yaml, in whatever way it was saved, and says in which line something is wrong.
+// Reads details.yaml in any encoding, and reports mistakes with their line numbers.
 import { detailsSchema, type Details } from '../../../reports/book/details.ts'
 import { detailsAliases } from '../../aliases.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -20,7 +20,7 @@ export function readDetails(path: string): Details {
   const asTyped = typed && detailsIn(typed)
   const read = asTyped && 'value' in asTyped ? asTyped : detailsIn(parseSource(bytes, path))
   if ('value' in read) return read.value
-  const hint = '`haywire book --example` prints one with comments.'
+  const hint = 'Run `haywire acceptance-report --example` for a commented example.'
   throw new ExitError(exitCodes.usage, `${path}:\n${read.mistakes}\n${hint}`)
 }
 
@@ -28,7 +28,7 @@ function detailsIn(source: Source): Read<Details> {
   return readAs(source, format, content => filledIn(content ?? {}))
 }
 
-/** A key with nothing behind it is one that is left out: its line stays empty in the book. */
+/** Treats a key without a value as omitted, so that its line stays blank in the report. */
 function filledIn(content: unknown): unknown {
   if (Array.isArray(content)) return content.map(filledIn)
   if (typeof content !== 'object' || content === null) return content

@@ -1,14 +1,17 @@
-// A book on paper: Chromium prints it twice, the second time with the pages that its contents have found.
+// Prints the acceptance report to PDF with Chromium, twice: the first pass finds the page numbers for the contents.
 import type { Page } from 'playwright-core'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 
 export interface Printed {
   pdf: Buffer
-  /** there are Chinese characters in it, and this machine has no font for them */
+  /** The text has Chinese characters, and this machine has no font for them. */
   lacksChinese: boolean
 }
 
-/** `page`: the book, with the page number of each anchor where they are known. Rejects with an AccessError without a browser. */
+/**
+ * `page` renders the report, with the anchors' page numbers once they are known. Rejects with an AccessError if there
+ * is no browser.
+ */
 export async function printed(
   page: (pages?: ReadonlyMap<string, number>) => string,
   anchors: string[],
@@ -16,7 +19,7 @@ export async function printed(
   const kept = new KeptBrowser()
   try {
     const browser = await kept.launched()
-    // Nothing that a node has printed can act in it, or reach out.
+    // Text from the nodes must not run scripts or reach the network.
     const context = await browser.newContext({ javaScriptEnabled: false, offline: true })
     const tab = await context.newPage()
     tab.setDefaultTimeout(120_000)
@@ -32,7 +35,7 @@ export async function printed(
   }
 }
 
-/** From the PDF's own list of link targets. Chromium writes it without compression. */
+/** Reads the page numbers from the PDF's list of link targets, which Chromium writes uncompressed. */
 export function pagesOf(pdf: Buffer, anchors: string[]): Map<string, number> {
   const text = pdf.toString('latin1')
   const objects = new Map([...text.matchAll(/^(\d+) 0 obj\n([^]*?)\nendobj/gm)].map(([, id, body]) => [id, body ?? '']))
@@ -51,7 +54,7 @@ export function pagesOf(pdf: Buffer, anchors: string[]): Map<string, number> {
   )
 }
 
-/** Two characters look the same only where both are the empty box of a missing one. */
+/** Two different characters look the same only if both are drawn as the missing-glyph box. */
 function hasChinese(page: Page): Promise<boolean> {
   return page.evaluate(() => {
     const drawn = (character: string): string => {

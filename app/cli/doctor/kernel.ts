@@ -1,4 +1,4 @@
-// What this host's kernel can do, by reading, or by a real attempt inside a network namespace that is thrown away.
+// Checks kernel features by reading the kernel's configuration, or by trying them in a temporary network namespace.
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { release } from 'node:os'
@@ -10,22 +10,22 @@ import type { Finding, Need } from './need.ts'
 
 const run = promisify(execFile)
 const attemptLimitMs = 5_000
-/** bit of CAP_NET_RAW in capability masks, of capability.h */
+/** The bit of CAP_NET_RAW in a capability mask, from capability.h. */
 const capNetRaw = 13n
 
-const otherKernel = { advice: "a kernel that has it; Debian's own has" }
+const otherKernel = { advice: "use a kernel with this feature, such as Debian's" }
 
-const asModule = 'as a module, which is loaded when it is first used'
+const asModule = 'available as a module, loaded on first use'
 
 export const kernelNeeds: Need[] = [
   {
     name: 'kernel: nftables',
     look: () => feature('NF_TABLES', 'nft', ['nft', 'add', 'table', 'inet', 'haywire_probe']),
   },
-  // What `isolate` puts at a network card.
+  // `isolate` attaches its rules to the network interfaces.
   {
     name: 'kernel: nftables at network cards',
-    without: 'no node can be cut off silently, and no server of a twin be frozen',
+    without: "Haywire cannot isolate a node silently, or freeze a twin's node",
     look: () =>
       feature('NETFILTER_EGRESS', 'nft', [
         'nft',
@@ -35,23 +35,23 @@ export const kernelNeeds: Need[] = [
   { name: 'kernel: raw sockets', look: rawSockets },
   {
     name: 'kernel: netem',
-    without: 'links are made slow and lossy by a program of ours on the node, which takes some of its processor',
+    without: 'a helper program on the node adds latency and packet loss instead, which uses some of its CPU',
     look: () => feature('NET_SCH_NETEM', 'tc', ['tc', 'qdisc', 'add', 'dev', 'lo', 'root', 'netem', 'delay', '1ms']),
   },
   {
     name: 'kernel: bonding',
-    without: 'no bond of two network cards can be broken',
+    without: 'Haywire cannot break a bond of two network interfaces',
     look: () => feature('BONDING', 'ip', ['ip', 'link', 'add', 'haywire0', 'type', 'bond']),
   },
   {
     name: 'kernel: loop devices',
-    without: 'no server of a twin has a disk of its own that fills up or turns read-only',
+    without: "Haywire cannot fill a twin's disk or make it read-only",
     look: loopDevices,
   },
-  { name: 'kernel: tun', without: 'no twin runs a virtual machine', look: tun },
+  { name: 'kernel: tun', without: 'twins cannot run a virtual machine', look: tun },
 ]
 
-/** Built in: it is tried. As a module: it is not, because trying would load it. Not known: it is tried. */
+/** Tries the feature, unless it is a module: trying it would load the module. */
 async function feature(option: string, program: string, command: string[]): Promise<Finding> {
   const configured = kernelOption(kernelConfiguration(), option)
   if (configured === 'm') return { state: 'found', what: asModule }
@@ -60,12 +60,12 @@ async function feature(option: string, program: string, command: string[]): Prom
   if (!findProgram(program) || !findProgram('unshare'))
     return configured === 'y'
       ? { state: 'found', what: 'built in' }
-      : { state: 'unknown', what: `it cannot be tried without the program ${program}` }
+      : { state: 'unknown', what: `cannot be tested without ${program}` }
   try {
     await inThrowAwayNamespace(command)
-    return { state: 'found', what: 'tried, and it works' }
+    return { state: 'found', what: 'tested, works' }
   } catch (error) {
-    return { state: 'missing', what: `tried, and the kernel says: ${said(error)}`, mend: otherKernel }
+    return { state: 'missing', what: `the test failed: ${said(error)}`, mend: otherKernel }
   }
 }
 
@@ -83,46 +83,46 @@ async function inThrowAwayNamespace(command: string[]): Promise<void> {
 
 async function rawSockets(): Promise<Finding> {
   const mask = /^CapBnd:\s*([0-9a-f]+)$/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]
-  if (mask === undefined) return { state: 'unknown', what: 'this system does not say' }
+  if (mask === undefined) return { state: 'unknown', what: 'the kernel does not report capabilities' }
   return (BigInt(`0x${mask}`) >> capNetRaw) & 1n
     ? { state: 'found', what: 'CAP_NET_RAW can be given to a container' }
     : {
         state: 'missing',
-        what: 'CAP_NET_RAW was taken from this machine',
-        mend: { advice: 'a machine (or a container around this one) with the capability NET_RAW' },
+        what: 'CAP_NET_RAW has been dropped on this machine',
+        mend: { advice: 'use a machine or outer container that has the NET_RAW capability' },
       }
 }
 
-/** Among the devices that the kernel has now, or may load. A container makes its own file for it. */
+/** The kernel only has to provide the device. A container creates its own device file. */
 async function tun(): Promise<Finding> {
-  if (/^\s*\d+ tun$/m.test(readIfThere('/proc/misc') ?? '')) return { state: 'found', what: 'it is there' }
+  if (/^\s*\d+ tun$/m.test(readIfThere('/proc/misc') ?? '')) return { state: 'found', what: 'available' }
   if (kernelOption(kernelConfiguration(), 'TUN') === 'm') return { state: 'found', what: asModule }
-  return { state: 'missing', what: `this kernel (${release()}) does not show it`, mend: otherKernel }
+  return { state: 'missing', what: `this kernel (${release()}) does not provide it`, mend: otherKernel }
 }
 
-/** What hands them out is asked for a free one; that it is there says that the kernel has them. */
+/** Asks for a free loop device, which also proves that the kernel supports them. */
 async function loopDevices(): Promise<Finding> {
   const configured = kernelOption(kernelConfiguration(), 'BLK_DEV_LOOP')
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')
     return { state: 'missing', what: `this kernel (${release()}) was built without them`, mend: otherKernel }
-  if (process.getuid?.() !== 0) return { state: 'unknown', what: 'only root can try' }
+  if (process.getuid?.() !== 0) return { state: 'unknown', what: 'only root can test this' }
   try {
     const { stdout } = await run('losetup', ['--find'], {
       timeout: attemptLimitMs,
       env: { ...process.env, PATH: searchPath() },
     })
-    return { state: 'found', what: `tried: ${stdout.trim()} is free` }
+    return { state: 'found', what: `tested: ${stdout.trim()} is free` }
   } catch (error) {
     return {
       state: 'missing',
-      what: `tried, and none is free: ${said(error)}`,
-      mend: { advice: 'a machine (or a container around this one) that may use /dev/loop-control and /dev/loop…' },
+      what: `no loop device is free: ${said(error)}`,
+      mend: { advice: 'use a machine or outer container with access to /dev/loop-control and /dev/loop*' },
     }
   }
 }
 
-/** `y`, `m`, `n`; undefined when the configuration is not to be had. */
+/** Returns undefined if the kernel's configuration cannot be read. */
 export function kernelOption(configuration: string, option: string): 'y' | 'm' | 'n' | undefined {
   if (configuration === '') return undefined
   const value = new RegExp(`^CONFIG_${option}=([ym])$`, 'm').exec(configuration)?.[1]

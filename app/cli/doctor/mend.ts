@@ -1,4 +1,4 @@
-// Mends what is missing: what is installed on the system is named on the screen first.
+// Fixes missing prerequisites, and names every package on the screen before installing it.
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { $, type ProcessOutput } from 'zx/core'
 import { saying } from '../../../harness/engine/progress.ts'
@@ -9,16 +9,16 @@ import type { Mend } from './need.ts'
 type Say = (line: string) => void
 
 const run = $({
-  // What apt-get says is read below, so it speaks English.
+  // The output of apt-get is parsed below, so it must be English.
   env: { ...process.env, PATH: searchPath(), LC_ALL: 'C' },
-  // For the password that sudo may ask.
+  // sudo may ask for a password.
   stdio: ['inherit', 'pipe', 'pipe'],
   nothrow: true,
   quiet: true,
 })
 const apt = [...(process.getuid?.() === 0 ? [] : ['sudo']), 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get']
 
-/** Does what `mend` says; false when only a person can. Throws when it was tried and failed. */
+/** Applies the fix. Returns false if it needs a person, and throws if it fails. */
 export async function apply(mend: Mend, say: Say): Promise<boolean> {
   if ('packages' in mend) {
     if (!findProgram('apt-get')) return false
@@ -39,19 +39,19 @@ async function installPackages(packages: string[], say: Say): Promise<void> {
   let fresh = false
   const update = async (): Promise<void> => {
     fresh = true
-    say('apt-get update: the lists of packages are missing or old')
-    const updated = await saying('apt-get updates its lists', say, () => run`${apt} update`)
+    say('apt-get update: the package lists are missing or out of date')
+    const updated = await saying('updating the package lists', say, () => run`${apt} update`)
     if (!updated.ok) throw new Error(`apt-get update failed:\n${endOf(updated)}`)
     planned = await plan()
   }
   if (!planned.ok) await update()
-  if (!planned.ok) throw new Error(`apt-get finds no way to install ${packages.join(' ')}:\n${endOf(planned)}`)
+  if (!planned.ok) throw new Error(`apt-get cannot install ${packages.join(' ')}:\n${endOf(planned)}`)
   say(`installing on this system: ${packages.join(' ')}`)
   const others = installedBy(planned.stdout).filter(name => !packages.includes(name))
-  if (others.length > 0) say(wrap(`  and what they need: ${others.join(' ')}`))
+  if (others.length > 0) say(wrap(`  and their dependencies: ${others.join(' ')}`))
   let done = await quietly(say, () => run`${apt} ${install}`)
   if (!done.ok && !fresh && /^(E: Failed to fetch|Err:)/m.test(done.stdall)) {
-    // The archive has newer ones than the lists say.
+    // The mirror has newer packages than the local lists.
     await update()
     done = await quietly(say, () => run`${apt} ${install}`)
   }
@@ -64,15 +64,14 @@ export function installedBy(simulated: string): string[] {
 }
 
 /**
- * Where systemd would start a packaged daemon at once, and with it change firewall and sysctls, it is told not to, as
- * Debian provides for (invoke-rc.d(8)).
+ * Keeps systemd from starting newly installed daemons, which could change the firewall and sysctls. See invoke-rc.d(8).
  */
 async function quietly<T>(say: Say, work: () => Promise<T>): Promise<T> {
   const policy = '/usr/sbin/policy-rc.d'
   const ours = process.getuid?.() === 0 && existsSync('/run/systemd/system') && !existsSync(policy)
   if (ours) writeFileSync(policy, '#!/bin/sh\nexit 101\n', { mode: 0o755 })
   try {
-    return await saying('apt-get installs', say, work)
+    return await saying('installing packages', say, work)
   } finally {
     if (ours) rmSync(policy, { force: true })
   }

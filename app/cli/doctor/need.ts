@@ -1,24 +1,24 @@
-// What Haywire needs of a machine: what was found, what is missing, and the one command that mends it.
+// A prerequisite of Haywire: how it is checked, and how the result and its fix are printed.
 
 export interface Need {
   name: string
-  /** what goes without it; absent where nothing does */
+  /** what does not work without it; absent if it is required */
   without?: string
   look(): Promise<Finding>
 }
 
 export type Finding =
   | { state: 'found'; what: string }
-  /** nothing speaks against it, but it could not be looked at */
+  /** it could not be checked */
   | { state: 'unknown'; what: string }
   | { state: 'missing'; what: string; mend: Mend }
 
 export type Mend =
-  /** of Debian and its descendants */
+  /** Debian packages to install */
   | { packages: string[] }
-  /** a verb of our own, with its arguments */
+  /** a `haywire` command and its arguments */
   | { verb: string[] }
-  /** something that only a person can do */
+  /** something that a person has to do */
   | { advice: string }
 
 export interface Examined extends Pick<Need, 'name' | 'without'> {
@@ -27,9 +27,9 @@ export interface Examined extends Pick<Need, 'name' | 'without'> {
 
 export interface Verdict {
   fit: boolean
-  /** names of the needs without which nothing runs */
+  /** names of the missing required prerequisites */
   missing: string[]
-  /** names of those that some things go without */
+  /** names of the missing optional prerequisites */
   lacking: string[]
 }
 
@@ -46,16 +46,16 @@ export function verdictOf(examined: Examined[]): Verdict {
   }
 }
 
-/** The command that mends it, as a person would type it; for advice, the advice. */
+/** Returns the command to type, or the advice. */
 export function mendCommand(mend: Mend, host: { root: boolean; apt: boolean }): string {
   if ('advice' in mend) return mend.advice
   if ('verb' in mend) return `npx haywire ${mend.verb.join(' ')}`
   return host.apt
     ? `${host.root ? '' : 'sudo '}apt-get install --no-install-recommends ${mend.packages.join(' ')}`
-    : `install, as your distribution calls them: ${mend.packages.join(', ')}`
+    : `install your distribution's equivalent of: ${mend.packages.join(', ')}`
 }
 
-/** One line each, the mending below it. */
+/** One line for the result; the fix goes below it. */
 export function describeExamined({ name, without, finding }: Examined, host: { root: boolean; apt: boolean }): string {
   const word = finding.state === 'missing' && without !== undefined ? 'absent' : finding.state
   const line = `${word.padEnd(8)} ${name}: ${finding.what}`
@@ -63,6 +63,6 @@ export function describeExamined({ name, without, finding }: Examined, host: { r
   return [
     line,
     ...(without === undefined ? [] : [`         without it: ${without}`]),
-    `         mend: ${mendCommand(finding.mend, host)}`,
+    `         fix: ${mendCommand(finding.mend, host)}`,
   ].join('\n')
 }

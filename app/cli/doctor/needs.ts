@@ -1,4 +1,4 @@
-// Every need of Haywire, in the order in which they are mended.
+// Haywire's prerequisites, in the order in which they are checked and fixed.
 import { existsSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -16,7 +16,7 @@ import { abandonedLabs } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
 import type { Finding, Need } from './need.ts'
 
-/** Images of three systems' nodes 2 GB, base 0.2 GB, kept nodes, the contents before, and a run's evidence. In GiB. */
+/** Node images of three systems (2 GB), the base image (0.2 GB), cached nodes, older builds and a run's evidence. */
 const diskGiB = 6
 
 export const needs: Need[] = [
@@ -25,20 +25,20 @@ export const needs: Need[] = [
   { name: 'base image', look: base },
   { name: 'openssl', look: async () => program('openssl', ['version'], ['openssl']) },
   { name: 'Chromium', look: chromium },
-  { name: 'Chinese font', without: 'pictures of Chinese pages show boxes in place of words', look: chineseFont },
+  { name: 'Chinese font', without: 'screenshots of Chinese pages show boxes instead of text', look: chineseFont },
   {
     name: 'Java',
-    without: 'no Allure report is made of the Allure results; every other report is',
+    without: 'the Allure HTML report is not generated; all other reports are',
     look: async () => program('java', ['-version'], ['default-jre-headless']),
   },
   {
     name: 'ipmitool',
-    without: 'machines are switched through their BMCs by Redfish alone, not by IPMI',
+    without: 'power control through a BMC works only with Redfish, not with IPMI',
     look: async () => program('ipmitool', ['-V'], ['ipmitool']),
   },
   {
     name: 'ssh',
-    without: 'no records are written to clusters in containers that a folder describes, as Redis and Patroni',
+    without: 'no test data is written to container clusters that a folder describes, such as Redis and Patroni',
     look: async () => program('ssh', ['-V'], ['openssh-client']),
   },
   ...kernelNeeds,
@@ -46,7 +46,7 @@ export const needs: Need[] = [
   { name: 'free subnets', look: subnets },
   {
     name: 'a clean start',
-    without: 'faults and leftovers of earlier runs may still be there, and their twins take memory and time',
+    without: 'faults of earlier runs may still be active, and their twins use memory and CPU',
     look: leftovers,
   },
 ]
@@ -58,45 +58,45 @@ async function node(): Promise<Finding> {
 async function engine(): Promise<Finding> {
   try {
     const found = await findEngine()
-    if (found) return { state: 'found', what: `it answers at ${found.socket}` }
+    if (found) return { state: 'found', what: `running at ${found.socket}` }
   } catch (error) {
-    if (error instanceof EngineUnfit) return { state: 'missing', what: error.message, mend: { advice: 'as it says' } }
+    if (error instanceof EngineUnfit) return { state: 'missing', what: error.message, mend: { advice: 'see the message above' } }
     throw error
   }
   if (process.platform !== 'linux')
     return {
       state: 'missing',
-      what: 'none answers, and twins need Linux containers on this very host',
-      mend: { advice: 'a Linux machine' },
+      what: 'none is running, and twins need Linux containers on this host',
+      mend: { advice: 'use a Linux machine' },
     }
   if (process.getuid?.() !== 0)
     return {
       state: 'missing',
-      what: 'none answers, and only root can start one of our own',
+      what: 'none is running, and only root can start a private one',
       mend: { advice: 'start Docker (members of the group docker may use it), or run this as root' },
     }
   if (!findProgram('dockerd'))
     return {
       state: 'missing',
-      what: 'none answers, and none is installed',
+      what: 'none is running or installed',
       mend: { packages: ['docker.io', 'iptables'] },
     }
-  return { state: 'found', what: `none runs; ${findProgram('dockerd')} is started as one of our own when it is needed` }
+  return { state: 'found', what: `none is running; Haywire starts a private ${findProgram('dockerd')} when needed` }
 }
 
 async function base(): Promise<Finding> {
   const source = await baseSource(await engineOrNone())
-  if (source === 'there') return { state: 'found', what: 'it is there' }
-  if (source === 'registry') return { state: 'found', what: 'a registry offers it' }
-  if (source === 'packages') return { state: 'found', what: 'mmdebstrap makes it when it is needed' }
+  if (source === 'there') return { state: 'found', what: 'available locally' }
+  if (source === 'registry') return { state: 'found', what: 'available from a registry' }
+  if (source === 'packages') return { state: 'found', what: 'mmdebstrap builds it when needed' }
   if (source === 'pull')
     return {
       state: 'unknown',
-      what: 'it is not here yet; this engine only tells by a pull whether a registry offers it',
+      what: 'not available locally; with this engine, only a pull shows whether a registry has it',
     }
   return {
     state: 'missing',
-    what: 'it is not here, no registry offers it, and mmdebstrap, which could make it, is not here',
+    what: 'not available locally or from a registry, and mmdebstrap, which could build it, is not installed',
     mend: { packages: ['mmdebstrap'] },
   }
 }
@@ -107,12 +107,12 @@ async function engineOrNone(): ReturnType<typeof findEngine> {
 
 async function chromium(): Promise<Finding> {
   const path = findBrowser()
-  // Without any font a page's text is boxes; the package only suggests them.
+  // Without a font, text is drawn as boxes. The Chromium package only suggests the fonts.
   return path
     ? { state: 'found', what: path }
     : {
         state: 'missing',
-        what: 'neither Chromium nor Chrome is here',
+        what: 'neither Chromium nor Chrome is installed',
         mend: { packages: ['chromium-headless-shell', 'fonts-dejavu-core', ...chineseFonts] },
       }
 }
@@ -121,7 +121,7 @@ const chineseFonts = ['fonts-wqy-microhei']
 
 async function chineseFont(): Promise<Finding> {
   const lister = findProgram('fc-list')
-  if (!lister) return { state: 'unknown', what: 'fontconfig is not here to say' }
+  if (!lister) return { state: 'unknown', what: 'cannot be checked without fontconfig' }
   const { stdout } = await $({ nothrow: true, quiet: true })`${lister} :lang=zh family`
   const [first = ''] = stdout.split('\n')
   return first === ''
@@ -143,17 +143,17 @@ async function disk(): Promise<Finding> {
   const where = (await (await engineOrNone())?.imageFolder()) ?? privateDir()
   const { bavail, bsize } = await statfs(nearest(where))
   const freeGiB = (bavail * bsize) / 2 ** 30
-  const what = `${freeGiB.toFixed(1)} GiB free where the engine keeps images (${where})`
+  const what = `${freeGiB.toFixed(1)} GiB free for container images (${where})`
   return freeGiB >= diskGiB
     ? { state: 'found', what }
     : {
         state: 'missing',
-        what: `${what}, ${diskGiB} are needed`,
-        mend: { advice: 'make room there, or set XDG_STATE_HOME to a folder on a larger disk' },
+        what: `${what}; ${diskGiB} GiB required`,
+        mend: { advice: 'free some space, or set XDG_STATE_HOME to a folder on a larger disk' },
       }
 }
 
-/** Of a path that is not there yet, or not to be seen by us, the nearest folder above that is. */
+/** Returns the path itself, or its nearest parent that exists and is visible. */
 function nearest(path: string): string {
   return existsSync(path) ? path : nearest(dirname(path))
 }
@@ -166,7 +166,7 @@ async function subnets(): Promise<Finding> {
     return {
       state: 'missing',
       what: (error as Error).message,
-      mend: { advice: 'remove container networks or routes that are not used any more' },
+      mend: { advice: 'remove unused container networks or routes' },
     }
   }
 }
@@ -176,10 +176,10 @@ async function leftovers(): Promise<Finding> {
     .filter(({ harness, guardian }) => !isAlive(harness) && !(guardian && isAlive(guardian)))
     .map(({ run }) => run)
   const labs = await abandonedLabs()
-  if (runs.length + labs.length === 0) return { state: 'found', what: 'earlier runs have left nothing' }
+  if (runs.length + labs.length === 0) return { state: 'found', what: 'no leftovers from earlier runs' }
   return {
     state: 'missing',
-    what: [...runs.map(run => `${run} was not healed`), ...labs.map(lab => `the twin ${lab} has no run any more`)].join(
+    what: [...runs.map(run => `${run} was not healed`), ...labs.map(lab => `the run of the twin ${lab} is gone`)].join(
       '; ',
     ),
     mend: { verb: ['heal'] },

@@ -1,4 +1,4 @@
-// `haywire fleet add`: what `haywire run` and `haywire explore` are told, for the next worker that is free.
+// `haywire fleet add`: queues `haywire run` and `haywire explore` commands for the next free worker.
 import { randomInt } from 'node:crypto'
 import { Command, type Option } from 'commander'
 import { count } from '../../../reports/say.ts'
@@ -22,7 +22,7 @@ const longestExplorationHours = longestSeconds / 3600 - 1
 
 export function addCommand(): Command {
   return new Command('add')
-    .description('add jobs to the queue: each scenario is one, for the next worker that is free')
+    .description('add jobs to the queue, one for each scenario')
     .addCommand(addRuns(), { isDefault: true })
     .addCommand(addExplorations())
 }
@@ -30,18 +30,18 @@ export function addCommand(): Command {
 function addRuns(): Command {
   const { command, told } = forQueue(runCommand(), [
     'target',
-    'demonstration',
+    'variant',
     'defect',
     'without',
-    'retake',
+    'rerun',
     'short',
     'yes',
     'seed',
     'build',
   ])
   return command
-    .description('run scenarios, each in a run of its own: the words are those of `haywire run`; this is the default')
-    .option('--seeds <n>', 'run each so many times, each time with another seed', wholeNumber, 1)
+    .description('queue scenarios, each as its own run; takes the arguments of `haywire run` (default)')
+    .option('--seeds <n>', 'run each scenario n times, with different seeds', wholeNumber, 1)
     .action(async (typed: string[], options: Choosing & Seeds & { yes?: string }) => {
       const { usual, all, defects } = await meantBy(typed, { ...options, queued: true })
       checkDefects(defects, usual.described)
@@ -61,8 +61,8 @@ function addRuns(): Command {
 function addExplorations(): Command {
   const { command, told } = forQueue(exploreCommand(), ['for', 'defect', 'seed', 'yes', 'build'])
   return command
-    .description('look for failures that nobody thought of: the words are those of `haywire explore`')
-    .option('--seeds <n>', 'so many explorations, each with another seed', wholeNumber, 1)
+    .description('queue random fault sequences; takes the arguments of `haywire explore`')
+    .option('--seeds <n>', 'number of jobs, each with a different seed', wholeNumber, 1)
     .action(async (asked: string, options: { for: number; defect: string[]; yes?: string } & Seeds) => {
       if (options.for > longestExplorationHours * 60)
         throw new ExitError(
@@ -80,8 +80,8 @@ function addExplorations(): Command {
 }
 
 /**
- * The same command with those options only that make sense where nobody looks on, and what was typed of them, but for the
- * cluster and the seed: these are the job's own.
+ * Reduces a command to the options that make sense unattended, and records them as they are typed. The target and the
+ * seed are not recorded, because each job gets its own.
  */
 function forQueue(command: Command, kept: string[]): { command: Command; told: string[] } {
   const options = command.options as Option[]
@@ -100,10 +100,10 @@ function seedsOf({ seed, seeds }: Seeds): number[] {
   return Array.from({ length: seeds }, (_, index) => first + index)
 }
 
-/** A lab's file is the worker's own; a twin is named as it was here. */
+/** A twin is named in the job. For a lab, each worker uses its own target file. */
 async function addAll(target: OpenTarget, jobs: Pick<Job, 'name' | 'words'>[], twin: string[]): Promise<void> {
   const { real } = target
-  // To the millisecond: of two batches with one name, the runs of one would replace those of the other.
+  // Include milliseconds: if two batches had the same name, one's runs would replace the other's.
   const batch = `${new Date().toISOString().replaceAll(/[-:.]/g, '')}-${target.described.name}`
   await withFleet({}, fleet =>
     fleet.add(
@@ -115,6 +115,6 @@ async function addAll(target: OpenTarget, jobs: Pick<Job, 'name' | 'words'>[], t
     ),
   )
   process.stdout.write(
-    `${count(jobs.length, 'job')} added as ${batch}. Its runs will lie in the folder of that name; haywire fleet status says how far it is.\n`,
+    `${count(jobs.length, 'job')} added as ${batch}. The runs go to a folder of that name. Follow them with \`haywire fleet status\`.\n`,
   )
 }

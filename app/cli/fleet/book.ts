@@ -1,4 +1,4 @@
-// `haywire fleet book` and `release`: a lab for a person, for a while.
+// `haywire fleet reserve` and `release`: keep a lab for one person for a while.
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import { time } from '../../../reports/fleet.ts'
@@ -9,17 +9,17 @@ import { person } from '../../fleet/shared-lab.ts'
 import { minutes } from '../options.ts'
 import { withFleet } from './open.ts'
 
-/** So often it is looked whether the run that is on a lab has ended, in ms. */
+/** How often to check whether the run on a lab has ended. */
 const lookEveryMs = 1000
 
 export function bookCommand(): Command {
-  return new Command('book')
-    .description('keep a lab for yourself: no job begins on it, and your own `haywire run` may')
-    .argument('<lab>', 'its name, as `status` shows it')
+  return new Command('reserve')
+    .description('reserve a lab: no job starts on it, but your own `haywire run` can')
+    .argument('<lab>', 'lab name, as shown by `fleet status`')
     .addOption(
-      new Option('--for <time>', 'how long, from when it is free: 30min, 8h').argParser(minutes).default(60, '1h'),
+      new Option('--for <time>', 'how long, counted from when the lab is free, such as 30min or 8h').argParser(minutes).default(60, '1h'),
     )
-    .option('--to <person>', 'hand your booking over, until the same time: login name of a colleague')
+    .option('--to <person>', 'transfer your reservation to this login name; its end time stays the same')
     .action(async (lab: string, { for: length, to }: { for: number; to?: string }) => {
       const who = person()
       await withFleet({}, async ({ database }) => {
@@ -27,10 +27,10 @@ export function bookCommand(): Command {
           if (!(await handOver(database, lab, who, to))) throw await notYours(database, lab, who)
         } else await bookWhenFree(database, lab, { person: who, minutes: length })
         const { bookedBy, bookedUntil, leftBy } = await stateOf(database, lab)
-        process.stdout.write(`${lab} is booked by ${bookedBy} until ${time(bookedUntil)}.\n`)
+        process.stdout.write(`${lab} is reserved by ${bookedBy} until ${time(bookedUntil)}.\n`)
         if (leftBy !== undefined)
           process.stdout.write(
-            `Some of what ${leftBy} did to it may still be in force. To undo that: haywire heal, with the lab's target file.\n`,
+            `Faults of ${leftBy} may still be active. To undo them, run \`haywire heal\` with the lab's target file.\n`,
           )
       })
     })
@@ -38,9 +38,9 @@ export function bookCommand(): Command {
 
 export function releaseCommand(): Command {
   return new Command('release')
-    .description('let jobs run on a lab again: one that you have booked, or that was not fit')
-    .argument('<lab>', 'its name, as `status` shows it')
-    .option('--of <person>', 'whose booking ends, where it is not yours')
+    .description('let jobs run on a lab again, after a reservation or after it was found unhealthy')
+    .argument('<lab>', 'lab name, as shown by `fleet status`')
+    .option('--of <person>', "end this person's reservation instead of your own")
     .action(async (lab: string, { of: who = person() }: { of?: string }) => {
       await withFleet({}, async ({ database }) => {
         if (!(await freeLab(database, lab, who))) throw await notYours(database, lab, who)
@@ -49,7 +49,7 @@ export function releaseCommand(): Command {
     })
 }
 
-/** Jobs that run end first; no other begins meanwhile. Who does not want to wait has booked nothing. */
+/** Waits for the running job, and lets no new one start. Ctrl-C cancels the reservation. */
 async function bookWhenFree(
   database: Database,
   lab: string,
@@ -60,14 +60,14 @@ async function bookWhenFree(
   for (let told = false; ; told = true) {
     if (enough.signal.aborted) {
       await freeLab(database, lab, booking.person)
-      throw new ExitError(exitCodes.interrupted, `${lab} is not booked`)
+      throw new ExitError(exitCodes.interrupted, `${lab} is not reserved`)
     }
     const booked = await bookLab(database, lab, booking)
     if (!booked) throw await notYours(database, lab, booking.person)
     if (booked.free) return
     const { doing, holder } = await stateOf(database, lab)
     if (!told)
-      process.stderr.write(`${lab} is yours after ${doing ?? 'what runs'}, by ${holder}; waiting for its end\n`)
+      process.stderr.write(`${lab} is in use by ${holder} (${doing ?? 'a run'}); waiting until it is free\n`)
     await pause(lookEveryMs, undefined, { signal: enough.signal }).catch(() => undefined)
   }
 }
@@ -77,18 +77,18 @@ async function notYours(database: Database, lab: string, who: string): Promise<E
   return new ExitError(
     exitCodes.unfit,
     bookedBy === undefined
-      ? `${lab} is not booked`
-      : `${lab} is booked by ${bookedBy}, not by ${who}, until ${time(bookedUntil)}`,
+      ? `${lab} is not reserved`
+      : `${lab} is reserved by ${bookedBy}, not by ${who}, until ${time(bookedUntil)}`,
   )
 }
 
-/** Throws ExitError 2 where there is no such lab. */
+/** Throws ExitError 2 if there is no such lab. */
 async function stateOf(database: Database, lab: string): Promise<LabState> {
   const labs = await labStates(database)
   const found = labs.find(({ name }) => name === lab)
   if (found) return found
   throw new ExitError(
     exitCodes.usage,
-    `no lab is called ${lab}; there are: ${labs.map(({ name }) => name).join(', ') || 'none'}. A lab is known once a worker takes jobs for it, or jobs were added.`,
+    `unknown lab ${lab}; known labs: ${labs.map(({ name }) => name).join(', ') || 'none'}. A lab is registered when a worker serves it or a job is added for it.`,
   )
 }

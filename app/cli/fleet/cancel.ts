@@ -1,4 +1,4 @@
-// `haywire fleet cancel`: jobs that were added by mistake.
+// `haywire fleet cancel`: removes a batch of jobs from the queue.
 import { Command } from 'commander'
 import { count } from '../../../reports/say.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -7,13 +7,13 @@ import { withFleet } from './open.ts'
 
 export function cancelCommand(): Command {
   return new Command('cancel')
-    .description('take jobs from the queue; those that run are interrupted, and healed')
-    .argument('<batch>', 'as `add` has named it, and `status` shows it')
+    .description('cancel a batch of jobs; running jobs are interrupted and their faults healed')
+    .argument('<batch>', 'batch name, as shown by `fleet add` and `fleet status`')
     .action(async (batch: string) => {
       const cancelled = await withFleet({}, async fleet => {
         const jobs = (await fleet.jobs()).filter(({ data }) => data.batch === batch)
         if (jobs.length === 0)
-          throw new ExitError(exitCodes.usage, `no jobs were added as ${batch}; haywire fleet status lists them`)
+          throw new ExitError(exitCodes.usage, `unknown batch ${batch}. Run \`haywire fleet status\` to list the batches.`)
         const open = jobs.filter(isOpen)
         await fleet.cancel(open)
         return open.length

@@ -1,4 +1,4 @@
-// The fleet's database for the time of one command; what is wrong with it is said as the environment's fault.
+// Opens the fleet's database for one command, and reports database errors as environment errors.
 import { databaseTrouble } from '../../fleet/database.ts'
 import { Fleet, type FleetOptions } from '../../fleet/jobs.ts'
 

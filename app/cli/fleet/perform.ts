@@ -1,4 +1,4 @@
-// A job is a `haywire` command of its own, so that whatever goes wrong in it does not take the worker along.
+// Runs each job as a separate `haywire` process, so that a crash in the job does not kill the worker.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, renameSync, rmdirSync } from 'node:fs'
@@ -13,14 +13,14 @@ import { holdFor } from '../../fleet/held.ts'
 import type { Performed, Taken } from '../../fleet/jobs.ts'
 import { endingIn, unused } from '../../run/folder.ts'
 
-/** Words before a command: the kernel ends it when the worker is killed, and the run's guardian heals then. */
+/** With this prefix the kernel kills the job if the worker is killed. The run's guardian then heals its faults. */
 const setpriv = findProgram('setpriv')
 const tied = setpriv === undefined ? [] : [setpriv, '--pdeathsig', 'KILL']
 const program = resolve(import.meta.dirname, `../main${codeEnding}`)
 
 /**
- * `files` are the worker's own target files, by lab. The run lies in `out/BATCH/NAME` once its result counts, and until then
- * beside that, where `haywire merge out/BATCH/*` does not see it. What an exploration found counts in any case.
+ * `files` maps lab names to the worker's target files. A run moves to `out/BATCH/NAME` once its result counts. Until
+ * then it is in a hidden folder that `haywire merge out/BATCH/*` does not see. Results of `explore` always count.
  */
 export async function perform(
   { job, attempt, hold }: Taken,
@@ -46,7 +46,7 @@ export async function perform(
   const log = openSync(logPath, 'a')
   const words = [...job.words, ...labWords(job.lab, job.words[0], files), '--out', own]
   const [command = '', ...rest] = [...tied, process.execPath, program, ...words]
-  // A group of its own: Ctrl-C reaches it through the worker, once.
+  // In its own process group, the job gets Ctrl-C only once, from the worker.
   const env = { ...process.env, ...(hold && holdFor(hold)) }
   const child = spawn(command, rest, { env, stdio: ['ignore', log, log], detached: true })
   closeSync(log)
@@ -55,7 +55,7 @@ export async function perform(
   for (const each of [signal, abandoned]) each.addEventListener('abort', interrupt, { once: true })
   const [code, killedBy] = (await once(child, 'exit')) as [number | null, string | null]
   for (const each of [signal, abandoned]) each.removeEventListener('abort', interrupt)
-  if (code === null) throw new Error(`its process was ended by ${killedBy}`)
+  if (code === null) throw new Error(`the job's process was killed by ${killedBy}`)
   const hasRun = existsSync(own)
   if (hasRun) renameSync(logPath, join(own, 'fleet.log'))
   const why = code === exitCodes.pass ? '' : whyIn(own, hasRun ? join(own, 'fleet.log') : logPath)
@@ -68,11 +68,11 @@ export async function perform(
     keep() {
       if (!existsSync(own)) return
       if (job.words[0] !== 'explore') {
-        // Of a worker that died in the moment between this and the database's word.
+        // A previous worker may have moved its run here and died before the database committed.
         if (existsSync(run)) renameSync(run, `${own}-before`)
         renameSync(own, run)
       }
-      // Others may lie there still.
+      // Other jobs may still use the folder.
       if (existsSync(hidden) && readdirSync(hidden).length === 0) rmdirSync(hidden)
     },
   }
@@ -84,7 +84,7 @@ function labWords(lab: string | undefined, verb: string | undefined, files: Read
   return [...(verb === 'run' ? ['--target', file] : [file]), '--yes', lab]
 }
 
-/** As the run has it of its scenario, else what was said last. */
+/** Returns the scenario's reason from the run, otherwise the last line of the log. */
 function whyIn(run: string, log: string): string {
   const why = hasResult(run) ? endingIn(run).scenarios.find(({ verdict }) => verdict !== 'pass')?.why : undefined
   const lines = (why ?? readFileSync(log, 'utf8')).split('\n').map(oneLine)

@@ -1,4 +1,4 @@
-// `haywire fleet status`: who has which lab, and how far the jobs are.
+// `haywire fleet status`: shows who is using each lab, and the progress of the jobs.
 import { renameSync, writeFileSync } from 'node:fs'
 import { Command } from 'commander'
 import { messageOf } from '../../../harness/error-text.ts'
@@ -9,26 +9,26 @@ import { withFleet } from './open.ts'
 
 export function statusCommand(): Command {
   return new Command('status')
-    .description('show who has which lab, and how far the jobs are')
-    .argument('[batch]', 'jobs that were added together (default: those that wait, run, or ended in the last 24 hours)')
-    .option('--json', 'machine-readable, on stdout')
-    .option('--html <file>', 'write it as a page; a browser that shows it reads the file again every 30 s')
+    .description('show who is using each lab, and the progress of the jobs')
+    .argument('[batch]', 'show only this batch (default: batches that are waiting, running, or ended in the last 24 hours)')
+    .option('--json', 'print the status as JSON')
+    .option('--html <file>', 'write the status as an HTML page that reloads itself every 30 s')
     .action(async (batch: string | undefined, { json, html }: { json?: boolean; html?: string }) => {
       const status = await withFleet({}, fleet => statusOf(fleet, batch))
       if (batch !== undefined && status.batches.length === 0)
-        throw new ExitError(exitCodes.usage, `no jobs were added as ${batch}`)
+        throw new ExitError(exitCodes.usage, `unknown batch ${batch}`)
       if (html !== undefined) write(html, fleetPage(status))
       if (json) process.stdout.write(`${JSON.stringify(status, null, 2)}\n`)
       else if (html === undefined) process.stdout.write(fleetText(status))
     })
 }
 
-/** Renamed into place, so that no browser reads half of it. */
+/** Writes atomically, so that a browser never reads half a page. */
 function write(file: string, page: string): void {
   try {
     writeFileSync(`${file}.new`, page)
     renameSync(`${file}.new`, file)
   } catch (cause) {
-    throw new ExitError(exitCodes.usage, `${file} cannot be written: ${messageOf(cause)}`, { cause })
+    throw new ExitError(exitCodes.usage, `cannot write ${file}: ${messageOf(cause)}`, { cause })
   }
 }

@@ -1,4 +1,4 @@
-// `haywire fleet work`: this machine takes jobs, one after the other, until it is told to stop.
+// `haywire fleet work`: runs jobs from the queue on this machine, one at a time, until it is stopped.
 import { hostname } from 'node:os'
 import { resolve } from 'node:path'
 import { Command } from 'commander'
@@ -15,13 +15,13 @@ const twins = 'twins'
 
 export function workCommand(): Command {
   return new Command('work')
-    .description('take jobs from the queue, one after the other, until Ctrl-C; for several at once, start several')
+    .description('run jobs from the queue, one at a time, until Ctrl-C; start several workers to run jobs in parallel')
     .argument(
       '[target...]',
-      `target files of the labs that this machine reaches, and \`${twins}\` where it starts twins`,
+      `target files of the labs that this machine can reach; add \`${twins}\` to also run jobs on twins`,
       [twins],
     )
-    .option('--out <dir>', 'where runs are kept, each under the name of its jobs (default: runs)')
+    .option('--out <dir>', 'output folder, with a subfolder for each batch (default: runs)')
     .action(async (targets: string[], { out = runsDir() }: { out?: string }) => {
       const say = (text: string): void => void process.stderr.write(`${text}\n`)
       const files = new Map(
@@ -31,18 +31,18 @@ export function workCommand(): Command {
       const interrupts = listenForInterrupts(say)
       const { interrupted: signal, abandoned } = interrupts
       try {
-        // Whatever a worker before this one has left on this machine.
+        // Heal anything that a previous worker left on this machine.
         const { left } = await healRuns(undefined, say)
-        for (const text of left) say(`LEFT: ${text}`)
+        for (const text of left) say(`NOT HEALED: ${text}`)
         await withFleet({ worker: `${hostname()}-${process.pid}` }, async fleet => {
-          say(`takes jobs for ${places.map(place => place ?? twins).join(', ')}`)
+          say(`waiting for jobs for ${places.map(place => place ?? twins).join(', ')}`)
           await work({
             fleet,
             places,
             signal,
             say,
             async perform(taken, until) {
-              say(`${taken.job.name} begins`)
+              say(`${taken.job.name} started`)
               const performed = await perform(taken, { files, out: resolve(out), signal: until, abandoned })
               say(`${taken.job.name}: exit code ${performed.exitCode}${performed.why ? `, ${performed.why}` : ''}`)
               return performed

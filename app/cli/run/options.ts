@@ -1,11 +1,11 @@
-// What `haywire run` is asked for.
+// The options of `haywire run`.
 import type { Lanes } from '../../run/room.ts'
 import type { Shard } from '../../run/shard.ts'
 import type { BoardPlace } from '../board.ts'
 
 export interface Options extends BoardPlace {
   target?: string
-  demonstration?: string
+  variant?: string
   defect: string[]
   without: string[]
   out?: string
@@ -27,8 +27,6 @@ export interface Options extends BoardPlace {
   json?: boolean
   board?: boolean
 }
-
-export const strictHelp = 'exit 4 if a check or scenario was left out, or an outage had no limit; for release gates'
 
 export function asksForBoard({ board, boardAddress }: Options): boolean {
   return board === true || boardAddress !== undefined

@@ -1,4 +1,4 @@
-// The runs that `haywire run` was asked for, one after the other, each on the same clusters as long as they are as before.
+// Performs the runs of one `haywire run` command in order, and reuses each cluster while it stays healthy.
 import { randomInt } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,26 +26,26 @@ import { asksForBoard, type Options } from './options.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
-  /** scenarios of the system that were not asked for */
+  /** the system's scenarios that were not selected */
   leftOut: RunResult['leftOut']
   askedByName: boolean
   defects: Defect[]
-  /** clusters beside each other */
+  /** number of clusters that run in parallel */
   lanes: number
   options: Options
   screen: Screen
   interrupts: Interrupts
 }
 
-/** One of the clusters that stand beside each other, and where it is said what happens there. */
+/** One of the parallel clusters, with the screen that shows its progress. */
 interface Lane {
   cluster: LaneCluster
   screen: Screen
 }
 
 /**
- * The runs, each with its retakes; `cutShort` where an interrupt kept some from being made; `trouble` where a twin could
- * not be removed.
+ * Returns the runs, each with its reruns. `cutShort` is true if an interrupt prevented some of them. `trouble` is the
+ * exit code for a twin that could not be removed.
  */
 export async function runRepeatedly(
   asked: Asked,
@@ -57,15 +57,15 @@ export async function runRepeatedly(
   using _keys = process.stdin.isTTY ? presenter?.listenAt(process.stdin) : undefined
   const board = asksForBoard(options)
     ? await openBoard(options, {
-        // As the first Ctrl-C does. A second one would stop the healing.
+        // Acts like the first Ctrl-C. A second one would stop the healing.
         stop: () => void (signal.aborted || process.emit('SIGINT', 'SIGINT')),
         ...(presenter && { goOn: () => void presenter.emit('go on', 'board') }),
       })
     : undefined
-  if (board) say(`board for who leads:  ${board.presenter}\nboard for everybody:  ${board.viewers}`)
+  if (board) say(`dashboard for the presenter:  ${board.presenter}\ndashboard for viewers:        ${board.viewers}`)
   const runs: ConcludedRun[] = []
   const told = new Set<string>()
-  // Each take would say again what this machine lacks.
+  // Print each message once, or every attempt would repeat what this machine lacks.
   const tell = (messages: string[]): void => {
     messages.filter(message => !told.has(message)).forEach(say)
     messages.forEach(message => told.add(message))
@@ -82,7 +82,7 @@ export async function runRepeatedly(
     cluster: new LaneCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
     screen,
   })
-  const numbered = (number: number): Lane => laneOn(openScreen(labelled(process.stderr, `lane ${number}`)))
+  const numbered = (number: number): Lane => laneOn(openScreen(labelled(process.stderr, `worker ${number}`)))
   const lanes: [Lane, ...Lane[]] = [
     several ? numbered(1) : laneOn(screen),
     ...Array.from({ length: asked.lanes - 1 }, (_, index) => numbered(index + 2)),
@@ -94,7 +94,7 @@ export async function runRepeatedly(
     const { target } = await cluster.for(part)
     const runDir = begin()
     if (options.repeat > 1) screen.say(`run ${runs.length + 1} of ${options.repeat}: ${runDir}`)
-    // Until it is known how it ended.
+    // Assume the worst until the result is known.
     cluster.inDoubt = true
     const { result, messages, allure } = await runOnce({
       target,
@@ -110,7 +110,7 @@ export async function runRepeatedly(
       runDir,
       again: againOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
       screen,
-      // Java would take its seconds from the neighbours.
+      // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
       ...(presenter ? { presenter } : {}),
       ...(board && { board }),
@@ -138,8 +138,7 @@ export async function runRepeatedly(
   }
 
   try {
-    // The next run would take the wrong server for the one that was active at first: one that was not handed back is
-    // the last.
+    // Stop if --hand-back failed: the next run would mistake the current primary for the original one.
     while (runs.length < options.repeat && !signal.aborted && (!last || handedBack(last, options))) {
       const out = folderOf(runs.length + 1, options)
       if (out !== undefined) requireEmpty(out)
@@ -148,7 +147,7 @@ export async function runRepeatedly(
       runs.push(concluded)
       if (takes.length > 1) {
         writeConclusion(takes[0].runDir, concluded)
-        // Java may still be reading the results that are written again now.
+        // Allure may still be reading the results that are about to be rewritten.
         await allureDone()
         await tellConclusion(takes[0].runDir, glossary())
       }
@@ -160,7 +159,7 @@ export async function runRepeatedly(
     const { up } = lanes[0].cluster
     if (!options.keep) await Promise.all(lanes.map(({ cluster }) => cluster.remove()))
     else if (up && !parts[0].target.real)
-      say(`the twin stays up: haywire lab status ${up.target.name}; remove it with haywire lab down ${up.target.name}`)
+      say(`The twin is still running. See \`haywire lab status ${up.target.name}\`; remove it with \`haywire lab down ${up.target.name}\`.`)
     for (const messages of await allureDone()) tell(messages)
   }
   if (options.repeat > 1) {
@@ -176,12 +175,12 @@ export async function runRepeatedly(
   }
 }
 
-/** Whether what was to be handed back was. */
+/** False if --hand-back was given and did not succeed. */
 function handedBack({ result }: Take, { handBack }: Options): boolean {
   return !handBack || result.scenarios.some(({ onlyWith, verdict }) => onlyWith !== undefined && verdict === 'pass')
 }
 
-/** The folder asked for; one for each where there are several. */
+/** The --out folder, with a subfolder for each run if there are several. */
 function folderOf(n: number, { out, repeat }: Options): string | undefined {
   return out === undefined || repeat === 1 ? out : join(out, `run-${String(n).padStart(String(repeat).length, '0')}`)
 }
