@@ -90,3 +90,23 @@ export const detailsAliases: FileAliases = {
 }
 
 // Commands and flags
+
+/** Old command → current command. */
+export const commandAliases: Readonly<Record<string, string>> = {
+  detect: 'test-checks',
+  explored: 'explore report',
+  book: 'acceptance-report',
+  show: 'dashboard',
+  'fleet book': 'fleet reserve',
+}
+
+/** Old flag → current flag, on every command that has the current one. */
+export const flagAliases: Readonly<Record<string, string>> = {
+  '--board': '--dashboard',
+  '--board-address': '--dashboard-address',
+  '--demonstration': '--variant',
+  '--lanes': '--workers',
+  '--retake': '--rerun',
+  '--over': '--summary',
+  '--seal': '--digest',
+}

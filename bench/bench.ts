@@ -35,7 +35,8 @@ export async function roles(bench: Bench): Promise<{ active: string; standby: st
 
 /** The twin's container engine, and its names for the nodes. */
 export function engineOf({ power }: Target): { engine: Containers; containers: Record<string, string> } {
-  if (power?.driver !== 'engine') throw new Error('the benchmark needs a twin whose power driver is the container engine')
+  if (power?.driver !== 'engine')
+    throw new Error('the benchmark needs a twin whose power driver is the container engine')
   const { socket, containers } = power as EngineSettings
   return { engine: dockerContainers(socket), containers }
 }

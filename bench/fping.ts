@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import { apply } from '../app/cli/doctor/mend.ts'
+import { apply } from '../app/cli/doctor/fix.ts'
 import { findProgram } from '../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../app/exit.ts'
 import { now, type RunClock } from '../harness/time/clock.ts'

@@ -76,7 +76,8 @@ async function hangSsh({ context }: Run, pick: Pick): Promise<string | undefined
     .execute(container, [
       'sh',
       '-c',
-      `pkill -STOP -x sshd && setsid sh -c 'sleep ${sshHangsMs / 1000}; pkill -CONT -x sshd' >/dev/null 2>&1 </dev/null &`,
+      `pkill -STOP -x sshd && setsid sh -c 'sleep ${sshHangsMs / 1000}; ` +
+        `pkill -CONT -x sshd' >/dev/null 2>&1 </dev/null &`,
     ])
     .catch(() => ({ code: 1 }))
   return code === 0 ? `stopped the SSH server of ${node}` : undefined

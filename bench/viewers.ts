@@ -1,5 +1,5 @@
 // Checks that ten viewers of the dashboard do not delay the probes.
-import { openBoard } from '../app/cli/board.ts'
+import { openDashboard } from '../app/cli/dashboard-server.ts'
 import type { Figure } from './figure.ts'
 import { lateness } from './lateness.ts'
 import type { Watched } from './watched.ts'
@@ -7,9 +7,9 @@ import type { Watched } from './watched.ts'
 const viewers = 10
 
 export async function watchedByMany(run: Watched, idle: Figure, during: () => Promise<unknown>): Promise<Figure> {
-  const board = await openBoard({ language: 'en' })
-  board.show({ runDir: run.runDir, clock: run.clock, secrets: [], lasts: true })
-  const [place = '', secret = ''] = board.viewers.split('#')
+  const dashboard = await openDashboard({ language: 'en' })
+  dashboard.show({ runDir: run.runDir, clock: run.clock, secrets: [], lasts: true })
+  const [place = '', secret = ''] = dashboard.viewers.split('#')
   const over = new AbortController()
   const following = Array.from({ length: viewers }, () => follow(`${place}run/changes`, secret, over.signal))
   try {
@@ -22,7 +22,7 @@ export async function watchedByMany(run: Watched, idle: Figure, during: () => Pr
   } finally {
     over.abort()
     await Promise.allSettled(following)
-    await board.close()
+    await dashboard.close()
   }
 }
 

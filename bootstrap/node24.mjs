@@ -6,7 +6,9 @@ import { fileURLToPath } from 'node:url'
 
 export const packageRoot = fileURLToPath(new URL('..', import.meta.url))
 
-export const lacksNode24 = `haywire: Node 24 or newer is required, but this is ${process.version}, and npm has no build for ${process.platform}-${process.arch}. Install Node 24.\n`
+export const lacksNode24 =
+  `haywire: Node 24 or newer is required, but this is ${process.version}, ` +
+  `and npm has no build for ${process.platform}-${process.arch}. Install Node 24.\n`
 
 /** Returns the path of Node 24, or undefined before `npm ci` and if npm has no build for this machine. */
 export function findNode24() {

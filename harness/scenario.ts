@@ -69,7 +69,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
    * node off, and look after accounts and licences
    */
   smoke?: true
-  /** a variation of another: a plain `detect` leaves it out */
+  /** a variation of another: a plain `test-checks` leaves it out */
   long?: true
   /** the next fault may come before the cluster has recovered from the last one */
   faultsMayOverlap?: true

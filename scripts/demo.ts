@@ -7,5 +7,5 @@ await script(async () => {
   if (unfit) return { code: unfit }
   const verdict = codeOf(await run('failover and failback', ['ssm/failover-and-failback']))
   const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report latest`)
-  return { code: verdict || book }
+  return { code: verdict || report }
 })

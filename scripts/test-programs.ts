@@ -1,6 +1,6 @@
 // The programs that tests need besides those of `haywire doctor`, and their installation.
-import { apply } from '../app/cli/doctor/mend.ts'
-import { mendCommand } from '../app/cli/doctor/need.ts'
+import { apply } from '../app/cli/doctor/fix.ts'
+import { fixCommand } from '../app/cli/doctor/need.ts'
 import { exitCodes } from '../app/exit.ts'
 import { findProgram } from '../harness/host/programs.ts'
 
@@ -38,7 +38,7 @@ export function missingPrograms(programs: string[]): string | undefined {
 async function install(say: (line: string) => void): Promise<number> {
   const packages = Object.entries(packageOf).flatMap(([program, name]) => (findProgram(program) ? [] : name))
   if (packages.length === 0 || (await apply({ packages }, say))) return exitCodes.pass
-  say(`Tests need programs that are missing here. ${mendCommand({ packages }, { root: true, apt: false })}`)
+  say(`Tests need programs that are missing here. ${fixCommand({ packages }, { root: true, apt: false })}`)
   return exitCodes.unfit
 }
 

@@ -40,8 +40,8 @@ test.each(files)('%s runs scripts of package.json and options that haywire has',
   const called = commands.flatMap(command => /npm run (\S+)/.exec(command)?.[1] ?? [])
   expect(called.filter(script => !(script in scripts))).toEqual([])
   const options = commands.flatMap(command => {
-    const [, verb = '', rest = ''] = /npx haywire (\S+)(.*)/.exec(command) ?? []
-    return [...rest.matchAll(/--[a-z-]+/g)].map(([option]) => [verb, option] as const)
+    const [, verb = '', rest = ''] = /npx haywire (explore report|\S+)(.*)/.exec(command) ?? []
+    return [...rest.matchAll(/--[a-z-]+/g)].map(([option]) => [verb.replace(' ', '/'), option] as const)
   })
   expect(
     options.filter(([verb, option]) => !readFileSync(`app/cli/${verb}.ts`, 'utf8').includes(`'${option}`)),
@@ -69,8 +69,8 @@ test.each(files)('%s takes actions that run on Node 24: runners have no older on
 test('a night that is late ends its run, not its job: a cancelled one keeps no results', () => {
   for (const { steps, 'timeout-minutes': job = 0 } of perSystem) {
     const limits = steps.flatMap(({ run = '', 'timeout-minutes': step = Infinity }) => {
-      const [, ends] = /timeout --signal=INT (\d+)m npx haywire (?:run|detect|explore) /.exec(run) ?? []
-      return /haywire (?:run|detect|explore) /.test(run) ? [{ ends: Number(ends), step }] : []
+      const [, ends] = /timeout --signal=INT (\d+)m npx haywire (?:run|test-checks|explore(?! report)) /.exec(run) ?? []
+      return /haywire (?:run|test-checks|explore(?! report)) /.test(run) ? [{ ends: Number(ends), step }] : []
     })
     expect(limits).not.toEqual([])
     // Healing takes some minutes, and so does setting up.
@@ -118,7 +118,7 @@ test('what is kept of each night is enough to compare the nights', () => {
       if (kept?.split('\n').some(pattern => matchesGlob(`runs/tonight/${name}`, pattern)))
         writeFileSync(join(nights, night, name), content)
   }
-  const { stdout, stderr } = spawnSync(process.execPath, [resolve('app/cli/main.ts'), 'report', '--over', nights], {
+  const { stdout, stderr } = spawnSync(process.execPath, [resolve('app/cli/main.ts'), 'report', '--summary', nights], {
     encoding: 'utf8',
   })
   expect(stderr).toBe('')

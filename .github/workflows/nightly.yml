@@ -33,21 +33,21 @@ jobs:
         id: scenarios
         # As by Ctrl-C: what has run until then is told.
         timeout-minutes: 170
-        run: timeout --signal=INT 160m npx haywire run --target ${{ matrix.system }}-twin --retake 4 --build "${GITHUB_SHA::7}" --out runs/tonight
+        run: timeout --signal=INT 160m npx haywire run --target ${{ matrix.system }}-twin --rerun 4 --build "${GITHUB_SHA::7}" --out runs/tonight
       - name: Upgrades
         id: upgrades
         if: ${{ !cancelled() }}
         timeout-minutes: 25
-        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --retake 2 --build "${GITHUB_SHA::7}" --out runs/upgrades
+        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --rerun 2 --build "${GITHUB_SHA::7}" --out runs/upgrades
       # The document shows the product twice, at other addresses and in another version: rows SSM-43 to SSM-45.
       - name: The second demonstration
         if: ${{ !cancelled() && matrix.system == 'ssm' }}
         timeout-minutes: 25
-        run: timeout --signal=INT 15m npx haywire run ssm/failover-and-failback --demonstration B --retake 2 --out runs/second-demonstration
+        run: timeout --signal=INT 15m npx haywire run ssm/failover-and-failback --variant B --rerun 2 --out runs/second-demonstration
       - name: A cluster that was built from its documents alone
         if: ${{ !cancelled() }}
         timeout-minutes: 45
-        run: sudo env "PATH=$PATH" npm run stand-ins -- ${{ matrix.system }}
+        run: sudo env "PATH=$PATH" npm run simulators -- ${{ matrix.system }}
       - name: The nights before
         if: ${{ !cancelled() }}
         env:
@@ -64,7 +64,7 @@ jobs:
           {
             echo '## The nights of ${{ matrix.system }} together'
             echo '```'
-            npx haywire report --over nights
+            npx haywire report --summary nights
             echo '```'
           } >> "$GITHUB_STEP_SUMMARY"
       # One night alone does not tell whether something takes longer; what breaks anew is told at once.
@@ -154,7 +154,7 @@ jobs:
         run: npm run setup -- ${{ matrix.system }}-twin
       - name: Every planted defect
         timeout-minutes: 170
-        run: timeout --signal=INT 160m npx haywire detect --system ${{ matrix.system }} --all --skip-clean --retake 4 --out runs/defects
+        run: timeout --signal=INT 160m npx haywire test-checks --system ${{ matrix.system }} --all --skip-clean --rerun 4 --out runs/defects
       - name: Keep what was detected
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
@@ -231,7 +231,7 @@ jobs:
       - name: What is new
         run: |
           code=0
-          npx haywire explored tonight --earlier nights --expected 6 > news.txt || code=$?
+          npx haywire explore report tonight --earlier nights --expected 6 > news.txt || code=$?
           {
             echo '## Failures that nobody thought of'
             echo '```'

@@ -2,8 +2,8 @@
 import { Command } from 'commander'
 import { findProgram } from '../../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { apply } from './doctor/mend.ts'
-import { describeExamined, examine, mendCommand, verdictOf, type Examined } from './doctor/need.ts'
+import { apply } from './doctor/fix.ts'
+import { describeExamined, examine, fixCommand, verdictOf, type Examined } from './doctor/need.ts'
 import { needs } from './doctor/needs.ts'
 
 export function doctorCommand(): Command {
@@ -22,10 +22,10 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
   for (const need of needs) {
     let examined = await examine(need)
     if (fix && examined.finding.state === 'missing' && need.without === undefined) {
-      const { mend } = examined.finding
+      const { finding } = examined
       print(describeExamined(examined, host))
       try {
-        if (await apply(mend, print)) examined = await examine(need)
+        if (await apply(finding.fix, print)) examined = await examine(need)
       } catch (error) {
         print(`         the fix failed: ${(error as Error).message}`)
       }
@@ -41,7 +41,8 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
   if (!verdict.fit)
     throw new ExitError(
       exitCodes.unfit,
-      `this machine is not ready; missing: ${verdict.missing.join(', ')}.${fix ? '' : ' Run: npx haywire doctor --fix'}`,
+      'this machine is not ready; missing: ' +
+        `${verdict.missing.join(', ')}.${fix ? '' : ' Run: npx haywire doctor --fix'}`,
     )
   print(verdict.lacking.length > 0 ? `ready; optional and missing: ${verdict.lacking.join(', ')}` : 'ready')
 }
@@ -56,6 +57,6 @@ function forMachines(
     what: finding.what,
     optional: without !== undefined,
     ...(without === undefined ? {} : { without }),
-    ...(finding.state === 'missing' ? { mend: mendCommand(finding.mend, host) } : {}),
+    ...(finding.state === 'missing' ? { mend: fixCommand(finding.fix, host) } : {}),
   }
 }

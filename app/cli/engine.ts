@@ -45,7 +45,9 @@ async function status({ json }: { json?: boolean }): Promise<void> {
     )
   else
     process.stdout.write(
-      engine ? `${sayWhich(engine.socket)}\n` : 'no container engine is running; Haywire starts a private one when needed\n',
+      engine
+        ? `${sayWhich(engine.socket)}\n`
+        : 'no container engine is running; Haywire starts a private one when needed\n',
     )
 }
 

@@ -14,7 +14,8 @@ import { holdLab } from '../run/hold-lab.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { twins } from '../targets/twins.ts'
-import { buildName, collect, minutes, wholeNumber } from './options.ts'
+import { buildName, collect, minutes, positiveInteger } from './options.ts'
+import { buildHelp, yesHelp } from './help.ts'
 
 interface Options {
   for: number
@@ -29,7 +30,10 @@ interface Options {
 export function exploreCommand(): Command {
   return new Command('explore')
     .summary('run random fault sequences and shrink each failure to a scenario')
-    .description('Run random, overlapping fault sequences and shrink each failure to a minimal scenario file. Untested combinations of faults are tried first.')
+    .description(
+      'Run random, overlapping fault sequences and shrink each failure to a minimal scenario file. ' +
+        'Untested combinations of faults are tried first.',
+    )
     .argument(
       '<target>',
       `${Object.values(twins)
@@ -42,7 +46,7 @@ export function exploreCommand(): Command {
         .default(60, '1h'),
     )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
-    .option('--seed <n>', 'random seed; the same seed gives the same sequences (default: random)', wholeNumber)
+    .option('--seed <n>', 'random seed; the same seed gives the same sequences (default: random)', positiveInteger)
     .option(
       '--out <dir>',
       'output folder; if it exists, resume from it (default: runs/explore-<target>, plus the defect names)',
@@ -54,7 +58,7 @@ export function exploreCommand(): Command {
 }
 
 async function run(asked: string, options: Options): Promise<void> {
-  const { target, defects } = meantBy(asked, options)
+  const { target, defects } = resolveArguments(asked, options)
   const out = resolve(
     options.out ?? join(runsDir(), ['explore', target.described.name, ...defects.map(({ name }) => name)].join('-')),
   )
@@ -97,7 +101,7 @@ async function run(asked: string, options: Options): Promise<void> {
 }
 
 /** Resolves the target and the defects. Throws ExitError 2 if they cannot be explored. */
-export function meantBy(
+export function resolveArguments(
   asked: string,
   { defect, yes }: Pick<Options, 'defect' | 'yes'>,
 ): { target: OpenTarget; defects: Defect[] } {
@@ -105,11 +109,16 @@ export function meantBy(
   const defects = defect.map(readDefect)
   checkDefects(defects, target.described)
   if (target.real && defects.length > 0)
-    throw new ExitError(exitCodes.usage, '--defect works only with twins. Haywire never plants a defect in a real cluster.')
+    throw new ExitError(
+      exitCodes.usage,
+      '--defect works only with twins. Haywire never plants a defect in a real cluster.',
+    )
   if (target.real && yes !== target.real.name)
     throw new ExitError(
       exitCodes.usage,
-      `${target.real.name} is a real cluster. Haywire will repeatedly power off its nodes and partition its network. Confirm with --yes ${target.real.name}.`,
+      `${target.real.name} is a real cluster. ` +
+        'Haywire will repeatedly power off its nodes and partition its network. ' +
+        `Confirm with --yes ${target.real.name}.`,
     )
   return { target, defects }
 }
@@ -129,7 +138,8 @@ function describe(record: Exploration, out: string): string {
       `       rerun: ${record.again(join(out, found.file))}`,
       ...(found.run === undefined ? [] : [`       report: ${join(out, found.run, 'report.html')}`]),
     ]),
-    `${count(tried.length, 'sequence')}, ${undecided} inconclusive; ${count(found.length, 'failure')} found. ${count(record.seen.size, 'fault pair')} tested. Seed ${seed}`,
+    `${count(tried.length, 'sequence')}, ${undecided} inconclusive; ${count(found.length, 'failure')} found. ` +
+      `${count(record.seen.size, 'fault pair')} tested. Seed ${seed}`,
     '',
   ].join('\n')
 }

@@ -25,7 +25,8 @@ export function healCommand(): Command {
     .description('undo the faults that crashed runs left behind')
     .argument(
       '[target]',
-      "heal only this target, by name or file (default: all); leftovers of Haywire's own container engine and browser are always cleaned up",
+      'heal only this target, by name or file (default: all); ' +
+        "leftovers of Haywire's own container engine and browser are always cleaned up",
     )
     .option('--json', 'print the result as JSON')
     .action(async (target: string | undefined, { json }: { json?: boolean }) => {
@@ -53,7 +54,8 @@ export function requireHealed({ left }: HealReport): void {
   if (left.length > 0)
     throw new ExitError(
       exitCodes.unhealed,
-      `healing is incomplete, ${left.length === 1 ? 'one thing is' : `${left.length} things are`} left:\n${left.map(text => `- ${text}`).join('\n')}`,
+      `healing is incomplete, ${left.length === 1 ? 'one thing is' : `${left.length} things are`} left:\n` +
+        `${left.map(text => `- ${text}`).join('\n')}`,
     )
 }
 
@@ -68,9 +70,7 @@ export async function healRuns(target: string | undefined, say: (line: string) =
     await openOwnEngine(say).catch((error: unknown) =>
       reports.push({
         healed: [],
-        left: [
-          `twins in the private container engine, which was killed and does not restart: ${messageOf(error)}`,
-        ],
+        left: [`twins in the private container engine, which was killed and does not restart: ${messageOf(error)}`],
       }),
     )
   for (const run of runs) reports.push(await healOne(run, say))
@@ -103,7 +103,8 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   const { run, harness, guardian, contextPath } = entry
   if (isAlive(harness)) {
     say(
-      `${run} is still running (process ${harness.pid}), so it was skipped. Stop it with kill -INT ${harness.pid}; it heals its faults before it exits.`,
+      `${run} is still running (process ${harness.pid}), so it was skipped. Stop it with kill -INT ${harness.pid}; ` +
+        'it heals its faults before it exits.',
     )
     return { healed: [], left: [] }
   }
@@ -118,7 +119,8 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
     return {
       healed: [],
       left: [
-        `${run}: its folder is gone (${contextPath}), so Haywire no longer knows its faults and has stopped tracking it. Check the nodes of ${entry.target} for nft tables and timers named haywire_…`,
+        `${run}: its folder is gone (${contextPath}), so Haywire no longer knows its faults and has stopped ` +
+          `tracking it. Check the nodes of ${entry.target} for nft tables and timers named haywire_…`,
       ],
     }
   }

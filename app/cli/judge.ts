@@ -15,7 +15,7 @@ import { verdictOf, type RunRecord, type RunVerdict } from '../../reports/verdic
 import { ExitError, exitCodes } from '../exit.ts'
 import { findRun } from '../run/folder.ts'
 import { glossary } from '../run/glossary.ts'
-import { strictHelp } from './run/options.ts'
+import { strictHelp } from './help.ts'
 import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
 import { judgeScenario, knownChecks, systemIn } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
@@ -34,7 +34,9 @@ export function judgeCommand(): Command {
     .option('--json', 'has no effect: the output is always JSON')
     .addHelpText(
       'after',
-      '\nPrints [{scenario, check, verdict, why, at}].\nExit codes: 0 pass, 1 a check failed, 2 history not found, 4 inconclusive (such as an unknown verdict or an incomplete history).',
+      '\nPrints [{scenario, check, verdict, why, at}].\nExit codes: ' +
+        '0 pass, 1 a check failed, 2 history not found, 4 inconclusive (such as an unknown verdict or an incomplete ' +
+        'history).',
     )
     .action((asked: string, { check: names, strict }: { check: string[]; strict?: boolean }) => {
       const path = historyOf(asked)
@@ -42,18 +44,20 @@ export function judgeCommand(): Command {
       const views = scenariosOf(record.history)
       const custom = [...new Set(views.flatMap(customChecksIn).map(({ name }) => name))]
       const known = [...knownChecks.map(({ name }) => name), ...custom]
-      const strangers = names.filter(name => !known.includes(name))
-      if (strangers.length > 0) {
+      const unknownNames = names.filter(name => !known.includes(name))
+      if (unknownNames.length > 0) {
         throw new ExitError(
           exitCodes.usage,
-          `unknown check ${strangers.map(name => JSON.stringify(name)).join(', ')}; available checks:\n${known.map(name => `  ${name}`).join('\n')}`,
+          `unknown check ${unknownNames.map(name => JSON.stringify(name)).join(', ')}; available checks:\n` +
+            `${known.map(name => `  ${name}`).join('\n')}`,
         )
       }
-      const stranger = views.map(systemIn).find(system => !Object.hasOwn(systems, system))
-      if (stranger !== undefined)
+      const unknownSystem = views.map(systemIn).find(system => !Object.hasOwn(systems, system))
+      if (unknownSystem !== undefined)
         throw new ExitError(
           exitCodes.usage,
-          `${path}: unknown system ${JSON.stringify(stranger)}. This version supports ${Object.keys(systems).join(', ')}.`,
+          `${path}: unknown system ${JSON.stringify(unknownSystem)}. ` +
+            `This version supports ${Object.keys(systems).join(', ')}.`,
         )
       const only = names.length > 0 ? names : undefined
       const rejudged = [

@@ -24,18 +24,12 @@ export function labCommand(): Command {
         .argument('<twin>', `${startable.join(', ')}, or your own cluster folder`)
         .option('--name <name>', "name of the lab (default: the twin's name)")
         .option('--defect <dir>', 'plant this defect first (repeatable)', collect, [])
-        .option(
-          '--variant <name>',
-          'variant of the twin: addresses, version, number of nodes (default: the first)',
-        )
+        .option('--variant <name>', 'variant of the twin: addresses, version, number of nodes (default: the first)')
         .option(
           '--as-appliance',
           'allow only administrator access, without a root login; write the target file with `haywire target new`',
         )
-        .option(
-          '--power <driver>',
-          "power driver to put in the target file (default: the twin's BMCs, if it has any)",
-        )
+        .option('--power <driver>', "power driver to put in the target file (default: the twin's BMCs, if it has any)")
         .option('--out <file>', 'where to write the target file (default: ./target-NAME.yaml)')
         .option('--json', 'print the result as JSON')
         .action(up),
@@ -178,9 +172,8 @@ async function status(name: string | undefined, { json }: { json?: boolean }): P
   }
   if (labs.length === 0) process.stdout.write('no lab is running\n')
   for (const lab of labs) {
+    const states = lab.containers.map(({ name, running }) => `${name} ${running ? 'running' : 'stopped'}`)
     const target = join(process.cwd(), `target-${lab.name}.yaml`)
-    process.stdout.write(
-      `${lab.name}: ${lab.containers.map(({ name, running }) => `${name} ${running ? 'running' : 'stopped'}`).join(', ')}${existsSync(target) ? `; ${target}` : ''}\n`,
-    )
+    process.stdout.write(`${lab.name}: ${states.join(', ')}${existsSync(target) ? `; ${target}` : ''}\n`)
   }
 }

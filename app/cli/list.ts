@@ -19,17 +19,9 @@ export function listCommand(): Command {
   return new Command('list')
     .description('list the scenarios, faults, checks and tolerances')
     .option('--json', 'print the list as JSON')
-    .option(
-      '--coverage',
-      'list each acceptance requirement with its result and evidence in a run',
-    )
+    .option('--coverage', 'list each acceptance requirement with its result and evidence in a run')
     .option('--system <name>', `${Object.keys(systems).join(', ')} (default: all)`)
-    .addOption(
-      new Option('--run <dir>', 'run folder for --coverage').default(
-        join(runsDir(), 'latest'),
-        'runs/latest',
-      ),
-    )
+    .addOption(new Option('--run <dir>', 'run folder for --coverage').default(join(runsDir(), 'latest'), 'runs/latest'))
     .action(async ({ json = false, coverage, run, system }: Asked) => {
       if (system !== undefined && !Object.hasOwn(systems, system))
         throw new ExitError(
@@ -87,10 +79,14 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
   }
   print('Scenarios')
   // A generic scenario has one entry per system, so remove the duplicates.
-  for (const { id, title, onlyWith, destroys, smoke } of new Map(scenarios.map(each => [each.id, each])).values())
-    print(
-      `  ${id}${onlyWith ? ` (with ${onlyWith})` : ''}${destroys ? ' (destructive: needs --destroy on a real cluster)' : ''}${smoke ? ' (included in --short)' : ''}\n      ${title}`,
-    )
+  for (const { id, title, onlyWith, destroys, smoke } of new Map(scenarios.map(each => [each.id, each])).values()) {
+    const notes = [
+      onlyWith && `with ${onlyWith}`,
+      destroys && 'destructive: needs --destroy on a real cluster',
+      smoke && 'included in --short',
+    ]
+    print(`  ${id}${notes.map(note => (note ? ` (${note})` : '')).join('')}\n      ${title}`)
+  }
   print('\nFaults')
   for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
   print('\nChecks')

@@ -2,7 +2,7 @@
 import { Command } from 'commander'
 import { endText } from '../../reports/end-text.ts'
 import { mergeRuns } from '../run/merge.ts'
-import { strictHelp } from './run/options.ts'
+import { strictHelp } from './help.ts'
 
 export function mergeCommand(): Command {
   return new Command('merge')

@@ -17,18 +17,18 @@ export function buildName(text: string): string {
 /** Throws ExitError 2 for an unknown check. */
 export function requireChecks(names: string[]): void {
   const known = knownChecks.map(({ name }) => name)
-  const strange = names.find(name => !known.includes(name))
-  if (strange !== undefined)
-    throw new ExitError(exitCodes.usage, `unknown check ${strange}; available checks: ${known.join(', ')}`)
+  const unknownName = names.find(name => !known.includes(name))
+  if (unknownName !== undefined)
+    throw new ExitError(exitCodes.usage, `unknown check ${unknownName}; available checks: ${known.join(', ')}`)
 }
 
 /** Parses an integer of 0 or more. */
-export function wholeNumberOrNone(text: string): number {
-  return text === '0' ? 0 : wholeNumber(text)
+export function nonNegativeInteger(text: string): number {
+  return text === '0' ? 0 : positiveInteger(text)
 }
 
 /** Parses an integer of 1 or more, with up to as many digits as Haywire's own random seeds. */
-export function wholeNumber(text: string): number {
+export function positiveInteger(text: string): number {
   if (!/^[1-9]\d{0,9}$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.')
   return Number(text)
 }

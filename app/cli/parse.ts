@@ -23,7 +23,8 @@ export function parseCommand(): Command {
     .option('--json', 'has no effect: the output is always JSON')
     .addHelpText(
       'after',
-      `\nSupported commands:\n${known()}\n\nThe input can be up to ${limitMb} MB.\nExit codes: 0 parsed, 1 not understood (the line and the reason go to stderr), 2 unknown system or command.`,
+      `\nSupported commands:\n${known()}\n\nThe input can be up to ${limitMb} MB.\nExit codes: ` +
+        '0 parsed, 1 not understood (the line and the reason go to stderr), 2 unknown system or command.',
     )
     .action(async (system: string, command: string, { encoding }: { encoding?: string }) => {
       const parse = parserOf(system, command)

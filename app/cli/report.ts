@@ -15,7 +15,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { asUsage, endingIn, findRun, runFolders } from '../run/folder.ts'
 import { runsDir } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
-import { strictHelp } from './run/options.ts'
+import { examples, strictHelp } from './help.ts'
 
 interface Options {
   compare?: boolean
@@ -31,19 +31,20 @@ export function reportCommand(): Command {
     .description("regenerate a run's HTML, JUnit and Allure reports, or compare runs")
     .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)')
     .argument('[other]', 'with --compare: the run of the second build')
-    .option('--compare', 'check whether the second build is worse than the first; takes two runs or two folders of runs')
-    .option('--gate', 'with --compare: exit 1 if the second build is worse, 4 if there is not enough data')
     .option(
-      '--summary',
-      'summarize all runs in a folder: verdicts, outage times and recovery times',
+      '--compare',
+      'check whether the second build is worse than the first; takes two runs or two folders of runs',
     )
+    .option('--gate', 'with --compare: exit 1 if the second build is worse, 4 if there is not enough data')
+    .option('--summary', 'summarize all runs in a folder: verdicts, outage times and recovery times')
     .option('--earlier <folder>', "folder of earlier runs; adds each scenario's trend to report.html")
     .option('--strict', `exit with the run's own exit code, and ${strictHelp}`)
     .option('--json', 'print the report paths, the comparison or the summary as JSON')
     .addHelpText('after', examples('report', 'report --compare runs/build-1 runs/build-2 --gate'))
     .addHelpText(
       'after',
-      `\nWith --compare, a failure or data loss that only the second build has makes it worse. A longer time does so only if the difference is statistically significant, which takes ${runsThatTell}.`,
+      '\nWith --compare, a failure or data loss that only the second build has makes it worse. ' +
+        `A longer time does so only if the difference is statistically significant, which takes ${runsThatTell}.`,
     )
     .action(
       (
@@ -55,7 +56,8 @@ export function reportCommand(): Command {
         if (gate && !compare) throw new ExitError(exitCodes.usage, '--gate needs --compare')
         if (earlier !== undefined && (compare || summary))
           throw new ExitError(exitCodes.usage, '--earlier works only with the report of a single run')
-        if (strict && (compare || summary)) throw new ExitError(exitCodes.usage, '--strict works only with the report of a single run')
+        if (strict && (compare || summary))
+          throw new ExitError(exitCodes.usage, '--strict works only with the report of a single run')
         if (compare) return compareBuilds(run, other, { json, gate })
         if (other !== undefined)
           throw new ExitError(
@@ -139,10 +141,8 @@ async function report(
   for (const file of redacted) process.stderr.write(`a secret was removed from ${file}\n`)
   process.stderr.write([headline(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'))
   if (strict) process.exitCode = written.run.exitCode
-  if (json)
-    process.stdout.write(
-      `${JSON.stringify({ html, junit, allureResults, allureReport: allure.generated ? allure.message : null }, null, 2)}\n`,
-    )
+  const allureReport = allure.generated ? allure.message : null
+  if (json) process.stdout.write(`${JSON.stringify({ html, junit, allureResults, allureReport }, null, 2)}\n`)
   else
     process.stdout.write(
       `report  ${html}\njunit   ${junit}\n${allure.generated ? `allure  ${allure.message}` : plain(allure.message)}\n`,

@@ -10,28 +10,33 @@ import { printPlan } from '../catalogue/plan.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
-import { lanes, lanesFor } from '../run/room.ts'
+import { workers, workersFor } from '../run/worker-count.ts'
 import { earlierTimes, shard, shareOf } from '../run/shard.ts'
-import type { Part } from '../run/whole-run.ts'
+import type { Part } from '../run/run-parts.ts'
 import { demonstrationFor, partsFor } from '../targets/demonstration.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
-import { withBoardOptions } from './board.ts'
-import { buildName, collect, requireChecks, wholeNumber, wholeNumberOrNone } from './options.ts'
-import { asksForBoard, strictHelp, type Options } from './run/options.ts'
+import { withDashboardOptions } from './dashboard-server.ts'
+import { buildName, collect, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
+import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
+import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
     .summary('run scenarios against a real cluster or a twin')
-    .description('Run scenarios against a real cluster, or against a twin (a simulated cluster that Haywire starts in containers).')
+    .description(
+      'Run scenarios against a real cluster, or against a twin (a simulated cluster that Haywire starts in ' +
+        'containers).',
+    )
     .argument(
       '[scenario...]',
       'scenario id (SYSTEM/NAME, see `haywire list`) or file; SYSTEM runs all scenarios of that system (default)',
     )
     .option(
       '--target <target>',
-      `cluster to test: a target file, a cluster folder, or one of ${startable.join(', ')} (default: the twin of the scenarios' system)`,
+      `cluster to test: a target file, a cluster folder, or one of ${startable.join(', ')} (default: ` +
+        `the twin of the scenarios' system)`,
     )
     .option(
       '--variant <name>',
@@ -40,15 +45,12 @@ export function runCommand(): Command {
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
-    .option('--repeat <n>', 'run n times and print a summary', wholeNumber, 1)
-    .option('--rerun <n>', rerunHelp, wholeNumberOrNone, 0)
+    .option('--repeat <n>', 'run n times and print a summary', positiveInteger, 1)
+    .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
     .option('--strict', strictHelp)
     .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
     .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
-    .option(
-      '--hand-back',
-      'at the end, fail back to the original primary; skips scenarios that destroy the cluster',
-    )
+    .option('--hand-back', 'at the end, fail back to the original primary; skips scenarios that destroy the cluster')
     .option('--destroy', 'on a real cluster, also run destructive scenarios that take the cluster apart')
     .option('--short', 'run only the smoke tests that `npm test` runs')
     .option(
@@ -60,20 +62,20 @@ export function runCommand(): Command {
     .option(
       '--workers <n>',
       'number of twins to run in parallel, or "auto" for as many as CPU and memory allow',
-      lanes,
+      workers,
       1,
     )
     .option('--plan', 'dry run: print every step, fault and undo command without changing anything')
     .option('--yes <name>', yesHelp)
-    .option('--seed <n>', 'number used in the names of test data (default: random)', wholeNumber)
+    .option('--seed <n>', 'number used in the names of test data (default: random)', positiveInteger)
     .option('--build <name>', buildHelp, buildName)
     .option('--json', 'print run.json on stdout and progress on stderr')
     .option('--dashboard', 'serve a live dashboard of the run')
-  return withBoardOptions(command).action(run)
+  return withDashboardOptions(command).action(run)
 }
 
 async function run(typed: string[], asked: Options): Promise<void> {
-  const { options, usual, names, defects, all } = await meantBy(typed, asked)
+  const { options, usual, names, defects, all } = await resolveArguments(typed, asked)
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
     throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
@@ -101,11 +103,8 @@ async function run(typed: string[], asked: Options): Promise<void> {
     return
   }
   requireYes(target, options)
-  if (options.pause && !process.stdin.isTTY && !asksForBoard(options))
-    throw new ExitError(
-      exitCodes.usage,
-      '--pause needs a terminal or --dashboard, so that you can continue the run',
-    )
+  if (options.pause && !process.stdin.isTTY && !wantsDashboard(options))
+    throw new ExitError(exitCodes.usage, '--pause needs a terminal or --dashboard, so that you can continue the run')
   const screen = openScreen(process.stderr)
   const interrupts = listenForInterrupts(screen.sayInterrupted)
   await using _held = await holdLab(target.real, {
@@ -118,7 +117,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
     leftOut: others,
     askedByName: names.length > 0,
     defects,
-    lanes: lanesOf(scenarios, target, options),
+    workers: workersOf(scenarios, target, options),
     options,
     screen,
     interrupts,
@@ -134,7 +133,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
 export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & Asked
 
 /** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
-export async function meantBy<T extends Choosing>(
+export async function resolveArguments<T extends Choosing>(
   typed: string[],
   asked: T,
 ): Promise<{
@@ -152,7 +151,8 @@ export async function meantBy<T extends Choosing>(
   if (defects.length > 0 && usual.real)
     throw new ExitError(
       exitCodes.usage,
-      `--defect works only with twins, and ${options.target} is a target file. Haywire never plants a defect in a real cluster.`,
+      `--defect works only with twins, and ${options.target} is a target file. ` +
+        'Haywire never plants a defect in a real cluster.',
     )
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
@@ -167,15 +167,17 @@ export function requireYes({ real }: OpenTarget, { yes }: Pick<Options, 'yes'>):
   if (real && yes !== real.name)
     throw new ExitError(
       exitCodes.usage,
-      `${real.name} is a real cluster. Haywire will power off its nodes, partition its network and stop its services. Confirm with --yes ${real.name}, or preview the run with --plan.`,
+      `${real.name} is a real cluster. ` +
+        'Haywire will power off its nodes, partition its network and stop its services. ' +
+        `Confirm with --yes ${real.name}, or preview the run with --plan.`,
     )
 }
 
 /** Throws ExitError 2 for options that do not work with parallel twins. */
-function lanesOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, options: Options): number {
+function workersOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, options: Options): number {
   const { keep, handBack, pause } = options
-  const { lanes, told } = lanesFor({
-    lanes: options.lanes,
+  const { workers, told } = workersFor({
+    workers: options.workers,
     scenarios: scenarios.length,
     target: name,
     twin: real ? undefined : findTwin(name),
@@ -183,11 +185,11 @@ function lanesOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, option
       ...(keep ? ['--keep'] : []),
       ...(handBack ? ['--hand-back'] : []),
       ...(pause ? ['--pause'] : []),
-      ...(asksForBoard(options) ? ['--dashboard'] : []),
+      ...(wantsDashboard(options) ? ['--dashboard'] : []),
     ],
   })
   if (told !== undefined) process.stderr.write(`${told}\n`)
-  return lanes
+  return workers
 }
 
 /** The default target: the twin of the named system or scenarios, otherwise that of the defects. */

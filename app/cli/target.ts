@@ -2,6 +2,7 @@
 import { Command } from 'commander'
 import { checkCommand } from './target/check.ts'
 import { newCommand } from './target/new.ts'
+import { examples } from './help.ts'
 
 export function targetCommand(): Command {
   return new Command('target')

@@ -30,16 +30,16 @@ export function verifyCommand(): Command {
       '\nExit codes: 0 unchanged, 1 changed, 2 report not found, 4 report unchanged but its evidence is missing.',
     )
     .action(async (book: string, options: Options) => {
-      const found = await look(book, options)
+      const found = await verify(book, options)
       process.stdout.write(
-        options.json ? `${JSON.stringify(found, null, 2)}\n` : `${told(found, options).join('\n')}\n`,
+        options.json ? `${JSON.stringify(found, null, 2)}\n` : `${describe(found, options).join('\n')}\n`,
       )
       if (found.problems.length > 0) throw new ExitError(exitCodes.failed, '')
       if (found.notLookedAt.length > 0) throw new ExitError(exitCodes.inconclusive, '')
     })
 }
 
-async function look(book: string, { runs, digest, publicKey }: Options): Promise<Verified> {
+async function verify(book: string, { runs, digest, publicKey }: Options): Promise<Verified> {
   const stat = statSync(book, { throwIfNoEntry: false })
   if (stat === undefined) throw new ExitError(exitCodes.usage, `${book} does not exist`)
   const folder = stat.isDirectory() ? resolve(book) : dirname(resolve(book))
@@ -74,7 +74,7 @@ function keyIn(path: string): KeyObject {
 
 const shownProblems = 40
 
-function told(found: Verified, { digest }: Options): string[] {
+function describe(found: Verified, { digest }: Options): string[] {
   const { document, problems, notLookedAt, laterRemarks, files, signedBy, keyKnown, notCovered } = found
   const more = problems.length - shownProblems
   return [
@@ -87,8 +87,7 @@ function told(found: Verified, { digest }: Options): string[] {
     ...(more > 0 ? [`  and ${more} more; use --json to see all`] : []),
     ...notLookedAt.map(run => `  run ${oneLine(run)} not found: give its parent folder with --runs`),
     ...laterRemarks.map(
-      ({ path, remarks }) =>
-        `  ${oneLine(path)} has ${count(remarks, 'remark')} added after the report was written`,
+      ({ path, remarks }) => `  ${oneLine(path)} has ${count(remarks, 'remark')} added after the report was written`,
     ),
     ...notCovered.map(what => `NOT COVERED  ${oneLine(what)}`),
     `digest   ${grouped(found.seal)}`,
@@ -97,8 +96,10 @@ function told(found: Verified, { digest }: Options): string[] {
       ? []
       : [
           signedBy === null
-            ? 'Anyone can regenerate an unsigned report and its digest. Compare the digest with the signature page, or pass it with --digest.'
-            : "This key comes from the report itself. Compare it with the signer's key, or pass that with --public-key.",
+            ? 'Anyone can regenerate an unsigned report and its digest. ' +
+              'Compare the digest with the signature page, or pass it with --digest.'
+            : 'This key comes from the report itself. ' +
+              "Compare it with the signer's key, or pass that with --public-key.",
         ]),
   ]
 }

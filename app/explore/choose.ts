@@ -47,8 +47,8 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
     .filter(({ length }) => length > 0)
   // A known failure hides a new one of the same check, but its faults may break other checks. So every second sequence
   // avoids the known failures.
-  const unspoiled = sampled.filter(sequence => !found.some(known => contains(sequence, known.sequence)))
-  return newest(tried.length % 2 === 0 && unspoiled.length > 0 ? unspoiled : sampled, record.seen)
+  const withoutKnown = sampled.filter(sequence => !found.some(known => contains(sequence, known.sequence)))
+  return newest(tried.length % 2 === 0 && withoutKnown.length > 0 ? withoutKnown : sampled, record.seen)
 }
 
 /** If a sequence did not pass, its faults get one more try, except those already found to cause a failure. */

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { textOf } from '../../harness/error-text.ts'
 import { decoded } from '../../harness/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { againCommand } from '../run/again.ts'
+import { rerunCommand } from '../run/rerun-command.ts'
 import type { ScenarioVerdict } from '../scenario/result.ts'
 import { contains, encounters, say, sequenceSchema, type Sequence } from './sequence.ts'
 
@@ -83,7 +83,7 @@ export class Exploration {
   /** Returns the command that runs the file on the same cluster, if the record names one. */
   again(file: string): string {
     const { target, planted } = this.#kept
-    return againCommand([file], { target: target?.name, yes: target?.yes, defect: planted ?? [] })
+    return rerunCommand([file], { target: target?.name, yes: target?.yes, defect: planted ?? [] })
   }
 
   /** How often each pair of faults was tested in a conclusive run. */

@@ -23,7 +23,7 @@ import { Exploration, isKnown } from './exploration.ts'
 import { earliestFirst, failuresOf, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
 import { say, sequences, type Sequence } from './sequence.ts'
-import { shorten } from './shorten.ts'
+import { shrink } from './shrink.ts'
 
 interface ExploreOptions {
   target: OpenTarget
@@ -48,7 +48,10 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
     : described
   const possible = kindsFor(found)
   if (possible.length === 0)
-    throw new ExitError(exitCodes.usage, `${described.name} supports none of the faults. Run \`haywire target check\` to see why.`)
+    throw new ExitError(
+      exitCodes.usage,
+      `${described.name} supports none of the faults. Run \`haywire target check\` to see why.`,
+    )
   mkdirSync(out, { recursive: true })
   const record = new Exploration(out, seed)
   record.begin({
@@ -89,20 +92,18 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     const { failures, ...tried } = played
     record.add({ sequence, ...tried, failed: checksOf(failures) })
     if (failures.length === 0)
-      screen.say(
-        played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`,
-      )
+      screen.say(played.verdict === 'pass' ? 'passed' : `inconclusive: ${oneLine(played.why.split('\n')[0] ?? '')}`)
     // If a real cluster was left broken, keep the sequence as it is: shrinking would inject more faults.
-    const shortening = isOffLimits(target, played) ? { ...exploring, untilMs: 0 } : exploring
+    const shrinking = isOffLimits(target, played) ? { ...exploring, untilMs: 0 } : exploring
     // A known failure must not hide another one in the same run.
     for (const failure of failures)
       while (!isKnown(sequence, failure.check, record.kept.found))
-        await shortenToScenario(shortening, { name, sequence, failure, played })
+        await shrinkToScenario(shrinking, { name, sequence, failure, played })
     requireWhole(target, played)
   }
 }
 
-async function shortenToScenario(
+async function shrinkToScenario(
   { target, out, untilMs, interrupts, screen, record, all, player }: Exploring,
   { name, sequence, failure, played }: { name: string; sequence: Sequence; failure: Failed; played: Played },
 ): Promise<void> {
@@ -116,7 +117,7 @@ async function shortenToScenario(
   const { mayLose } = target.described
   let last = played
   screen.say(`${checksOf(together).join(' and ')} failed: shrinking the sequence`)
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence,
     begun,
     all,

@@ -112,7 +112,8 @@ export function encounters(sequence: Sequence): string[] {
       .filter(({ ends }) => begins - ends < forgottenAfterS)
       .map(earlier => {
         const sinceS = begins - earlier.ends
-        return `${nameOf(move)} ${sinceS <= 0 ? 'during' : sinceS <= undecidedS ? 'soon after' : 'after'} ${nameOf(earlier.move)}`
+        const when = sinceS <= 0 ? 'during' : sinceS <= undecidedS ? 'soon after' : 'after'
+        return `${nameOf(move)} ${when} ${nameOf(earlier.move)}`
       }),
   )
   return [...new Set(met)]

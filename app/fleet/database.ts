@@ -29,7 +29,8 @@ export function openDatabase(url = fleetUrl(), { connections = 4 }: { connection
   if (url === undefined)
     throw new ExitError(
       exitCodes.usage,
-      `${urlVariable} is not set. Set it to the URL of the fleet's database, such as postgresql://haywire:PASSWORD@db.example.com/haywire`,
+      `${urlVariable} is not set. Set it to the URL of the fleet's database, such as ` +
+        'postgresql://haywire:PASSWORD@db.example.com/haywire',
     )
   if (hasSeveralHosts(url))
     throw new ExitError(

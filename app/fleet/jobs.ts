@@ -56,7 +56,7 @@ export interface FleetOptions {
   /** this worker's name; absent for commands that only add or list jobs */
   worker?: string
   /** how often to check for dead workers */
-  lookEverySeconds?: number
+  pollEverySeconds?: number
 }
 
 export class Fleet implements AsyncDisposable {
@@ -74,7 +74,7 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Creates the tables if they do not exist. */
-  static async open({ url, worker, lookEverySeconds = 5 }: FleetOptions = {}): Promise<Fleet> {
+  static async open({ url, worker, pollEverySeconds = 5 }: FleetOptions = {}): Promise<Fleet> {
     const database = openDatabase(url)
     const { PgBoss } = await import('pg-boss')
     try {
@@ -86,7 +86,7 @@ export class Fleet implements AsyncDisposable {
         schedule: false,
         // Its own timer would count an outage of the database against the workers.
         supervise: false,
-        monitorIntervalSeconds: lookEverySeconds,
+        monitorIntervalSeconds: pollEverySeconds,
         registerInstance: worker !== undefined,
         // A worker that misses three heartbeats counts as dead.
         instanceHeartbeatSeconds: holdSeconds / 3,
@@ -97,7 +97,7 @@ export class Fleet implements AsyncDisposable {
       await boss.start()
       if (worker === undefined) return new Fleet(database, boss, `${person()}@${hostname()}`)
       const supervise = (): Promise<void> => boss.supervise()
-      const supervision = startSupervision({ queries: database, supervise, everySeconds: lookEverySeconds })
+      const supervision = startSupervision({ queries: database, supervise, everySeconds: pollEverySeconds })
       return new Fleet(database, boss, worker, supervision)
     } catch (error) {
       await database[Symbol.asyncDispose]()

@@ -28,7 +28,7 @@ export interface LabState {
 
 const notHeld = '(held_until is null or held_until < now())'
 const atRest = '(rests_until is not null and rests_until > now())'
-const bookedByOther = (who: string): string =>
+const reservedByOther = (who: string): string =>
   `(booked_until is not null and booked_until > now() and booked_by <> ${who})`
 const holdLength = `interval '${holdSeconds} s'`
 
@@ -50,7 +50,7 @@ export async function takeLab(
        held_until = now() + ${holdLength}
      where name = (
        select name from haywire.lab
-       where name = $1 and ${notHeld} and not ${bookedByOther('$4')} ${rested ? `and not ${atRest}` : ''}
+       where name = $1 and ${notHeld} and not ${reservedByOther('$4')} ${rested ? `and not ${atRest}` : ''}
        for update skip locked
      ) returning epoch`,
     [lab, holder, doing, person],
@@ -116,7 +116,7 @@ export async function holdToHeal(
        epoch = case when epoch = $2 then epoch else epoch + 1 end,
        holder = coalesce(holder, 'a run that was cut off'), doing = coalesce(doing, 'heals'),
        held_until = now() + ${holdLength}
-     where name = $1 and (epoch = $2 or (${notHeld} and not ${bookedByOther('$3')})) returning epoch`,
+     where name = $1 and (epoch = $2 or (${notHeld} and not ${reservedByOther('$3')})) returning epoch`,
     [lab, epoch, person],
   )
   if (rows[0]) return { lab, epoch: rows[0].epoch }
@@ -128,7 +128,7 @@ export async function holdToHeal(
  * Reserves the lab for a person, or extends their reservation. A current run may finish. Returns undefined if the lab
  * is unknown or reserved by someone else. Once the lab is `free` it gets a new epoch, which fences off earlier runs.
  */
-export async function bookLab(
+export async function reserveLab(
   queries: Queries,
   lab: string,
   { person, minutes }: { person: string; minutes: number },
@@ -136,7 +136,7 @@ export async function bookLab(
   const { rows } = await queries.executeSql<{ free: boolean }>(
     `update haywire.lab set booked_by = $2, booked_until = now() + $3 * interval '1 min',
        epoch = case when ${notHeld} then epoch + 1 else epoch end
-     where name = $1 and not ${bookedByOther('$2')} returning ${notHeld} as free`,
+     where name = $1 and not ${reservedByOther('$2')} returning ${notHeld} as free`,
     [lab, person, minutes],
   )
   return rows[0]
@@ -155,7 +155,7 @@ export async function handOver(queries: Queries, lab: string, from: string, to: 
 export async function freeLab(queries: Queries, lab: string, person: string): Promise<boolean> {
   const { rows } = await queries.executeSql(
     `update haywire.lab set booked_by = null, booked_until = null, unfit = null, rests_until = null
-     where name = $1 and not ${bookedByOther('$2')} returning name`,
+     where name = $1 and not ${reservedByOther('$2')} returning name`,
     [lab, person],
   )
   return rows.length === 1

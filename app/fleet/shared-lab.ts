@@ -8,7 +8,7 @@ import { holdSeconds, holdToHeal, renewHold, type Hold } from './labs.ts'
 import { packed } from './left-behind.ts'
 
 /** How often the journal is checked for changes to publish to the fleet. */
-const lookEveryMs = 500
+const pollEveryMs = 500
 /** Four renewals per hold, so that three may fail. */
 export const renewEveryMs = (holdSeconds * 1000) / 4
 
@@ -68,12 +68,12 @@ export class SharedLab implements Ownership, AsyncDisposable {
   /** Keeps publishing the journal. Calls `lost` once if someone else takes the lab. */
   follow(lost: () => void): void {
     // Poll one at a time, so that during a database outage a fault is refused instead of queuing behind many polls.
-    const look = async (): Promise<void> => {
-      const ours = await this.#tell({ onlyNews: true }).catch(() => true)
+    const poll = async (): Promise<void> => {
+      const ours = await this.#tell({ onlyIfChanged: true }).catch(() => true)
       if (!ours) lost()
-      else if (this.#following) this.#following = setTimeout(() => void look(), lookEveryMs).unref()
+      else if (this.#following) this.#following = setTimeout(() => void poll(), pollEveryMs).unref()
     }
-    this.#following = setTimeout(() => void look(), lookEveryMs).unref()
+    this.#following = setTimeout(() => void poll(), pollEveryMs).unref()
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -81,16 +81,16 @@ export class SharedLab implements Ownership, AsyncDisposable {
     const followed = this.#following
     clearTimeout(followed)
     this.#following = undefined
-    if (followed) await this.#tell({ onlyNews: true }).catch(() => undefined)
+    if (followed) await this.#tell({ onlyIfChanged: true }).catch(() => undefined)
     await this.#database[Symbol.asyncDispose]()
   }
 
   /** Serializes the updates, so that an older journal never replaces a newer one. */
-  #tell({ onlyNews = false } = {}): Promise<boolean> {
+  #tell({ onlyIfChanged = false } = {}): Promise<boolean> {
     const telling = this.#turn.then(async () => {
       const left = packed(this.#context)
       const text = left?.journal ?? ''
-      if (onlyNews && text === this.#told && performance.now() - this.#toldAtMs < renewEveryMs) return true
+      if (onlyIfChanged && text === this.#told && performance.now() - this.#toldAtMs < renewEveryMs) return true
       const ours = await renewHold(this.#database, this.#hold, { behind: left })
       this.#told = text
       this.#toldAtMs = performance.now()

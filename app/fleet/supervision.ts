@@ -33,13 +33,13 @@ interface Supervision {
 /** Supervises whenever the database is steady, until disposed. */
 export function startSupervision({ queries, supervise, everySeconds }: Supervision): AsyncDisposable {
   const stop = new AbortController()
-  const look = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     if (await isSteady(queries)) await supervise()
   }
   const loop = async (): Promise<void> => {
     while (!stop.signal.aborted) {
       // The worker's own loop reports a database that does not answer.
-      await look().catch(() => undefined)
+      await poll().catch(() => undefined)
       await pause(everySeconds * 1000, undefined, { signal: stop.signal }).catch(() => undefined)
     }
   }

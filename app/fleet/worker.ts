@@ -7,7 +7,7 @@ import type { Fleet, Outcome, Performed, Rest, Taken } from './jobs.ts'
 import { renewEveryMs } from './shared-lab.ts'
 
 /** How often a worker polls for a job, or retries an unreachable database. */
-const lookEveryMs = 1000
+const pollEveryMs = 1000
 /** How long to suspend jobs on a cluster that was not ready, so that a person or a reboot can fix it. */
 const restMinutes = 10
 
@@ -36,7 +36,7 @@ export async function work(options: WorkerOptions): Promise<void> {
       .filter(place => (restUntilMs.get(place) ?? 0) < performance.now())
     const taken = await firstOf(order, options, database)
     if (!taken) {
-      await pause(lookEveryMs, undefined, { signal }).catch(() => undefined)
+      await pause(pollEveryMs, undefined, { signal }).catch(() => undefined)
       continue
     }
     const rest = await doOne(taken, options, database)
@@ -93,7 +93,9 @@ function whyUnknown({ exitCode, why }: Outcome): string | undefined {
 }
 
 function unhealed(outcome: Outcome | { error: string }): string | undefined {
-  return 'exitCode' in outcome && outcome.exitCode === exitCodes.unhealed ? 'some faults could not be healed' : undefined
+  return 'exitCode' in outcome && outcome.exitCode === exitCodes.unhealed
+    ? 'some faults could not be healed'
+    : undefined
 }
 
 /** Retries while the database is down, and reports each outage once. */
@@ -124,6 +126,6 @@ class Answering {
   /** Retries so that a job's result is not lost. If the worker is stopped first, another one repeats the job. */
   async told(work: () => Promise<void>): Promise<void> {
     while (!(await this.asked(async () => (await work(), true))) && !this.#signal.aborted)
-      await pause(lookEveryMs, undefined, { signal: this.#signal }).catch(() => undefined)
+      await pause(pollEveryMs, undefined, { signal: this.#signal }).catch(() => undefined)
   }
 }

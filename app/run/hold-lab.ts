@@ -76,7 +76,9 @@ async function take(database: Database, lab: string, { doing }: HoldOptions): Pr
       exitCodes.unfit,
       state?.holder === undefined
         ? `${lab} is reserved by ${state?.bookedBy ?? 'someone else'} until ${time(state?.bookedUntil)}`
-        : `${lab} is held by ${state.holder} (${state.doing ?? 'in use'}). Wait until it is free; see \`haywire fleet status\`. If that run has died, its hold expires within ${sayMs(holdSeconds * 1000)}.`,
+        : `${lab} is held by ${state.holder} (${state.doing ?? 'in use'}). Wait until it is free; ` +
+            'see `haywire fleet status`. If that run has died, its hold expires within ' +
+            `${sayMs(holdSeconds * 1000)}.`,
     )
   } catch (error) {
     await database[Symbol.asyncDispose]()

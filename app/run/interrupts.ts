@@ -5,7 +5,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 /** Under npx one Ctrl-C arrives twice, from the terminal and from npm. Two real key presses are further apart. */
 const sameSignalMs = 300
 /** How often to check for the file that `haywire stop` writes. */
-const lookEveryMs = 200
+const pollEveryMs = 200
 
 export interface Interrupts {
   interrupted: AbortSignal
@@ -36,19 +36,19 @@ export function listenForInterrupts(
     say(`\n${name}: healing all faults, then stopping. Press Ctrl-C again to exit without healing.`)
     interrupt.abort(new Error(`interrupted by ${name}`))
   }
-  const looking = setInterval(() => {
+  const polling = setInterval(() => {
     if (!stoppedSince()) return
-    clearInterval(looking)
+    clearInterval(polling)
     say('\nhaywire stop: healing all faults, then stopping.')
     interrupt.abort(new Error('interrupted by haywire stop'))
-  }, lookEveryMs).unref()
+  }, pollEveryMs).unref()
   process.on('SIGINT', onSignal)
   process.on('SIGTERM', onSignal)
   return {
     interrupted: interrupt.signal,
     abandoned: abandon.signal,
     stop() {
-      clearInterval(looking)
+      clearInterval(polling)
       process.off('SIGINT', onSignal)
       process.off('SIGTERM', onSignal)
     },

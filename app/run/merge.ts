@@ -6,7 +6,7 @@ import { gravestEnding } from '../../reports/verdict/overall.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { asUsage, findRun, makeRunFolder } from './folder.ts'
 import { glossary } from './glossary.ts'
-import { conclude, retakeFolder, writeConclusion, type ConcludedRun, type Take } from './retakes.ts'
+import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type Attempt } from './reruns.ts'
 
 /** Throws ExitError 2 if the runs are not the shards of one test run. */
 export async function mergeRuns(
@@ -14,15 +14,15 @@ export async function mergeRuns(
   { out, strict = false }: { out?: string; strict?: boolean } = {},
 ): Promise<{ runDir: string; concluded: ConcludedRun }> {
   const runs = asked.map(read)
-  requireWhole(runs)
+  requireAllShards(runs)
   const runDir = makeRunFolder({ name: 'merged', ...(out === undefined ? {} : { out }) })
-  const takes = runs.reduce<Take[]>((earlier, { folder, result }) => {
+  const attempts = runs.reduce<Attempt[]>((earlier, { folder, result }) => {
     const [first, ...others] = earlier
-    const there = first ? retakeFolder([first, ...others]) : runDir
+    const there = first ? rerunFolder([first, ...others]) : runDir
     cpSync(folder, there, { recursive: true })
     return [...earlier, { runDir: there, result }]
   }, [])
-  const [first, ...others] = takes
+  const [first, ...others] = attempts
   if (!first) throw new ExitError(exitCodes.usage, 'there is nothing to merge')
   const atBest = gravestEnding(runs.map(({ result }) => result.verdict))
   const { shard: _, ...concluded } = conclude([first, ...others], false, { strict, atBest })
@@ -49,7 +49,7 @@ function read(asked: string): Shard {
 }
 
 /** A missing shard could hide a failure, and so could a scenario with two verdicts. */
-function requireWhole(runs: Shard[]): void {
+function requireAllShards(runs: Shard[]): void {
   const wrong = (why: string): never => {
     throw new ExitError(exitCodes.usage, why)
   }

@@ -5,10 +5,10 @@ import { nameOf, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
-import { againCommand } from './again.ts'
+import { rerunCommand } from './rerun-command.ts'
 import { makeRunFolder } from './folder.ts'
 import type { Interrupts } from './interrupts.ts'
-import { bringUp } from './lane-cluster.ts'
+import { bringUp } from './worker-cluster.ts'
 import type { RunResult } from '../scenario/result.ts'
 import { runOnce } from './run-once.ts'
 
@@ -55,7 +55,7 @@ export async function runOn({
   })
   stands?.()
   const runDir = makeRunFolder({ name: target.system, out })
-  const again = againCommand(scenarios.map(nameOf), {
+  const again = rerunCommand(scenarios.map(nameOf), {
     target: target.name,
     yes: target.real?.name,
     defect: defects.map(({ dir }) => dir),

@@ -63,7 +63,7 @@ export interface RunOptions {
   /** continues the run after a pause; without a presenter the run does not pause */
   presenter?: Presenter
   /** the live dashboard */
-  board?: Board
+  dashboard?: Board
   /** aborted by the first Ctrl-C: heal and stop */
   interrupted: AbortSignal
   /** aborted by the second: stop healing */
@@ -88,7 +88,7 @@ export async function runOnce(options: RunOptions): Promise<{
     allureReport = true,
     screen,
     presenter,
-    board,
+    dashboard,
     interrupted,
     abandoned,
   } = options
@@ -132,7 +132,7 @@ export async function runOnce(options: RunOptions): Promise<{
     several: options.brief || scenarios.length > 1,
     now: () => now(clock),
   })
-  const shown = board?.show({ runDir, clock, secrets: secretsOf(target), lasts: true })
+  const shown = dashboard?.show({ runDir, clock, secrets: secretsOf(target), lasts: true })
   let left = scenarios.length
   runner.process.on('message', (message: WhileRunning | FromRunner) => {
     if (!('ended' in message)) return
@@ -164,7 +164,7 @@ export async function runOnce(options: RunOptions): Promise<{
   const blind = crash ?? (answer.errors.length > 0 ? answer.errors.join('\n') : undefined)
   const open = stillOpen(journal)
   const results = scenarios.map(scenario =>
-    seenWhole(
+    withRunProblems(
       answer.results.find(({ id }) => id === scenario.id) ??
         unfinished(scenario, answer.errors.join('\n') || 'the runner exited without a result for this scenario'),
       { blind, open },
@@ -200,10 +200,15 @@ export async function runOnce(options: RunOptions): Promise<{
       allure: allure.then(({ generated, message }) => (generated ? [] : [message])),
     }
   } catch (cause) {
+    const lines = results.map(
+      ({ id, verdict, why }) => `  ${id}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`,
+    )
     const ending = gravestEnding(results.map(({ verdict }) => verdict))
     throw new ExitError(
       gravest([exitCodeOf[ending], exitCodes.inconclusive]),
-      `the run ended (${ending}), but its results cannot be saved: ${messageOf(cause)}\n${results.map(({ id, verdict, why }) => `  ${id}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`).join('\n')}\nFree some disk space, or choose another folder with --out, and run it again.`,
+      `the run ended (${ending}), but its results cannot be saved: ${messageOf(cause)}\n` +
+        `${lines.join('\n')}\n` +
+        'Free some disk space, or choose another folder with --out, and run it again.',
       { cause },
     )
   }
@@ -215,7 +220,8 @@ function begun(begin: () => BegunRun): BegunRun {
   } catch (cause) {
     throw new ExitError(
       exitCodes.unfit,
-      `the run did not start because its folder cannot be written: ${messageOf(cause)}. Free some disk space, or choose another folder with --out.`,
+      `the run did not start because its folder cannot be written: ${messageOf(cause)}. ` +
+        'Free some disk space, or choose another folder with --out.',
       { cause },
     )
   }
@@ -226,9 +232,7 @@ function stillOpen(journal: Journal): string[] {
   const state = journal.read()
   return [
     ...openLeases(state).map(inForce),
-    ...state.made.map(
-      prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`,
-    ),
+    ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
     ...(state.configuration?.phase === 'changed'
       ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]
       : []),
@@ -236,14 +240,15 @@ function stillOpen(journal: Journal): string[] {
 }
 
 function inForce({ id, fault }: JournalLease): string {
-  return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'}`
+  const undo = faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'
+  return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${undo}`
 }
 
 /**
  * Applies run-wide problems to a scenario's result: active faults make it unhealed, and a crash of the probes makes a
  * pass inconclusive. Neither is caused by an overloaded host, so neither allows a rerun.
  */
-function seenWhole(
+function withRunProblems(
   { spoiled, ...result }: ScenarioResult,
   { blind, open }: { blind: string | undefined; open: string[] },
 ): ScenarioResult {

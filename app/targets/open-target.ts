@@ -56,7 +56,7 @@ export function openTarget(name: string, demonstration?: string): OpenTarget {
     }
   const real = withWholePower(readTargetFile(name))
   if (demonstration !== undefined)
-    throw new ExitError(exitCodes.usage, '--demonstration is for twins; a real cluster is what it is')
+    throw new ExitError(exitCodes.usage, '--variant is for twins; a real cluster is what it is')
   return {
     name,
     system: real.system,

@@ -48,7 +48,7 @@ export const detailsSchema = z.strictObject({
 
 export type Details = z.infer<typeof detailsSchema>
 
-export const exampleDetails = `# What only people know of an acceptance: haywire book RUN --details details.yaml
+export const exampleDetails = `# What only people know of an acceptance: haywire acceptance-report RUN --details details.yaml
 # Leave out what you do not know yet: the book has an empty line there, to be filled in by hand.
 
 document: ACC-2026-014            # stands on every page

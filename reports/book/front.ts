@@ -141,7 +141,7 @@ ${table(
 <p>${t('this-seal-sha-256-hash')}</p>
 <p class="seal">${new Markup(places.whole)}</p>
 <p>${fingerprint === undefined ? t('no-key-has-signed-this-report') : html`${t('signed-with-ed25519-key-whose-public')} <span class="mono">${fingerprint}</span>`}</p>
-<p>${t('checked')} <code>haywire verify BOOK --seal SEAL${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('seal-covers-report-html-and-evidence')}</p></div>
+<p>${t('checked')} <code>haywire verify BOOK --digest DIGEST${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('seal-covers-report-html-and-evidence')}</p></div>
 <div class="beside"><div><h3>${t('distribution')}</h3>${details.distribution ? html`<ul>${details.distribution.map(who => html`<li>${who}</li>`)}</ul>` : html`${known(undefined)}${known(undefined)}`}</div>
 <div><h3>${t('changes')}</h3>${
     details.changes

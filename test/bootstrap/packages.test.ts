@@ -13,7 +13,7 @@ describe('npm ci is run', () => {
       'when one is another version',
       lock({ 'node_modules/zod': zod }),
       lock({ 'node_modules/zod': { ...zod, version: '3.9.0' } }),
-      'zod is 3.9.0, not 4.0.0 as package-lock.json has it',
+      'zod is 3.9.0, not 4.0.0 as in package-lock.json',
     ],
     [
       'when one within another is missing',
@@ -21,7 +21,12 @@ describe('npm ci is run', () => {
       lock({}),
       'zod 4.0.0 is missing',
     ],
-    ['when one is wanted no more', lock({}), lock({ 'node_modules/zod': zod }), 'zod is in package-lock.json no more'],
+    [
+      'when one is wanted no more',
+      lock({}),
+      lock({ 'node_modules/zod': zod }),
+      'zod is no longer in package-lock.json',
+    ],
     ['not when all are there', lock({ 'node_modules/zod': zod }), lock({ 'node_modules/zod': zod }), undefined],
     [
       'not for packages of other machines',

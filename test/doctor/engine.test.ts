@@ -15,7 +15,7 @@ afterEach(() => {
 })
 
 /** With an engine that says that of itself, and has no image. */
-async function look(name: string, info: object): Promise<{ finding: Finding | undefined; host: string }> {
+async function check(name: string, info: object): Promise<{ finding: Finding | undefined; host: string }> {
   const socket = await mockEngine(({ path }) => {
     if (path === '/info') return { json: info }
     // Docker says so of a registry, Podman of every question about one.
@@ -24,7 +24,7 @@ async function look(name: string, info: object): Promise<{ finding: Finding | un
   })
   const host = `unix://${socket}`
   vi.stubEnv('DOCKER_HOST', host)
-  return { finding: await needs.find(need => need.name === name)?.look(), host }
+  return { finding: await needs.find(need => need.name === name)?.check(), host }
 }
 
 test.each([
@@ -40,25 +40,25 @@ test.each([
     'it is Podman 3.4.4, which gives a container no fixed address on its second network: Podman 4 does',
   ],
 ])('an engine that is %s is told apart, with what to do', async (_, info, reason) => {
-  const { finding, host } = await look('container engine', info)
+  const { finding, host } = await check('container engine', info)
   expect(finding).toEqual({
     state: 'missing',
     what: `the container engine at ${host} (DOCKER_HOST) cannot carry a twin: ${reason}. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this very host as root; with unix:///state/haywire/engine/docker.sock, Haywire starts one of its own`,
-    mend: { advice: 'as it says' },
+    fix: { advice: 'see the message above' },
   })
 })
 
 test('a Podman that answers is not blamed for a registry that it was not asked to pull from', async () => {
-  expect((await look('base image', podman)).finding).toEqual({
+  expect((await check('base image', podman)).finding).toEqual({
     state: 'unknown',
-    what: 'it is not here yet; this engine only tells by a pull whether a registry offers it',
+    what: 'not available locally; with this engine, only a pull shows whether a registry has it',
   })
-  expect((await look('base image', docker)).finding).toMatchObject({ state: 'missing' })
+  expect((await check('base image', docker)).finding).toMatchObject({ state: 'missing' })
 })
 
 test.each([
   ['/var/lib/docker', docker],
   ['/var/lib/containerd', { ...docker, DriverStatus: [['driver-type', 'io.containerd.snapshotter.v1']] }],
 ])('the disk is looked at where the images are: %s', async (folder, info) => {
-  expect((await look('disk', info)).finding?.what).toContain(`free where the engine keeps images (${folder})`)
+  expect((await check('disk', info)).finding?.what).toContain(`free for container images (${folder})`)
 })

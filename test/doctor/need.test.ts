@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { installedBy } from '../../app/cli/doctor/mend.ts'
+import { installedBy } from '../../app/cli/doctor/fix.ts'
 import { kernelOption } from '../../app/cli/doctor/kernel.ts'
 import { describeExamined, verdictOf, type Examined, type Finding } from '../../app/cli/doctor/need.ts'
 
 const found: Finding = { state: 'found', what: 'there' }
-const absent: Finding = { state: 'missing', what: 'not installed', mend: { packages: ['some-package'] } }
+const absent: Finding = { state: 'missing', what: 'not installed', fix: { packages: ['some-package'] } }
 const need = (name: string, finding: Finding, without?: string): Examined => ({
   name,
   finding,
@@ -45,26 +45,26 @@ describe('what is missing is said with what mends it', () => {
   test.each([
     ['by root', { root: true, apt: true }, 'apt-get install --no-install-recommends some-package'],
     ['by another user', { root: false, apt: true }, 'sudo apt-get install --no-install-recommends some-package'],
-    ['on another distribution', { root: true, apt: false }, 'install, as your distribution calls them: some-package'],
+    ['on another distribution', { root: true, apt: false }, "install your distribution's equivalent of: some-package"],
   ])('%s', (_, host, command) => {
     expect(describeExamined(need('engine', absent), host)).toBe(
-      `missing  engine: not installed\n         mend: ${command}`,
+      `missing  engine: not installed\n         fix: ${command}`,
     )
   })
 
   test('and with what goes without it', () => {
     expect(describeExamined(need('Java', absent, 'no Allure report'), { root: true, apt: true })).toBe(
-      'absent   Java: not installed\n         without it: no Allure report\n         mend: apt-get install --no-install-recommends some-package',
+      'absent   Java: not installed\n         without it: no Allure report\n         fix: apt-get install --no-install-recommends some-package',
     )
   })
 
   test('by a verb of our own', () => {
     expect(
-      describeExamined(need('leftovers', { state: 'missing', what: 'a twin', mend: { verb: ['heal'] } }), {
+      describeExamined(need('leftovers', { state: 'missing', what: 'a twin', fix: { verb: ['heal'] } }), {
         root: true,
         apt: true,
       }),
-    ).toBe('missing  leftovers: a twin\n         mend: npx haywire heal')
+    ).toBe('missing  leftovers: a twin\n         fix: npx haywire heal')
   })
 })
 

@@ -2,9 +2,9 @@
 import { mkdirSync, realpathSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readDetails } from '../../app/cli/book/details-file.ts'
-import { pagesOf } from '../../app/cli/book/print.ts'
-import { runsAt } from '../../app/cli/book/runs-at.ts'
+import { readDetails } from '../../app/cli/acceptance-report/details-file.ts'
+import { pagesOf } from '../../app/cli/acceptance-report/print.ts'
+import { runsAt } from '../../app/cli/acceptance-report/runs-at.ts'
 import { exampleDetails } from '../../reports/book/details.ts'
 import { temporaryFolder } from './literal.ts'
 

@@ -20,35 +20,37 @@ const asModule = 'available as a module, loaded on first use'
 export const kernelNeeds: Need[] = [
   {
     name: 'kernel: nftables',
-    look: () => feature('NF_TABLES', 'nft', ['nft', 'add', 'table', 'inet', 'haywire_probe']),
+    check: () => feature('NF_TABLES', 'nft', ['nft', 'add', 'table', 'inet', 'haywire_probe']),
   },
   // `isolate` attaches its rules to the network interfaces.
   {
     name: 'kernel: nftables at network cards',
     without: "Haywire cannot isolate a node silently, or freeze a twin's node",
-    look: () =>
+    check: () =>
       feature('NETFILTER_EGRESS', 'nft', [
         'nft',
-        'add table netdev haywire_probe; add chain netdev haywire_probe out { type filter hook egress device "lo" priority -500; }; add rule netdev haywire_probe out counter fwd to "lo"',
+        'add table netdev haywire_probe; ' +
+          'add chain netdev haywire_probe out { type filter hook egress device "lo" priority -500; }; ' +
+          'add rule netdev haywire_probe out counter fwd to "lo"',
       ]),
   },
-  { name: 'kernel: raw sockets', look: rawSockets },
+  { name: 'kernel: raw sockets', check: rawSockets },
   {
     name: 'kernel: netem',
     without: 'a helper program on the node adds latency and packet loss instead, which uses some of its CPU',
-    look: () => feature('NET_SCH_NETEM', 'tc', ['tc', 'qdisc', 'add', 'dev', 'lo', 'root', 'netem', 'delay', '1ms']),
+    check: () => feature('NET_SCH_NETEM', 'tc', ['tc', 'qdisc', 'add', 'dev', 'lo', 'root', 'netem', 'delay', '1ms']),
   },
   {
     name: 'kernel: bonding',
     without: 'Haywire cannot break a bond of two network interfaces',
-    look: () => feature('BONDING', 'ip', ['ip', 'link', 'add', 'haywire0', 'type', 'bond']),
+    check: () => feature('BONDING', 'ip', ['ip', 'link', 'add', 'haywire0', 'type', 'bond']),
   },
   {
     name: 'kernel: loop devices',
     without: "Haywire cannot fill a twin's disk or make it read-only",
-    look: loopDevices,
+    check: loopDevices,
   },
-  { name: 'kernel: tun', without: 'twins cannot run a virtual machine', look: tun },
+  { name: 'kernel: tun', without: 'twins cannot run a virtual machine', check: tun },
 ]
 
 /** Tries the feature, unless it is a module: trying it would load the module. */
@@ -56,7 +58,7 @@ async function feature(option: string, program: string, command: string[]): Prom
   const configured = kernelOption(kernelConfiguration(), option)
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')
-    return { state: 'missing', what: `this kernel (${release()}) was built without it`, mend: otherKernel }
+    return { state: 'missing', what: `this kernel (${release()}) was built without it`, fix: otherKernel }
   if (!findProgram(program) || !findProgram('unshare'))
     return configured === 'y'
       ? { state: 'found', what: 'built in' }
@@ -65,7 +67,7 @@ async function feature(option: string, program: string, command: string[]): Prom
     await inThrowAwayNamespace(command)
     return { state: 'found', what: 'tested, works' }
   } catch (error) {
-    return { state: 'missing', what: `the test failed: ${said(error)}`, mend: otherKernel }
+    return { state: 'missing', what: `the test failed: ${said(error)}`, fix: otherKernel }
   }
 }
 
@@ -89,7 +91,7 @@ async function rawSockets(): Promise<Finding> {
     : {
         state: 'missing',
         what: 'CAP_NET_RAW has been dropped on this machine',
-        mend: { advice: 'use a machine or outer container that has the NET_RAW capability' },
+        fix: { advice: 'use a machine or outer container that has the NET_RAW capability' },
       }
 }
 
@@ -97,7 +99,7 @@ async function rawSockets(): Promise<Finding> {
 async function tun(): Promise<Finding> {
   if (/^\s*\d+ tun$/m.test(readIfThere('/proc/misc') ?? '')) return { state: 'found', what: 'available' }
   if (kernelOption(kernelConfiguration(), 'TUN') === 'm') return { state: 'found', what: asModule }
-  return { state: 'missing', what: `this kernel (${release()}) does not provide it`, mend: otherKernel }
+  return { state: 'missing', what: `this kernel (${release()}) does not provide it`, fix: otherKernel }
 }
 
 /** Asks for a free loop device, which also proves that the kernel supports them. */
@@ -105,7 +107,7 @@ async function loopDevices(): Promise<Finding> {
   const configured = kernelOption(kernelConfiguration(), 'BLK_DEV_LOOP')
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')
-    return { state: 'missing', what: `this kernel (${release()}) was built without them`, mend: otherKernel }
+    return { state: 'missing', what: `this kernel (${release()}) was built without them`, fix: otherKernel }
   if (process.getuid?.() !== 0) return { state: 'unknown', what: 'only root can test this' }
   try {
     const { stdout } = await run('losetup', ['--find'], {
@@ -117,7 +119,7 @@ async function loopDevices(): Promise<Finding> {
     return {
       state: 'missing',
       what: `no loop device is free: ${said(error)}`,
-      mend: { advice: 'use a machine or outer container with access to /dev/loop-control and /dev/loop*' },
+      fix: { advice: 'use a machine or outer container with access to /dev/loop-control and /dev/loop*' },
     }
   }
 }

@@ -4,16 +4,16 @@ export interface Need {
   name: string
   /** what does not work without it; absent if it is required */
   without?: string
-  look(): Promise<Finding>
+  check(): Promise<Finding>
 }
 
 export type Finding =
   | { state: 'found'; what: string }
   /** it could not be checked */
   | { state: 'unknown'; what: string }
-  | { state: 'missing'; what: string; mend: Mend }
+  | { state: 'missing'; what: string; fix: Fix }
 
-export type Mend =
+export type Fix =
   /** Debian packages to install */
   | { packages: string[] }
   /** a `haywire` command and its arguments */
@@ -33,8 +33,8 @@ export interface Verdict {
   lacking: string[]
 }
 
-export async function examine({ name, without, look }: Need): Promise<Examined> {
-  return { name, ...(without === undefined ? {} : { without }), finding: await look() }
+export async function examine({ name, without, check }: Need): Promise<Examined> {
+  return { name, ...(without === undefined ? {} : { without }), finding: await check() }
 }
 
 export function verdictOf(examined: Examined[]): Verdict {
@@ -47,12 +47,12 @@ export function verdictOf(examined: Examined[]): Verdict {
 }
 
 /** Returns the command to type, or the advice. */
-export function mendCommand(mend: Mend, host: { root: boolean; apt: boolean }): string {
-  if ('advice' in mend) return mend.advice
-  if ('verb' in mend) return `npx haywire ${mend.verb.join(' ')}`
+export function fixCommand(fix: Fix, host: { root: boolean; apt: boolean }): string {
+  if ('advice' in fix) return fix.advice
+  if ('verb' in fix) return `npx haywire ${fix.verb.join(' ')}`
   return host.apt
-    ? `${host.root ? '' : 'sudo '}apt-get install --no-install-recommends ${mend.packages.join(' ')}`
-    : `install your distribution's equivalent of: ${mend.packages.join(', ')}`
+    ? `${host.root ? '' : 'sudo '}apt-get install --no-install-recommends ${fix.packages.join(' ')}`
+    : `install your distribution's equivalent of: ${fix.packages.join(', ')}`
 }
 
 /** One line for the result; the fix goes below it. */
@@ -63,6 +63,6 @@ export function describeExamined({ name, without, finding }: Examined, host: { r
   return [
     line,
     ...(without === undefined ? [] : [`         without it: ${without}`]),
-    `         fix: ${mendCommand(finding.mend, host)}`,
+    `         fix: ${fixCommand(finding.fix, host)}`,
   ].join('\n')
 }

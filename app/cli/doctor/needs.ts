@@ -20,34 +20,34 @@ import type { Finding, Need } from './need.ts'
 const diskGiB = 6
 
 export const needs: Need[] = [
-  { name: 'Node 24', look: node },
-  { name: 'container engine', look: engine },
-  { name: 'base image', look: base },
-  { name: 'openssl', look: async () => program('openssl', ['version'], ['openssl']) },
-  { name: 'Chromium', look: chromium },
-  { name: 'Chinese font', without: 'screenshots of Chinese pages show boxes instead of text', look: chineseFont },
+  { name: 'Node 24', check: node },
+  { name: 'container engine', check: engine },
+  { name: 'base image', check: base },
+  { name: 'openssl', check: async () => program('openssl', ['version'], ['openssl']) },
+  { name: 'Chromium', check: chromium },
+  { name: 'Chinese font', without: 'screenshots of Chinese pages show boxes instead of text', check: chineseFont },
   {
     name: 'Java',
     without: 'the Allure HTML report is not generated; all other reports are',
-    look: async () => program('java', ['-version'], ['default-jre-headless']),
+    check: async () => program('java', ['-version'], ['default-jre-headless']),
   },
   {
     name: 'ipmitool',
     without: 'power control through a BMC works only with Redfish, not with IPMI',
-    look: async () => program('ipmitool', ['-V'], ['ipmitool']),
+    check: async () => program('ipmitool', ['-V'], ['ipmitool']),
   },
   {
     name: 'ssh',
     without: 'no test data is written to container clusters that a folder describes, such as Redis and Patroni',
-    look: async () => program('ssh', ['-V'], ['openssh-client']),
+    check: async () => program('ssh', ['-V'], ['openssh-client']),
   },
   ...kernelNeeds,
-  { name: 'disk', look: disk },
-  { name: 'free subnets', look: subnets },
+  { name: 'disk', check: disk },
+  { name: 'free subnets', check: subnets },
   {
     name: 'a clean start',
     without: 'faults of earlier runs may still be active, and their twins use memory and CPU',
-    look: leftovers,
+    check: leftovers,
   },
 ]
 
@@ -60,26 +60,27 @@ async function engine(): Promise<Finding> {
     const found = await findEngine()
     if (found) return { state: 'found', what: `running at ${found.socket}` }
   } catch (error) {
-    if (error instanceof EngineUnfit) return { state: 'missing', what: error.message, mend: { advice: 'see the message above' } }
+    if (error instanceof EngineUnfit)
+      return { state: 'missing', what: error.message, fix: { advice: 'see the message above' } }
     throw error
   }
   if (process.platform !== 'linux')
     return {
       state: 'missing',
       what: 'none is running, and twins need Linux containers on this host',
-      mend: { advice: 'use a Linux machine' },
+      fix: { advice: 'use a Linux machine' },
     }
   if (process.getuid?.() !== 0)
     return {
       state: 'missing',
       what: 'none is running, and only root can start a private one',
-      mend: { advice: 'start Docker (members of the group docker may use it), or run this as root' },
+      fix: { advice: 'start Docker (members of the group docker may use it), or run this as root' },
     }
   if (!findProgram('dockerd'))
     return {
       state: 'missing',
       what: 'none is running or installed',
-      mend: { packages: ['docker.io', 'iptables'] },
+      fix: { packages: ['docker.io', 'iptables'] },
     }
   return { state: 'found', what: `none is running; Haywire starts a private ${findProgram('dockerd')} when needed` }
 }
@@ -97,7 +98,7 @@ async function base(): Promise<Finding> {
   return {
     state: 'missing',
     what: 'not available locally or from a registry, and mmdebstrap, which could build it, is not installed',
-    mend: { packages: ['mmdebstrap'] },
+    fix: { packages: ['mmdebstrap'] },
   }
 }
 
@@ -113,7 +114,7 @@ async function chromium(): Promise<Finding> {
     : {
         state: 'missing',
         what: 'neither Chromium nor Chrome is installed',
-        mend: { packages: ['chromium-headless-shell', 'fonts-dejavu-core', ...chineseFonts] },
+        fix: { packages: ['chromium-headless-shell', 'fonts-dejavu-core', ...chineseFonts] },
       }
 }
 
@@ -125,18 +126,18 @@ async function chineseFont(): Promise<Finding> {
   const { stdout } = await $({ nothrow: true, quiet: true })`${lister} :lang=zh family`
   const [first = ''] = stdout.split('\n')
   return first === ''
-    ? { state: 'missing', what: 'none is installed', mend: { packages: chineseFonts } }
+    ? { state: 'missing', what: 'none is installed', fix: { packages: chineseFonts } }
     : { state: 'found', what: first }
 }
 
 async function program(name: string, version: string[], packages: string[]): Promise<Finding> {
   const path = findProgram(name)
-  if (!path) return { state: 'missing', what: 'not installed', mend: { packages } }
+  if (!path) return { state: 'missing', what: 'not installed', fix: { packages } }
   const said = await $({ nothrow: true, quiet: true })`${path} ${version}`
   const [first] = said.stdall.split('\n')
   return said.ok
     ? { state: 'found', what: `${first} (${path})` }
-    : { state: 'missing', what: `${path} does not run: ${first}`, mend: { packages } }
+    : { state: 'missing', what: `${path} does not run: ${first}`, fix: { packages } }
 }
 
 async function disk(): Promise<Finding> {
@@ -149,7 +150,7 @@ async function disk(): Promise<Finding> {
     : {
         state: 'missing',
         what: `${what}; ${diskGiB} GiB required`,
-        mend: { advice: 'free some space, or set XDG_STATE_HOME to a folder on a larger disk' },
+        fix: { advice: 'free some space, or set XDG_STATE_HOME to a folder on a larger disk' },
       }
 }
 
@@ -166,7 +167,7 @@ async function subnets(): Promise<Finding> {
     return {
       state: 'missing',
       what: (error as Error).message,
-      mend: { advice: 'remove unused container networks or routes' },
+      fix: { advice: 'remove unused container networks or routes' },
     }
   }
 }
@@ -182,6 +183,6 @@ async function leftovers(): Promise<Finding> {
     what: [...runs.map(run => `${run} was not healed`), ...labs.map(lab => `the run of the twin ${lab} is gone`)].join(
       '; ',
     ),
-    mend: { verb: ['heal'] },
+    fix: { verb: ['heal'] },
   }
 }

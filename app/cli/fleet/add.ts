@@ -7,9 +7,10 @@ import { checkDefects, checkNames } from '../../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { longestSeconds, type Job } from '../../fleet/jobs.ts'
 import type { OpenTarget } from '../../targets/open-target.ts'
-import { exploreCommand, meantBy as meantToExplore } from '../explore.ts'
-import { wholeNumber } from '../options.ts'
-import { meantBy, requireYes, runCommand, type Choosing } from '../run.ts'
+import { exploreCommand, resolveArguments as resolveExploration } from '../explore.ts'
+import { positiveInteger } from '../options.ts'
+import { resolveArguments, requireYes, runCommand, type Choosing } from '../run.ts'
+import { oldFlagName } from '../old-names.ts'
 import { withFleet } from './open.ts'
 
 interface Seeds {
@@ -41,9 +42,9 @@ function addRuns(): Command {
   ])
   return command
     .description('queue scenarios, each as its own run; takes the arguments of `haywire run` (default)')
-    .option('--seeds <n>', 'run each scenario n times, with different seeds', wholeNumber, 1)
+    .option('--seeds <n>', 'run each scenario n times, with different seeds', positiveInteger, 1)
     .action(async (typed: string[], options: Choosing & Seeds & { yes?: string }) => {
-      const { usual, all, defects } = await meantBy(typed, { ...options, queued: true })
+      const { usual, all, defects } = await resolveArguments(typed, { ...options, queued: true })
       checkDefects(defects, usual.described)
       const ids = all.map(({ id }) => id)
       await checkNames(defects, ids)
@@ -62,7 +63,7 @@ function addExplorations(): Command {
   const { command, told } = forQueue(exploreCommand(), ['for', 'defect', 'seed', 'yes', 'build'])
   return command
     .description('queue random fault sequences; takes the arguments of `haywire explore`')
-    .option('--seeds <n>', 'number of jobs, each with a different seed', wholeNumber, 1)
+    .option('--seeds <n>', 'number of jobs, each with a different seed', positiveInteger, 1)
     .action(async (asked: string, options: { for: number; defect: string[]; yes?: string } & Seeds) => {
       if (options.for > longestExplorationHours * 60)
         throw new ExitError(
@@ -70,7 +71,7 @@ function addExplorations(): Command {
           `--for can be at most ${longestExplorationHours}h in the queue, which aborts a job after a day. ` +
             'Split the time into several jobs, such as --for 12h --seeds 4.',
         )
-      const { target } = meantToExplore(asked, options)
+      const { target } = resolveExploration(asked, options)
       const jobs = seedsOf(options).map(seed => ({
         name: `explore-${target.described.name}-${seed}`,
         words: ['explore', ...told, '--seed', String(seed)],
@@ -88,8 +89,9 @@ function forQueue(command: Command, kept: string[]): { command: Command; told: s
   options.splice(0, options.length, ...options.filter(option => kept.includes(option.name())))
   const told: string[] = []
   for (const option of options.filter(option => !['target', 'yes', 'seed'].includes(option.name())))
-    command.on(`option:${option.name()}`, (value: string | null) => {
-      told.push(option.long ?? '', ...(value === null ? [] : [value]))
+    command.on(`option:${option.name()}`, (value?: string) => {
+      // Workers that run an older release know only the old flag names.
+      told.push(oldFlagName(`--${option.name()}`), ...(value === undefined ? [] : [value]))
     })
   return { command, told }
 }
@@ -115,6 +117,7 @@ async function addAll(target: OpenTarget, jobs: Pick<Job, 'name' | 'words'>[], t
     ),
   )
   process.stdout.write(
-    `${count(jobs.length, 'job')} added as ${batch}. The runs go to a folder of that name. Follow them with \`haywire fleet status\`.\n`,
+    `${count(jobs.length, 'job')} added as ${batch}. The runs go to a folder of that name. ` +
+      'Follow them with `haywire fleet status`.\n',
   )
 }

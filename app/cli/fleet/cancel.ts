@@ -13,7 +13,10 @@ export function cancelCommand(): Command {
       const cancelled = await withFleet({}, async fleet => {
         const jobs = (await fleet.jobs()).filter(({ data }) => data.batch === batch)
         if (jobs.length === 0)
-          throw new ExitError(exitCodes.usage, `unknown batch ${batch}. Run \`haywire fleet status\` to list the batches.`)
+          throw new ExitError(
+            exitCodes.usage,
+            `unknown batch ${batch}. Run \`haywire fleet status\` to list the batches.`,
+          )
         const open = jobs.filter(isOpen)
         await fleet.cancel(open)
         return open.length

@@ -10,7 +10,10 @@ import { withFleet } from './open.ts'
 export function statusCommand(): Command {
   return new Command('status')
     .description('show who is using each lab, and the progress of the jobs')
-    .argument('[batch]', 'show only this batch (default: batches that are waiting, running, or ended in the last 24 hours)')
+    .argument(
+      '[batch]',
+      'show only this batch (default: batches that are waiting, running, or ended in the last 24 hours)',
+    )
     .option('--json', 'print the status as JSON')
     .option('--html <file>', 'write the status as an HTML page that reloads itself every 30 s')
     .action(async (batch: string | undefined, { json, html }: { json?: boolean; html?: string }) => {

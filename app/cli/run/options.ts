@@ -1,16 +1,16 @@
 // The options of `haywire run`.
-import type { Lanes } from '../../run/room.ts'
+import type { Workers } from '../../run/worker-count.ts'
 import type { Shard } from '../../run/shard.ts'
-import type { BoardPlace } from '../board.ts'
+import type { DashboardOptions } from '../dashboard-server.ts'
 
-export interface Options extends BoardPlace {
+export interface Options extends DashboardOptions {
   target?: string
   variant?: string
   defect: string[]
   without: string[]
   out?: string
   repeat: number
-  retake: number
+  rerun: number
   strict?: boolean
   pause?: boolean
   keep?: boolean
@@ -23,11 +23,11 @@ export interface Options extends BoardPlace {
   build?: string
   shard?: Shard
   earlier?: string
-  lanes: Lanes
+  workers: Workers
   json?: boolean
-  board?: boolean
+  dashboard?: boolean
 }
 
-export function asksForBoard({ board, boardAddress }: Options): boolean {
-  return board === true || boardAddress !== undefined
+export function wantsDashboard({ dashboard, dashboardAddress }: Options): boolean {
+  return dashboard === true || dashboardAddress !== undefined
 }

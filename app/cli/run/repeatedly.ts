@@ -11,18 +11,18 @@ import { upgradesForGood } from '../../catalogue/capabilities.ts'
 import { nameOf, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
-import { againCommand } from '../../run/again.ts'
+import { rerunCommand } from '../../run/rerun-command.ts'
 import { requireEmpty } from '../../run/folder.ts'
 import { glossary } from '../../run/glossary.ts'
 import type { Interrupts } from '../../run/interrupts.ts'
-import { LaneCluster } from '../../run/lane-cluster.ts'
+import { WorkerCluster } from '../../run/worker-cluster.ts'
 import { Presenter } from '../../run/presenter.ts'
-import { conclude, writeConclusion, type ConcludedRun, type Take } from '../../run/retakes.ts'
+import { conclude, writeConclusion, type ConcludedRun, type Attempt } from '../../run/reruns.ts'
 import { runOnce } from '../../run/run-once.ts'
-import { takeAll, type Part, type WholeRun } from '../../run/whole-run.ts'
+import { runParts, type Part, type PartsRun } from '../../run/run-parts.ts'
 import type { RunResult } from '../../scenario/result.ts'
-import { openBoard } from '../board.ts'
-import { asksForBoard, type Options } from './options.ts'
+import { openDashboard } from '../dashboard-server.ts'
+import { wantsDashboard, type Options } from './options.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
@@ -31,15 +31,15 @@ interface Asked {
   askedByName: boolean
   defects: Defect[]
   /** number of clusters that run in parallel */
-  lanes: number
+  workers: number
   options: Options
   screen: Screen
   interrupts: Interrupts
 }
 
 /** One of the parallel clusters, with the screen that shows its progress. */
-interface Lane {
-  cluster: LaneCluster
+interface Worker {
+  cluster: WorkerCluster
   screen: Screen
 }
 
@@ -55,14 +55,15 @@ export async function runRepeatedly(
   const signal = interrupts.interrupted
   const presenter = options.pause ? new Presenter() : undefined
   using _keys = process.stdin.isTTY ? presenter?.listenAt(process.stdin) : undefined
-  const board = asksForBoard(options)
-    ? await openBoard(options, {
+  const dashboard = wantsDashboard(options)
+    ? await openDashboard(options, {
         // Acts like the first Ctrl-C. A second one would stop the healing.
         stop: () => void (signal.aborted || process.emit('SIGINT', 'SIGINT')),
         ...(presenter && { goOn: () => void presenter.emit('go on', 'board') }),
       })
     : undefined
-  if (board) say(`dashboard for the presenter:  ${board.presenter}\ndashboard for viewers:        ${board.viewers}`)
+  if (dashboard)
+    say(`dashboard for the presenter:  ${dashboard.presenter}\ndashboard for viewers:        ${dashboard.viewers}`)
   const runs: ConcludedRun[] = []
   const told = new Set<string>()
   // Print each message once, or every attempt would repeat what this machine lacks.
@@ -75,22 +76,22 @@ export async function runRepeatedly(
   const scenarios = parts.flatMap(part => part.scenarios)
   const [only, ...more] = scenarios
   const byName = asked.askedByName || options.shard !== undefined
-  const againOf = (those: CatalogueEntry[], named: boolean): string =>
-    againCommand(named ? those.filter(({ onlyWith }) => !onlyWith).map(nameOf) : [], options)
-  const several = asked.lanes > 1
-  const laneOn = (screen: Screen): Lane => ({
-    cluster: new LaneCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
+  const rerunCommandOf = (those: CatalogueEntry[], named: boolean): string =>
+    rerunCommand(named ? those.filter(({ onlyWith }) => !onlyWith).map(nameOf) : [], options)
+  const several = asked.workers > 1
+  const workerOn = (screen: Screen): Worker => ({
+    cluster: new WorkerCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
     screen,
   })
-  const numbered = (number: number): Lane => laneOn(openScreen(labelled(process.stderr, `worker ${number}`)))
-  const lanes: [Lane, ...Lane[]] = [
-    several ? numbered(1) : laneOn(screen),
-    ...Array.from({ length: asked.lanes - 1 }, (_, index) => numbered(index + 2)),
+  const numbered = (number: number): Worker => workerOn(openScreen(labelled(process.stderr, `worker ${number}`)))
+  const workers: [Worker, ...Worker[]] = [
+    several ? numbered(1) : workerOn(screen),
+    ...Array.from({ length: asked.workers - 1 }, (_, index) => numbered(index + 2)),
   ]
-  let last: Take | undefined
+  let last: Attempt | undefined
 
-  const take: WholeRun['take'] = async (part, number, begin) => {
-    const { cluster, screen } = lanes[number] ?? lanes[0]
+  const runPart: PartsRun['runPart'] = async (part, number, begin) => {
+    const { cluster, screen } = workers[number] ?? workers[0]
     const { target } = await cluster.for(part)
     const runDir = begin()
     if (options.repeat > 1) screen.say(`run ${runs.length + 1} of ${options.repeat}: ${runDir}`)
@@ -108,12 +109,12 @@ export async function runRepeatedly(
       seed: options.seed ?? randomInt(2 ** 31),
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,
-      again: againOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
+      again: rerunCommandOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
       screen,
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
       ...(presenter ? { presenter } : {}),
-      ...(board && { board }),
+      ...(dashboard && { dashboard }),
       ...interrupts,
     })
     tell(messages)
@@ -122,17 +123,17 @@ export async function runRepeatedly(
     last = { result, runDir }
     return last
   }
-  const whole: Omit<WholeRun, 'out'> = {
+  const shared: Omit<PartsRun, 'out'> = {
     name: only && more.length === 0 ? only.id.replace('/', '-') : parts[0].target.system,
-    lanes: asked.lanes,
-    retakes: options.retake,
+    workers: asked.workers,
+    reruns: options.rerun,
     mayGoOn: ({ target, scenarios }, done) =>
       handedBack(done, options) &&
       !scenarios.some(
         scenario => target.real && (scenario.destroys === 'for good' || upgradesForGood(target.real, scenario)),
       ),
-    take,
-    clear: async () => void (await Promise.all(lanes.slice(1).map(({ cluster }) => cluster.remove()))),
+    runPart,
+    clear: async () => void (await Promise.all(workers.slice(1).map(({ cluster }) => cluster.remove()))),
     signal,
     say,
   }
@@ -142,24 +143,27 @@ export async function runRepeatedly(
     while (runs.length < options.repeat && !signal.aborted && (!last || handedBack(last, options))) {
       const out = folderOf(runs.length + 1, options)
       if (out !== undefined) requireEmpty(out)
-      const takes = await takeAll(parts, { ...whole, out })
-      const concluded = { ...conclude(takes, asked.askedByName), again: againOf(scenarios, byName) }
+      const attempts = await runParts(parts, { ...shared, out })
+      const concluded = { ...conclude(attempts, asked.askedByName), again: rerunCommandOf(scenarios, byName) }
       runs.push(concluded)
-      if (takes.length > 1) {
-        writeConclusion(takes[0].runDir, concluded)
+      if (attempts.length > 1) {
+        writeConclusion(attempts[0].runDir, concluded)
         // Allure may still be reading the results that are about to be rewritten.
         await allureDone()
-        await tellConclusion(takes[0].runDir, glossary())
+        await tellConclusion(attempts[0].runDir, glossary())
       }
-      say(endText(takes[0].runDir, concluded))
+      say(endText(attempts[0].runDir, concluded))
     }
   } finally {
     interrupts.stop()
-    await board?.close()
-    const { up } = lanes[0].cluster
-    if (!options.keep) await Promise.all(lanes.map(({ cluster }) => cluster.remove()))
+    await dashboard?.close()
+    const { up } = workers[0].cluster
+    if (!options.keep) await Promise.all(workers.map(({ cluster }) => cluster.remove()))
     else if (up && !parts[0].target.real)
-      say(`The twin is still running. See \`haywire lab status ${up.target.name}\`; remove it with \`haywire lab down ${up.target.name}\`.`)
+      say(
+        `The twin is still running. See \`haywire lab status ${up.target.name}\`; ` +
+          `remove it with \`haywire lab down ${up.target.name}\`.`,
+      )
     for (const messages of await allureDone()) tell(messages)
   }
   if (options.repeat > 1) {
@@ -167,16 +171,16 @@ export async function runRepeatedly(
     say(summary)
     if (options.out) writeFileSync(join(options.out, 'summary.txt'), `${summary}\n`)
   }
-  const waiting = runs.at(-1)?.scenarios.some(({ spoiled }) => spoiled !== undefined) && (options.retake > 0 || several)
+  const waiting = runs.at(-1)?.scenarios.some(({ spoiled }) => spoiled !== undefined) && (options.rerun > 0 || several)
   return {
     runs,
     cutShort: signal.aborted && (runs.length < options.repeat || waiting === true),
-    trouble: gravest([exitCodes.pass, ...lanes.map(({ cluster }) => cluster.trouble)]),
+    trouble: gravest([exitCodes.pass, ...workers.map(({ cluster }) => cluster.trouble)]),
   }
 }
 
 /** False if --hand-back was given and did not succeed. */
-function handedBack({ result }: Take, { handBack }: Options): boolean {
+function handedBack({ result }: Attempt, { handBack }: Options): boolean {
   return !handBack || result.scenarios.some(({ onlyWith, verdict }) => onlyWith !== undefined && verdict === 'pass')
 }
 

@@ -1,5 +1,5 @@
 // Every planted defect still finds what it changes: the twin it was written for may have changed under it. What it
-// breaks is for `haywire detect` to see.
+// breaks is for `haywire test-checks` to see.
 import { execFileSync } from 'node:child_process'
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

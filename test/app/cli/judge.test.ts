@@ -59,7 +59,7 @@ test('a history of a system that this version does not know: exit 2', async () =
   const other = { ...run(), target: { ...run().target, system: 'other' } }
   const { code, message } = await judge([other, ack(1, 17)])
   expect(code).toBe(2)
-  expect(message).toMatch(/: a history of the system "other", which this version does not know; it knows ssm/)
+  expect(message).toMatch(/: unknown system "other"\. This version supports ssm/)
 })
 
 test('one fails: exit 1, with what was expected and seen', async () => {
@@ -152,7 +152,7 @@ test('a name that is no check: exit 2, with those there are', async () => {
   expect([code, stdout, message.split('\n').slice(0, 2)]).toEqual([
     2,
     '',
-    ['unknown check "all-is-well"; there are:', '  one-active-at-a-time'],
+    ['unknown check "all-is-well"; available checks:', '  one-active-at-a-time'],
   ])
 })
 
@@ -194,11 +194,11 @@ test('a file that is not there, or a folder without a history: exit 2', async ()
     [
       [
         2,
-        "…/absent.jsonl cannot be read: ENOENT: no such file or directory, open '…/absent.jsonl'",
+        "cannot read …/absent.jsonl: ENOENT: no such file or directory, open '…/absent.jsonl'",
       ],
       [
         2,
-        "… is not a run's folder: it has no history.jsonl",
+        "… is not a run folder: it has no history.jsonl",
       ],
     ]
   `)
@@ -208,7 +208,7 @@ test('a history that no check applies to proves nothing: exit 4', async () => {
   const { code, message, verdicts } = await judge([run()])
   expect([code, message.replace(/.*jsonl: /, ''), verdicts]).toEqual([
     4,
-    'no check applies to this history, so it proves nothing; name one with --check',
+    'no check applies to this history. Choose one with --check.',
     [],
   ])
 })

@@ -25,7 +25,7 @@ test('the acceptance rows of one system', async () => {
 
 test('a system that is not there is refused', async () => {
   await expect(listed('--system', 'zstak')).rejects.toThrow(
-    'unknown system "zstak"; there are: ssm, zstack, expressway, described',
+    'unknown system "zstak"; available systems: ssm, zstack, expressway, described',
   )
 })
 

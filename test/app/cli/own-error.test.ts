@@ -18,7 +18,7 @@ test.each([
 ])('an error %s ends with 4 and its stack', (_, before) => {
   const { status, stderr } = run(before)
   expect(stderr).toMatch(
-    /^haywire: an error of its own, which says nothing of the cluster; `haywire heal` undoes what is open\. Please report it:\nError: oops\n {4}at /,
+    /^haywire: internal error\. This is not a failure of the cluster\. Run `haywire heal` to undo any active faults, and please report this:\nError: oops\n {4}at /,
   )
   expect(status).toBe(4)
 })

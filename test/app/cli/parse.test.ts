@@ -55,13 +55,13 @@ test('an unknown system or command is wrong usage, and says what there is', () =
   expressway xstatus
   expressway xconfiguration`
   expect(() => parserOf('sms', 'ha_status')).toThrow(
-    new ExitError(exitCodes.usage, `unknown system "sms"; there are:\n${known}`),
+    new ExitError(exitCodes.usage, `unknown system "sms"; supported commands:\n${known}`),
   )
   expect(() => parserOf('constructor', 'ha_status')).toThrow(
-    new ExitError(exitCodes.usage, `unknown system "constructor"; there are:\n${known}`),
+    new ExitError(exitCodes.usage, `unknown system "constructor"; supported commands:\n${known}`),
   )
   expect(() => parserOf('ssm', 'toString')).toThrow(
-    new ExitError(exitCodes.usage, `unknown command "toString" of ssm; there are:\n${known}`),
+    new ExitError(exitCodes.usage, `unknown command "toString" of ssm; supported commands:\n${known}`),
   )
 })
 
@@ -95,7 +95,7 @@ test('a transcript that is too large is refused before it is read to its end', {
     code: 1,
     stdout: '',
     stderr: expect.stringMatching(
-      /^not understood: line 32[78]\d\d: here the transcript has more than 32 MB: give the part that matters\n$/,
+      /^not understood: line 32[78]\d\d: the input is larger than 32 MB: pass only the relevant part\n$/,
     ),
   })
 })

@@ -46,7 +46,7 @@ test('worse: 1; not worse: 0; too few runs: 4; without --gate the exit code says
   writeFileSync(join(saved, 'run.json'), Buffer.from(`\uFEFF${JSON.stringify(run('fail'))}`, 'utf16le'))
   expect((await report('--compare', '--gate', passed, saved)).code).toBe(1)
   await expect(report('--compare', '--earlier', one, one, one)).rejects.toThrow(
-    '--earlier is for the report of one run',
+    '--earlier works only with the report of a single run',
   )
-  await expect(report('--gate', one)).rejects.toThrow('--gate is for --compare')
+  await expect(report('--gate', one)).rejects.toThrow('--gate needs --compare')
 })

@@ -25,8 +25,11 @@ async function stopped(hangsAfter) {
 }
 
 const healed = { healed: ['power off primary-node'], left: [] }
-const first = ['No run starts until `haywire resume`.', 'doomed: ending, and healing: power off primary-node']
-const last = 'doomed: ended; healed: power off primary-node'
+const first = [
+  'New runs are blocked until you run `haywire resume`.',
+  'doomed: stopping, and healing: power off primary-node',
+]
+const last = 'doomed: stopped; healed: power off primary-node'
 
 test('a run heals and ends, and none starts until that is allowed', async () => {
   const run = await doomed({ listens: true })
@@ -44,10 +47,10 @@ test('a run heals and ends, and none starts until that is allowed', async () => 
   expect(haywire('run', '--target', nowhere, '--yes', 'nowhere')).toEqual({
     status: 3,
     said: expect.stringMatching(
-      /^haywire: nothing starts since TIME, when `haywire stop` ended all runs\. To let them start again: haywire resume\n$/m,
+      /^haywire: `haywire stop` has blocked all runs since TIME\. Run `haywire resume` to allow them again\.\n$/m,
     ),
   })
-  expect(haywire('resume')).toEqual({ status: 0, said: 'Runs may start again; none could since TIME.\n' })
+  expect(haywire('resume')).toEqual({ status: 0, said: 'Runs are allowed again. They had been blocked since TIME.\n' })
 })
 
 test('a run that hangs is ended by force, and its guardian heals', async () => {
@@ -56,10 +59,10 @@ test('a run that hangs is ended by force, and its guardian heals', async () => {
     report: healed,
     said: [
       ...first,
-      `doomed: it does nothing for 500 ms, so its process ${run.harness.pid} is ended by force`,
-      `doomed: its guardian (process ${run.guardian.pid}) is at work; waiting for it`,
-      `doomed: healing what ${join(run.folder, 'journal.jsonl')} leaves open`,
-      'doomed: nothing was open any more',
+      `doomed: no progress for 500 ms; killing process ${run.harness.pid}`,
+      `doomed: waiting for its guardian (cleanup process ${run.guardian.pid}) to finish`,
+      `doomed: healing the active faults in ${join(run.folder, 'journal.jsonl')}`,
+      'doomed: nothing left to heal',
       last,
     ],
   })
@@ -72,7 +75,7 @@ test('what a dead run has left is healed as well; what cannot be is said', async
   run.harness.kill('SIGKILL')
   await once(run.harness, 'exit')
   const { report, said } = await stopped()
-  expect(said.at(-1)).toBe('doomed: ended; NOT healed: power off primary-node')
+  expect(said.at(-1)).toBe('doomed: stopped; NOT healed: power off primary-node')
   expect(report).toEqual({
     healed: [],
     left: [expect.stringMatching(/^power off primary-node is not healed: .*by hand: switch primary-node on$/s)],
@@ -83,6 +86,6 @@ test('without a run there is nothing to end', async () => {
   stateHome(runFiles().folder)
   expect(await stopped()).toEqual({
     report: { healed: [], left: [] },
-    said: ['No run starts until `haywire resume`.', 'No run was there to be ended.'],
+    said: ['New runs are blocked until you run `haywire resume`.', 'No run was active.'],
   })
 })

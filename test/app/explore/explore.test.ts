@@ -21,7 +21,7 @@ import {
   type Move,
   type Sequence,
 } from '../../../app/explore/sequence.ts'
-import { shorten } from '../../../app/explore/shorten.ts'
+import { shrink } from '../../../app/explore/shrink.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/screen.ts'
 import { pair } from '../../systems/described/pair.ts'
@@ -51,7 +51,7 @@ test('the next holder is asked for when all is over and the cluster serves, and 
   expect(fitted(moves, undefined)).toEqual(moves.toSpliced(3, 1))
   expect(fitted(moves.slice(2, 3), undefined)).toEqual([cut(0, 3, 12)])
   expect(say([off(0, 3, 3), off(nextHolder, 3, 30), cut(nextHolder, 3, 3)])).toBe(
-    'the node that holds the service has no power for 3 s, then again for 30 s, when all is well again the node that holds the service is cut off for 3 s',
+    'the primary has no power for 3 s, then again for 30 s, after recovery the primary is cut off for 3 s',
   )
   for (const mayLose of [undefined, 'one node'])
     expect(scenarioFile([moves[0], moves[2]], { why: [], mayLose }).match(/inject|heal|expect\w+|t\.primary/g)).toEqual(
@@ -140,7 +140,7 @@ test('a node that does not come back is a failure, and what nobody could decide 
 
 test('faults are left out before any is made shorter', async () => {
   const tried: Sequence[] = []
-  await shorten({
+  await shrink({
     sequence: [cut(0, 30, 30), off(1, 30, 12), off(1, 30, 12)],
     all: sequences(['power-off', 'isolation'], 2),
     mayLose: undefined,
@@ -153,7 +153,7 @@ test('faults are left out before any is made shorter', async () => {
 
 test('the last faults before a failure are tried first, and nothing twice', async () => {
   const tried: Sequence[] = []
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence: [off(0, 3, 3), off(1, 12, 3), cut(0, 30, 3), off(1, 3, 3), off(0, 12, 3), off(1, 12, 3)],
     begun: 3,
     all: sequences(['power-off', 'isolation'], 2),
@@ -186,7 +186,7 @@ test('a real cluster suffers only what its nodes turn out to allow', async () =>
     interrupts,
     screen: openScreen(process.stderr),
   })
-  await expect(exploring).rejects.toThrow('nothing can be done to')
+  await expect(exploring).rejects.toThrow('supports none of the faults')
 })
 
 test('a cluster that may lose one node is whole before the next one has a fault', () => {
@@ -202,7 +202,7 @@ test('of a failure the fewest faults and the shortest waits are left', async () 
   const sequence: Sequence = [off(2, 3, 12), cut(1, 30, 30), off(0, 12, 12)]
   const fails = (moves: Sequence): boolean =>
     moves.some(({ does, forS }) => does === 'isolation' && forS >= 12) && moves.some(({ does }) => does === 'power-off')
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence,
     all: sequences(kindsFor(described()), 3),
     mayLose: undefined,
@@ -212,7 +212,7 @@ test('of a failure the fewest faults and the shortest waits are left', async () 
   })
   expect(shortest.sequence).toEqual([cut(1, 3, 12), off(0, 3, 3)])
   expect(say(shortest.sequence)).toBe(
-    'another node is cut off for 12 s, 3 s later the first holder has no power for 3 s',
+    'another node is cut off for 12 s, 3 s later the original primary has no power for 3 s',
   )
 })
 
@@ -220,7 +220,7 @@ test('a run that cannot be made ends the shortening, and shows no failure', asyn
   const sequence: Sequence = [off(0, 3, 3), cut(1, 3, 3)]
   const unfit = new Error('no twin')
   let runs = 0
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence,
     all: sequences(['power-off', 'isolation'], 2),
     mayLose: undefined,
@@ -236,7 +236,7 @@ test('a run that cannot be made ends the shortening, and shows no failure', asyn
 
 test('a failure is kept where the time is over before it can be shortened', async () => {
   const sequence: Sequence = [off(0, 3, 3), cut(1, 3, 3)]
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence,
     all: sequences(['power-off', 'isolation'], 2),
     mayLose: undefined,
@@ -250,7 +250,7 @@ test('a failure is kept where the time is over before it can be shortened', asyn
 test('a run that lasts longer than there is time for is waited for, and counts', async () => {
   let isOver = false
   const untilMs = performance.now() + 500
-  const shortest = await shorten({
+  const shortest = await shrink({
     sequence: [off(0, 3, 3), cut(1, 3, 3)],
     all: sequences(['power-off', 'isolation'], 2),
     mayLose: undefined,
@@ -280,7 +280,7 @@ test('a folder keeps to one cluster, and says which and by what build', () => {
     sessions: [{ build: 'build 7', endedAt: expect.any(String), stopped: 'interrupted' }, { build: 'build 7' }],
   })
   const broken = { ...ssm, planted: ['containers/ssm/defects/x'] }
-  expect(() => new Exploration(kept, 8).begin(broken)).toThrow('is about ssm-twin: name another folder with --out')
+  expect(() => new Exploration(kept, 8).begin(broken)).toThrow('belongs to ssm-twin. Choose another folder with --out.')
   expect(() => new Exploration(kept, 8).begin({ ...ssm, target: { name: 'zstack-twin', system: 'zstack' } })).toThrow()
 })
 

@@ -103,7 +103,7 @@ test('a check that is known to fail hides no other one beside it', async () => {
   expect(readFileSync(join(out, first.file), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
 })
 
-test('what leaves a real cluster broken is a finding, and nothing more is done to it', async () => {
+test('what leaves a real cluster broken is a finding, and stopped testing it', async () => {
   const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const record = new Exploration(out, 3)
@@ -124,7 +124,7 @@ test('what leaves a real cluster broken is a finding, and nothing more is done t
     all: sequences(['power-off'], 2),
     player: { play },
   })
-  await expect(exploring).rejects.toThrow(`nothing more is done to ${pair.name}: n1 stays down`)
+  await expect(exploring).rejects.toThrow(`stopped testing ${pair.name}: n1 stays down`)
   expect(play).toHaveBeenCalledOnce()
   expect(record.kept.found).toMatchObject([{ check: 'healed', shortenedIn: 0 }])
 })

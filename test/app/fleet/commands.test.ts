@@ -1,4 +1,4 @@
-// `haywire fleet` as a person types it: jobs are the words of `haywire run` and `haywire explore`, and a lab is booked.
+// `haywire fleet` as a person types it: jobs are the words of `haywire run` and `haywire explore`, and a lab is reserved.
 import { join } from 'node:path'
 import { writeFileSync } from 'node:fs'
 import { stringify } from 'yaml'
@@ -61,7 +61,7 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
   test('a database that does not answer is named without its password', async () => {
     vi.stubEnv('HAYWIRE_FLEET', 'postgresql://ada:secret@127.0.0.1:1/labs')
     await expect(fleet('status')).rejects.toThrow(
-      "the fleet's database postgresql://ada@127.0.0.1:1/labs cannot be asked: connect ECONNREFUSED 127.0.0.1:1",
+      "cannot query the fleet's database postgresql://ada@127.0.0.1:1/labs: connect ECONNREFUSED 127.0.0.1:1",
     )
     vi.stubEnv('HAYWIRE_FLEET', 'db.example.com')
     await expect(fleet('status')).rejects.toThrow('HAYWIRE_FLEET has to be a URL such as postgresql://')
@@ -69,13 +69,18 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
     await expect(fleet('status')).rejects.toThrow('HAYWIRE_FLEET is not set')
   })
 
-  test('scenarios: one job each, with what was typed, and a seed', async () => {
-    const typed = ['--retake', '2', '--without', 'no-write-fails', '--build', '8-202212']
-    const same = [...typed, '--seed', '7', '--target', 'ssm-twin']
-    expect(await added('ssm/blips', 'ssm/products', '--seed', '7', ...typed)).toEqual([
+  test('scenarios: one job each, with a seed and the options under the names that older workers know', async () => {
+    const typed = ['--without', 'no-write-fails', '--build', '8-202212']
+    const same = ['--retake', '2', ...typed, '--seed', '7', '--target', 'ssm-twin']
+    expect(await added('ssm/blips', 'ssm/products', '--seed', '7', '--rerun', '2', ...typed)).toEqual([
       { name: 'ssm-blips', words: ['run', 'ssm/blips', ...same] },
       { name: 'ssm-products', words: ['run', 'ssm/products', ...same] },
     ])
+  })
+
+  test('an option without a value is queued without one', async () => {
+    const [job] = await added('ssm', '--short', '--seed', '7')
+    expect(job?.words.slice(2)).toEqual(['--short', '--seed', '7', '--target', 'ssm-twin'])
   })
 
   test('nights: an exploration for each seed', async () => {
@@ -93,24 +98,24 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
 
   test('a real cluster is named once more, as for a run; its file is the one of the worker that reaches it', async () => {
     const file = labFile('web-pair')
-    await expect(fleet('add', 'any/blips', '--target', file)).rejects.toThrow('say so with --yes web-pair')
+    await expect(fleet('add', 'any/blips', '--target', file)).rejects.toThrow('Confirm with --yes web-pair')
     expect(await added('any/blips', '--target', file, '--yes', 'web-pair', '--seed', '7')).toEqual([
       { name: 'any-blips', words: ['run', 'any/blips', '--seed', '7'], lab: 'web-pair' },
     ])
   })
 
-  test('a lab is booked, handed over and released, by its name', async () => {
+  test('a lab is reserved, handed over and released, by its name', async () => {
     const file = labFile('web-quad')
-    await expect(fleet('book', 'web-quad')).rejects.toThrow('no lab is called web-quad; there are: ')
+    await expect(fleet('reserve', 'web-quad')).rejects.toThrow('unknown lab web-quad; known labs: ')
     await added('any/blips', '--target', file, '--yes', 'web-quad')
-    expect(await fleet('book', 'web-quad', '--for', '2h')).toMatch(
-      /^web-quad is booked by ada until [-\d]+ [:\d]+\.\n$/,
+    expect(await fleet('reserve', 'web-quad', '--for', '2h')).toMatch(
+      /^web-quad is reserved by ada until [-\d]+ [:\d]+\.\n$/,
     )
-    expect(await fleet('book', 'web-quad', '--to', 'bob')).toMatch(/^web-quad is booked by bob until /)
-    await expect(fleet('book', 'web-quad')).rejects.toThrow('web-quad is booked by bob, not by ada, until ')
-    await expect(fleet('release', 'web-quad')).rejects.toThrow('web-quad is booked by bob, not by ada, until ')
+    expect(await fleet('reserve', 'web-quad', '--to', 'bob')).toMatch(/^web-quad is reserved by bob until /)
+    await expect(fleet('reserve', 'web-quad')).rejects.toThrow('web-quad is reserved by bob, not by ada, until ')
+    await expect(fleet('release', 'web-quad')).rejects.toThrow('web-quad is reserved by bob, not by ada, until ')
     expect(await fleet('release', 'web-quad', '--of', 'bob')).toBe('web-quad: jobs may run on it.\n')
-    await expect(fleet('book', 'web-quad', '--to', 'bob')).rejects.toThrow('web-quad is not booked')
+    await expect(fleet('reserve', 'web-quad', '--to', 'bob')).rejects.toThrow('web-quad is not reserved')
   })
 
   test('jobs are shown, and cancelled by the name under which they were added', async () => {
@@ -122,6 +127,6 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
     expect(await statusOf()).toEqual([{ name: batch, states: ['waiting', 'waiting', 'waiting'] }])
     expect(await fleet('cancel', batch)).toBe('3 jobs cancelled.\n')
     expect(await statusOf()).toEqual([{ name: batch, states: ['cancelled', 'cancelled', 'cancelled'] }])
-    await expect(fleet('cancel', 'tonight')).rejects.toThrow('no jobs were added as tonight')
+    await expect(fleet('cancel', 'tonight')).rejects.toThrow('unknown batch tonight')
   })
 })

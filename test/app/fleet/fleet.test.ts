@@ -13,7 +13,9 @@ import { noPostgres, startPostgres, type Postgres } from './postgres.ts'
 
 const labs = ['lab-a', 'lab-b', 'lab-c', 'lab-d']
 
-type Told = { does: 'count'; job: string } | { does: 'act'; lab: string; epoch: number; asked: number; acted: number }
+type ListedFailure =
+  | { does: 'count'; job: string }
+  | { does: 'act'; lab: string; epoch: number; asked: number; acted: number }
 
 describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => {
   let postgres: Postgres
@@ -74,7 +76,7 @@ describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => 
       ? readFileSync(file, 'utf8')
           .trimEnd()
           .split('\n')
-          .map(line => JSON.parse(line) as Told)
+          .map(line => JSON.parse(line) as ListedFailure)
       : []
     const counts = told.flatMap(told => (told.does === 'count' ? told.job : []))
     expect(counts.filter((job, index) => counts.indexOf(job) !== index)).toEqual([])
@@ -88,7 +90,7 @@ describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => 
   }, 180_000)
 
   test('a worker that was away does not end a job that another one has since', async () => {
-    await using fleet = await Fleet.open({ url: postgres.url, worker: 'w', lookEverySeconds: 1 })
+    await using fleet = await Fleet.open({ url: postgres.url, worker: 'w', pollEverySeconds: 1 })
     await fleet.add([{ batch: 'b', name: 'one', words: [] }])
     const first = (await fleet.take(undefined))!
     await fleet.database.executeSql(`update haywire_jobs.job set heartbeat_on = now() - interval '1 min'`)

@@ -58,7 +58,7 @@ describe.skipIf(noPostgres)('a lab that a run was cut off on (needs PostgreSQL o
     expect(await leftBehind(database, target.name)).toBeUndefined()
 
     writeFileSync(power, 'off by the next run')
-    await expect(ownership.confirm()).rejects.toThrow("memory is not this run's any more: somebody else has it since")
+    await expect(ownership.confirm()).rejects.toThrow('this run no longer holds memory: someone else has taken it')
     const access = accessTo(target)
     expect(await healRun(healingOf(cutOff, access, 'guardian'))).toEqual({
       healed: [expect.stringMatching(/^power off primary-node: left to ada@/)],
@@ -76,7 +76,7 @@ test('while the database does not answer nothing is broken, and what was is heal
   onTestFinished(() => void vi.unstubAllEnvs())
   await using ownership = SharedLab.of({ ...readRunContext(context(files.folder, memoryTarget)), epoch: 1 })!
   await expect(ownership.confirm()).rejects.toThrow(
-    "the fleet's database cannot be asked whether memory is still this run's: connect ECONNREFUSED 127.0.0.1:1",
+    "cannot check in the fleet's database that this run still holds memory: connect ECONNREFUSED 127.0.0.1:1",
   )
   expect(await ownership.successor()).toBeUndefined()
 })

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../../../app/fleet/database.ts'
 import {
   addLab,
-  bookLab,
+  reserveLab,
   freeLab,
   handOver,
   holdToHeal,
@@ -83,12 +83,12 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
   test('is booked: what runs may end, then nothing but runs of that person begins', async () => {
     const lab = await newLab()
     const running = (await takeLab(db, lab, by('worker')))!
-    expect(await bookLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: false })
+    expect(await reserveLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: false })
     expect(await renewHold(db, running)).toBe(true)
     await releaseHold(db, running)
     expect(await takeLab(db, lab, by('worker'))).toBeUndefined()
-    expect(await bookLab(db, lab, { person: 'bob', minutes: 60 })).toBeUndefined()
-    expect(await bookLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: true })
+    expect(await reserveLab(db, lab, { person: 'bob', minutes: 60 })).toBeUndefined()
+    expect(await reserveLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: true })
     // Whatever comes late of the run before her has no say.
     expect(await renewHold(db, running)).toBe(false)
     expect(await holdToHeal(db, running, 'somebody')).toEqual({ holder: 'ada' })

@@ -11,7 +11,7 @@ const stop = new AbortController()
 process.once('SIGTERM', () => stop.abort(new Error('told to stop')))
 const tell = (what: object): void => appendFileSync(file, `${JSON.stringify(what)}\n`)
 
-await using fleet = await Fleet.open({ url, worker: name, lookEverySeconds: 1 })
+await using fleet = await Fleet.open({ url, worker: name, pollEverySeconds: 1 })
 process.stdout.write('ready\n')
 await work({
   fleet,

@@ -77,8 +77,8 @@ test('a run has a folder of its own, in the same second too, and `latest` leads 
 test('a folder that is not empty is refused, and one that cannot be made', () => {
   const here = folder()
   writeFileSync(join(here, 'notes'), '')
-  expect(() => makeRunFolder({ name: 'ssm', out: here })).toThrow(/is not empty; a run never writes over another/)
-  expect(() => makeRunFolder({ name: 'ssm', out: join(here, 'notes', 'run') })).toThrow(/cannot be made/)
+  expect(() => makeRunFolder({ name: 'ssm', out: here })).toThrow(/is not empty, and Haywire never overwrites a run/)
+  expect(() => makeRunFolder({ name: 'ssm', out: join(here, 'notes', 'run') })).toThrow(/cannot create the run folder/)
 })
 
 test('a cluster that another run holds is refused with who holds it; one whose holder died is free', async () => {

@@ -124,22 +124,22 @@ test('kill -9 of both: `haywire heal` heals, once', async () => {
   const run = await doomed()
   await killed(run.guardian)
   expect((await heal()).said).toEqual([
-    `doomed is still running (process ${run.harness.pid}): left alone. End it with kill -INT ${run.harness.pid}; it heals before it ends.`,
+    `doomed is still running (process ${run.harness.pid}), so it was skipped. Stop it with kill -INT ${run.harness.pid}; it heals its faults before it exits.`,
   ])
   expect(run.power()).toBe('off')
   run.harness.kill('SIGKILL')
   await once(run.harness, 'exit')
   expect(await heal('another-target')).toEqual({
     report: { healed: [], left: [] },
-    said: ['Nothing to heal: no run on another-target has left anything open.'],
+    said: ['Nothing to heal: no run on another-target left anything behind.'],
   })
   expect((await heal('memory')).said).toEqual([
-    `doomed: healing what ${join(run.folder, 'journal.jsonl')} leaves open`,
+    `doomed: healing the active faults in ${join(run.folder, 'journal.jsonl')}`,
     'doomed: healed: power off primary-node: power is on, the SSH port accepts connections',
   ])
   expect(run.power()).toBe('on')
   expect(run.phases()).toEqual(['healed by heal', 'proven-healed by heal'])
-  expect((await heal()).said).toEqual(['Nothing to heal: no run has left anything open.'])
+  expect((await heal()).said).toEqual(['Nothing to heal: no run left anything behind.'])
 })
 
 test('what cannot be healed is said, with how to undo it by hand, and asked for again next time', async () => {
@@ -163,10 +163,7 @@ test('what was open on a twin is gone with the twin', async () => {
   rmSync(labDir('memory'), { recursive: true })
   expect(await heal()).toEqual({
     report: { healed: [], left: [] },
-    said: [
-      'doomed: its twin memory has been removed, and with it whatever was open on it',
-      'doomed: nothing was open any more',
-    ],
+    said: ['doomed: its twin memory was removed, so its faults are gone too', 'doomed: nothing left to heal'],
   })
   expect(registeredRuns()).toEqual([])
 })

@@ -1,6 +1,6 @@
 // Jobs beside each other: each is done once, and what goes wrong in one lane is neither lost nor goes on in the others.
 import { expect, test } from 'vitest'
-import { inLanes, type Job } from '../../../app/run/in-parallel.ts'
+import { inParallel, type Job } from '../../../app/run/in-parallel.ts'
 
 const at = { others: Promise.resolve(), signal: new AbortController().signal }
 
@@ -8,14 +8,14 @@ test('every job is done once, at most two at a time', async () => {
   const done: string[] = []
   let running = 0
   const gates = ['a', 'b', 'c', 'd'].map(name => ({ name, gate: Promise.withResolvers<void>() }))
-  const jobs: Job[] = gates.map(({ name, gate }) => async lane => {
+  const jobs: Job[] = gates.map(({ name, gate }) => async worker => {
     running += 1
     expect(running).toBeLessThanOrEqual(2)
     await gate.promise
-    done.push(`${name} in ${lane}`)
+    done.push(`${name} in ${worker}`)
     running -= 1
   })
-  const all = inLanes(jobs, { ...at, lanes: 2 })
+  const all = inParallel(jobs, { ...at, workers: 2 })
   await Promise.resolve()
   for (const next of [1, 2, 3, 0]) gates[next]?.gate.resolve()
   await all
@@ -29,15 +29,15 @@ test('the other lanes wait until they may begin', async () => {
   const may = Promise.withResolvers<void>()
   const begun: number[] = []
   const hold = Promise.withResolvers<void>()
-  const all = inLanes(
+  const all = inParallel(
     [
-      async lane => {
-        begun.push(lane)
+      async worker => {
+        begun.push(worker)
         await hold.promise
       },
-      async lane => void begun.push(lane),
+      async worker => void begun.push(worker),
     ],
-    { ...at, lanes: 2, others: may.promise },
+    { ...at, workers: 2, others: may.promise },
   )
   await new Promise(setImmediate)
   expect(begun).toEqual([0])
@@ -50,7 +50,7 @@ test('the other lanes wait until they may begin', async () => {
 
 test('lanes that wait for a word of the first end with it', async () => {
   const begun: string[] = []
-  await inLanes(
+  await inParallel(
     [
       async () => {
         begun.push('first')
@@ -58,7 +58,7 @@ test('lanes that wait for a word of the first end with it', async () => {
       },
       async () => void begun.push('second'),
     ],
-    { ...at, lanes: 2, others: new Promise(() => undefined) },
+    { ...at, workers: 2, others: new Promise(() => undefined) },
   ).catch((error: unknown) => begun.push(String(error)))
   expect(begun).toEqual(['first', 'Error: no engine'])
 })
@@ -66,7 +66,7 @@ test('lanes that wait for a word of the first end with it', async () => {
 test('what fails ends the others with the job that they are at', async () => {
   const done: string[] = []
   const [begun, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
-  const all = inLanes(
+  const all = inParallel(
     [
       async () => {
         await begun.promise
@@ -79,7 +79,7 @@ test('what fails ends the others with the job that they are at', async () => {
       },
       async () => void done.push('never'),
     ],
-    { ...at, lanes: 2 },
+    { ...at, workers: 2 },
   )
   setImmediate(() => gate.resolve())
   await expect(all).rejects.toThrow('broken')
@@ -89,7 +89,7 @@ test('what fails ends the others with the job that they are at', async () => {
 test('nothing is begun after an interruption', async () => {
   const interrupt = new AbortController()
   const done: string[] = []
-  await inLanes(
+  await inParallel(
     [
       async () => {
         done.push('first')
@@ -97,7 +97,7 @@ test('nothing is begun after an interruption', async () => {
       },
       async () => void done.push('second'),
     ],
-    { lanes: 1, others: Promise.resolve(), signal: interrupt.signal },
+    { workers: 1, others: Promise.resolve(), signal: interrupt.signal },
   )
   expect(done).toEqual(['first'])
 })
@@ -105,7 +105,7 @@ test('nothing is begun after an interruption', async () => {
 test('it is the first failure that is told, not that of the first lane', async () => {
   const [begun, over] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   await expect(
-    inLanes(
+    inParallel(
       [
         async () => {
           begun.resolve()
@@ -118,7 +118,7 @@ test('it is the first failure that is told, not that of the first lane', async (
           throw new Error('what began it')
         },
       ],
-      { ...at, lanes: 2 },
+      { ...at, workers: 2 },
     ),
   ).rejects.toThrow('what began it')
 })

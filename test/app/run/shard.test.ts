@@ -107,14 +107,12 @@ test('a missing part would let the others pass for the whole', async () => {
     'the shard 2/3 is missing',
   )
   const twice = runOf('one', 'pass')
-  await expect(mergeRuns([twice, runOf('one', 'fail')], { out })).rejects.toThrow('ssm/one is in')
+  await expect(mergeRuns([twice, runOf('one', 'fail')], { out })).rejects.toThrow('ssm/one ran in both')
   await expect(mergeRuns([out], { out })).rejects.toThrow('is not the folder of a run that ended')
   const other = runOf('two', 'pass')
   const ended = JSON.parse(readFileSync(join(other, 'run.json'), 'utf8'))
   writeFileSync(join(other, 'run.json'), JSON.stringify({ ...ended, versions: { ...ended.versions, build: '8' } }))
-  await expect(mergeRuns([twice, other], { out })).rejects.toThrow(
-    'these are runs of different builds: none that was named, 8',
-  )
+  await expect(mergeRuns([twice, other], { out })).rejects.toThrow('these are runs of different builds: unnamed, 8')
   const damaged = runOf('damaged', 'pass')
   writeFileSync(join(damaged, 'run.json'), '{"scen')
   await expect(mergeRuns([twice, damaged], { out })).rejects.toThrow(ExitError)

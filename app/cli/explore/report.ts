@@ -2,10 +2,10 @@
 import { existsSync, globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
-import { ExitError, exitCodes } from '../exit.ts'
-import { Exploration, fileName } from '../explore/exploration.ts'
-import { newsOf, pageOf, type Explored } from '../explore/news.ts'
-import { collect, wholeNumber } from './options.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import { Exploration, fileName } from '../../explore/exploration.ts'
+import { summaryOf, pageOf, type Explored } from '../../explore/summary.ts'
+import { collect, positiveInteger } from '../options.ts'
 
 interface Options {
   earlier: string[]
@@ -13,7 +13,7 @@ interface Options {
   json?: boolean
 }
 
-export function exploredCommand(): Command {
+export function exploreReportCommand(): Command {
   return new Command('report')
     .description('summarize the failures that `explore` runs found, and show which are new')
     .argument('<folder...>', 'output folders of `haywire explore`, or folders that contain them')
@@ -26,21 +26,24 @@ export function exploredCommand(): Command {
     .option(
       '--expected <n>',
       'expected number of `explore` runs; if some are missing, the result cannot be a pass',
-      wholeNumber,
+      positiveInteger,
     )
     .option('--json', 'print the summary as JSON')
-    .addHelpText('after', '\nExit codes: 0 no new failure, 1 new failure, 2 usage error, 4 results missing or inconclusive.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 no new failure, 1 new failure, 2 usage error, 4 results missing or inconclusive.',
+    )
     .action((folders: string[], { earlier, expected = 0, json }: Options) => {
       const explored = folders.flatMap(folder => {
         const there = explorationsIn(folder)
         if (there.length > 0) return there
         throw new ExitError(exitCodes.usage, `no ${fileName} found in ${folder}`)
       })
-      const news = newsOf(explored, earlier.flatMap(explorationsIn), expected)
-      process.stdout.write(json ? `${JSON.stringify(news, null, 2)}\n` : pageOf(news))
-      process.exitCode = news.found.some(({ isNew }) => isNew)
+      const summary = summaryOf(explored, earlier.flatMap(explorationsIn), expected)
+      process.stdout.write(json ? `${JSON.stringify(summary, null, 2)}\n` : pageOf(summary))
+      process.exitCode = summary.found.some(({ isNew }) => isNew)
         ? exitCodes.failed
-        : news.unseen.length === 0
+        : summary.unseen.length === 0
           ? exitCodes.pass
           : exitCodes.inconclusive
     })

@@ -12,18 +12,18 @@ export interface Explored {
   record: Exploration
 }
 
-interface News {
+interface Summary {
   explorations: number
   sequences: number
   undecided: number
   met: number
-  found: Told[]
-  looked: Looked[]
+  found: ListedFailure[]
+  looked: ExplorationStats[]
   /** reasons why a new failure could have gone unnoticed */
   unseen: string[]
 }
 
-interface Told extends Found {
+interface ListedFailure extends Found {
   /** the cluster, if it was recorded */
   target?: string
   /** how many explorations found it */
@@ -37,7 +37,7 @@ interface Told extends Found {
 }
 
 /** How one exploration went. */
-interface Looked {
+interface ExplorationStats {
   folder: string
   target?: string
   build?: string
@@ -51,9 +51,9 @@ interface Looked {
 }
 
 /** `expected` is the minimum number of explorations. */
-export function newsOf(explored: Explored[], earlier: Explored[], expected = 0): News {
-  const looked = explored.map(lookedAt)
-  const sum = (of: (one: Looked) => number): number => looked.reduce((sum, one) => sum + of(one), 0)
+export function summaryOf(explored: Explored[], earlier: Explored[], expected = 0): Summary {
+  const looked = explored.map(statsOf)
+  const sum = (of: (one: ExplorationStats) => number): number => looked.reduce((sum, one) => sum + of(one), 0)
   return {
     explorations: explored.length,
     sequences: sum(({ sequences }) => sequences),
@@ -75,7 +75,7 @@ function targetOf({ kept: { target, planted = [] } }: Exploration): string | und
   return target && [nameOf(target), ...planted.map(folder => `with ${folder.split('/').at(-1)}`)].join(' ')
 }
 
-function lookedAt({ folder, record }: Explored): Looked {
+function statsOf({ folder, record }: Explored): ExplorationStats {
   const { tried, sessions = [] } = record.kept
   const last = sessions.at(-1)
   const target = targetOf(record)
@@ -95,8 +95,8 @@ function lookedAt({ folder, record }: Explored): Looked {
 }
 
 /** Lists each failure once, new ones first. Failures are compared per cluster, if the record names one. */
-function together(explored: Explored[], earlier: Explored[]): Told[] {
-  const foundIn = (those: Explored[]): (Found & Pick<Told, 'target' | 'folder' | 'again' | 'report'>)[] =>
+function together(explored: Explored[], earlier: Explored[]): ListedFailure[] {
+  const foundIn = (those: Explored[]): (Found & Pick<ListedFailure, 'target' | 'folder' | 'again' | 'report'>)[] =>
     those.flatMap(({ folder, record }) =>
       record.kept.found.map(found => ({
         ...found,
@@ -107,7 +107,7 @@ function together(explored: Explored[], earlier: Explored[]): Told[] {
       })),
     )
   const before = foundIn(earlier)
-  const told: Told[] = []
+  const told: ListedFailure[] = []
   // Shortest first, because longer sequences contain the shorter ones.
   for (const found of foundIn(explored).toSorted((a, b) => a.sequence.length - b.sequence.length)) {
     const knownIn = (those: typeof before, check: string): boolean =>
@@ -132,7 +132,7 @@ function together(explored: Explored[], earlier: Explored[]): Told[] {
   return told.toSorted((a, b) => Number(b.isNew) - Number(a.isNew))
 }
 
-function reportOf(run: string): Pick<Told, 'report'> {
+function reportOf(run: string): Pick<ListedFailure, 'report'> {
   const report = join(run, 'report.html')
   return existsSync(report) ? { report } : {}
 }
@@ -142,16 +142,20 @@ function wrapped(text: string): string[] {
   return (text.match(/.{1,110}(?:\s|$)|\S+/g) ?? []).map(line => `       ${line.trimEnd()}`)
 }
 
-export function pageOf({ explorations, sequences, undecided, met, found, looked, unseen }: News): string {
+export function pageOf({ explorations, sequences, undecided, met, found, looked, unseen }: Summary): string {
   const isNew = found.filter(one => one.isNew).length
   const stopped = looked.filter(one => one.stopped !== undefined)
   return [
-    `${isNew === 0 ? 'NOTHING NEW' : count(isNew, 'NEW failure')}, ${count(found.length - isNew, 'known failure')}; ${count(sequences, 'sequence')} in ${count(explorations, 'exploration')}, ${undecided} inconclusive; ${count(met, 'fault pair')} tested`,
+    `${isNew === 0 ? 'NOTHING NEW' : count(isNew, 'NEW failure')}, ` +
+      `${count(found.length - isNew, 'known failure')}; ` +
+      `${count(sequences, 'sequence')} in ${count(explorations, 'exploration')}, ${undecided} inconclusive; ` +
+      `${count(met, 'fault pair')} tested`,
     ...unseen.map(why => `INCOMPLETE  ${why}`),
     ...stopped.map(({ folder, stopped = '' }) => `STOPPED  ${folder}: ${oneLine(stopped)}`),
     ...found.flatMap(({ isNew, target, check, also = [], sequence, isCut, why, times, again, report }) => [
       '',
-      `${isNew ? 'NEW  ' : 'known'}  ${target === undefined ? '' : `${target}: `}${check}${times > 1 ? `   (found ${times} times)` : ''}`,
+      `${isNew ? 'NEW  ' : 'known'}  ` +
+        `${target === undefined ? '' : `${target}: `}${check}${times > 1 ? `   (found ${times} times)` : ''}`,
       ...wrapped(sayFaults({ sequence, isCut })),
       ...wrapped(oneLine(why.split('\n')[0] ?? '')),
       ...(also.length > 0 ? [`       also failed: ${also.map(other => other.check).join(', ')}`] : []),

@@ -1,9 +1,9 @@
-// `haywire explored` says what is new, and takes neither a folder that is missing nor one where nothing was decided for a
+// `haywire explore report` says what is new, and takes neither a folder that is missing nor one where nothing was decided for a
 // quiet night.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { exploredCommand } from '../../../app/cli/explored.ts'
+import { exploreReportCommand } from '../../../app/cli/explore/report.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 
 const sequence = [{ does: 'isolation', to: 0, afterS: 3, forS: 12 }]
@@ -22,7 +22,7 @@ async function explored(...words: string[]): Promise<{ code: typeof process.exit
   const before = process.exitCode
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   try {
-    await exploredCommand().parseAsync(words, { from: 'user' })
+    await exploreReportCommand().parseAsync(words, { from: 'user' })
     return { code: process.exitCode, text: write.mock.calls.map(([text]) => String(text)).join('') }
   } finally {
     write.mockRestore()
@@ -36,14 +36,14 @@ test('a new failure: exit 1; known from an earlier night: exit 0', async () => {
   expect([code, text.replaceAll(tonight, 'TONIGHT').replaceAll(/(?<=\S) {2,}/g, '  ')]).toMatchInlineSnapshot(`
     [
       1,
-      "1 NEW failure, 0 known ones; 1 sequence in 1 exploration, 0 undecided; 0 pairs of faults have met
+      "1 NEW failure, 0 known failures; 1 sequence in 1 exploration, 0 inconclusive; 0 fault pairs tested
 
     NEW  one-active-at-a-time
-           the node that holds the service is cut off for 12 s
+           the primary is cut off for 12 s
            both served
            npx haywire run TONIGHT/x.ts
 
-      explored  on  build  since  for  sequences  undecided
+      folder  target  build  started  duration  sequences  inconclusive
       TONIGHT  ?  ?  ?  ?  1  0
     ",
     ]
@@ -62,13 +62,13 @@ const on = (name: string, more = {}) => ({
 test('what one cluster is known for is new on another, and so is a check that never failed there before', async () => {
   const nights = exploration('nights', JSON.stringify(on('ssm')))
   const also = [{ check: 'views-agree', why: 'the page said Normal' }]
-  const newsOf = async (record: object) => {
+  const summaryOf = async (record: object) => {
     const { text } = await explored(exploration('tonight', JSON.stringify(record)), '--earlier', nights, '--json')
     return JSON.parse(text).found.map(({ check, why, isNew, target }) => [isNew, target, check, why])
   }
-  expect(await newsOf(on('ssm'))).toEqual([[false, 'ssm-twin', 'one-active-at-a-time', expect.anything()]])
-  expect(await newsOf(on('zstack'))).toEqual([[true, 'zstack-twin', 'one-active-at-a-time', expect.anything()]])
-  expect(await newsOf(on('ssm', { found: [{ ...found[0], also }] }))).toEqual([
+  expect(await summaryOf(on('ssm'))).toEqual([[false, 'ssm-twin', 'one-active-at-a-time', expect.anything()]])
+  expect(await summaryOf(on('zstack'))).toEqual([[true, 'zstack-twin', 'one-active-at-a-time', expect.anything()]])
+  expect(await summaryOf(on('ssm', { found: [{ ...found[0], also }] }))).toEqual([
     [true, 'ssm-twin', 'views-agree', 'the page said Normal'],
   ])
 })
@@ -87,11 +87,11 @@ test('a machine that saw nothing is no quiet night', async () => {
   expect((await explored(quiet)).code).toBe(0)
   expect(await explored(quiet, '--expected', '2')).toMatchObject({
     code: 4,
-    text: expect.stringContaining('NOT SEEN  1 of 2 explorations are missing'),
+    text: expect.stringContaining('INCOMPLETE  1 of 2 explorations are missing'),
   })
   const { code, text } = await explored(quiet, blind)
   expect(code).toBe(4)
-  expect(text).toContain('NOT SEEN  nothing was decided on zstack-twin')
+  expect(text).toContain('INCOMPLETE  no conclusive result on zstack-twin')
   expect(text).toContain(`STOPPED  ${blind}: its process died`)
 })
 
@@ -103,11 +103,13 @@ test('nothing decided: exit 4, also from a file that PowerShell has saved', asyn
 test('a folder that is missing, empty or damaged is refused beside a good one', async () => {
   const good = exploration('good', JSON.stringify(failed))
   const missing = join(good, 'missing')
-  await expect(explored(good, missing)).rejects.toThrow(`there is no folder ${missing}`)
-  await expect(explored(good, '--earlier', missing)).rejects.toThrow(`there is no folder ${missing}`)
-  await expect(explored(good, temporaryFolder())).rejects.toThrow('there is no explore.json in')
+  await expect(explored(good, missing)).rejects.toThrow(`folder ${missing} does not exist`)
+  await expect(explored(good, '--earlier', missing)).rejects.toThrow(`folder ${missing} does not exist`)
+  await expect(explored(good, temporaryFolder())).rejects.toThrow('no explore.json found in')
   await expect(explored(good, exploration('cut', '{"seed":1,"tri'))).rejects.toThrow(
-    'is not what an exploration writes',
+    'is not a valid result of `haywire explore`',
   )
-  await expect(explored(good, exploration('other', '{"seed":1}'))).rejects.toThrow('is not what an exploration writes')
+  await expect(explored(good, exploration('other', '{"seed":1}'))).rejects.toThrow(
+    'is not a valid result of `haywire explore`',
+  )
 })

@@ -7,21 +7,25 @@ import { languages, type Language } from '../../reports/language/language.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { glossary } from '../run/glossary.ts'
 
-export interface BoardPlace {
-  boardAddress?: string
+export interface DashboardOptions {
+  dashboardAddress?: string
   language: Language
 }
 
-export function withBoardOptions(command: Command): Command {
+export function withDashboardOptions(command: Command): Command {
   return command
     .option('--dashboard-address <address>', 'HOST, HOST:PORT or PORT to serve the dashboard on (default: localhost)')
-    .addOption(new Option('language of the dashboard', 'language of the board').choices(languages).default('en'))
+    .addOption(new Option('--language <language>', 'language of the dashboard').choices(languages).default('en'))
 }
 
 /** Throws ExitError 2 if it cannot listen on the address. */
-export async function openBoard({ boardAddress, language }: BoardPlace, controls?: Controls): Promise<Board> {
+export async function openDashboard(
+  { dashboardAddress, language }: DashboardOptions,
+  controls?: Controls,
+): Promise<Board> {
   // A bare port means localhost.
-  const address = boardAddress === undefined ? {} : { address: boardAddress.replace(/^(?=\d{1,5}$)/, '127.0.0.1:') }
+  const address =
+    dashboardAddress === undefined ? {} : { address: dashboardAddress.replace(/^(?=\d{1,5}$)/, '127.0.0.1:') }
   try {
     return await serveBoard({
       ...address,
@@ -31,6 +35,8 @@ export async function openBoard({ boardAddress, language }: BoardPlace, controls
       ...(controls && { controls }),
     })
   } catch (cause) {
-    throw new ExitError(exitCodes.usage, `cannot serve the dashboard on ${boardAddress}: ${messageOf(cause)}`, { cause })
+    throw new ExitError(exitCodes.usage, `cannot serve the dashboard on ${dashboardAddress}: ${messageOf(cause)}`, {
+      cause,
+    })
   }
 }

@@ -6,20 +6,21 @@ import { join } from 'node:path'
 import { Command } from 'commander'
 import { labelled, openScreen } from '../../reports/screen.ts'
 import { milliseconds } from '../../harness/duration.ts'
-import { inLanes, type Job } from '../run/in-parallel.ts'
+import { inParallel, type Job } from '../run/in-parallel.ts'
 import { chooseScenarios, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { checkDefects, checkNames, plantedDefects, readDefect, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { collect, requireChecks, wholeNumber, wholeNumberOrNone } from './options.ts'
+import { collect, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
 import { runsDir } from '../project.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
 import { stamp } from '../run/folder.ts'
 import { runOn } from '../run/run-on.ts'
 import type { RunResult, ScenarioResult, ScenarioVerdict } from '../scenario/result.ts'
-import { conclude, retakeFolder, withRetakes, type Takes } from '../run/retakes.ts'
+import { conclude, rerunFolder, withReruns, type Attempts } from '../run/reruns.ts'
 import { openTwin } from '../targets/open-target.ts'
 import { systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
+import { examples, rerunHelp } from './help.ts'
 
 interface Catch {
   scenario: string
@@ -55,8 +56,8 @@ interface Asked {
   all?: boolean
   full?: boolean
   without: string[]
-  retake: number
-  lanes: number
+  rerun: number
+  workers: number
   skipClean?: boolean
   out?: string
   json?: boolean
@@ -66,11 +67,14 @@ interface Options extends Asked {
   system: string
 }
 
-export function detectCommand(): Command {
+export function testChecksCommand(): Command {
   return new Command('test-checks')
-  .summary('test the checks themselves, by planting known defects in a twin')
-  .description('Plant known defects in a twin (a simulated cluster in containers). The right check must catch each defect, and a twin without defects must pass.')
-  .addHelpText('after', examples('test-checks --system zstack', 'test-checks --defect ./my-defect'))
+    .summary('test the checks themselves, by planting known defects in a twin')
+    .description(
+      'Plant known defects in a twin (a simulated cluster in containers). ' +
+        'The right check must catch each defect, and a twin without defects must pass.',
+    )
+    .addHelpText('after', examples('test-checks --rerun 3', 'test-checks --defect ./my-defect'))
     .option(
       '--system <name>',
       `${Object.values(twins)
@@ -84,35 +88,27 @@ export function detectCommand(): Command {
       [],
     )
     .option('--all', "test all of the twin's defects, including the slow ones")
-    .option(
-      '--full',
-      'run every scenario with every defect; repeat the command with the same --out to resume',
-    )
-    .option(
-      '--without <check>',
-      'disable this check, to see which defects only it catches (repeatable)',
-      collect,
-      [],
-    )
-    .option('--rerun <n>', rerunHelp, wholeNumberOrNone, 0)
+    .option('--full', 'run every scenario with every defect; repeat the command with the same --out to resume')
+    .option('--without <check>', 'disable this check, to see which defects only it catches (repeatable)', collect, [])
+    .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
     .option(
       '--workers <n>',
       'number of twins to run in parallel; each needs two CPUs',
-      wholeNumber,
+      positiveInteger,
       availableParallelism() < 4 ? 1 : 2,
     )
     .option('--skip-clean', 'skip the control run on a twin without defects')
     .option('--out <dir>', 'output folder for the runs and detect.json')
     .option('--json', 'print the result as JSON')
     .action(async (options: Asked) => {
-      const detection = await detect(options)
+      const detection = await testChecks(options)
       if (options.json) process.stdout.write(`${JSON.stringify(detection, null, 2)}\n`)
       else process.stdout.write(describe(detection))
       process.exitCode = exitCodeOf(detection)
     })
 }
 
-async function detect(asked: Asked): Promise<Detection> {
+async function testChecks(asked: Asked): Promise<Detection> {
   const named = asked.defect.map(readDefect)
   const system =
     asked.system ??
@@ -138,20 +134,20 @@ async function detect(asked: Asked): Promise<Detection> {
   const leftOut = plantedDefects(options.system)
     .map(({ name }) => name)
     .filter(name => !defects.some(defect => defect.name === name))
-  const book = new Book(join(out, 'detect.json'), options, leftOut)
+  const progress = new Progress(join(out, 'detect.json'), options, leftOut)
   const interrupts = listenForInterrupts()
-  const lanes = Math.min(
-    options.lanes,
-    defects.filter(defect => !book.has(defect)).length + (options.skipClean || book.detection.clean ? 0 : 1),
+  const workers = Math.min(
+    options.workers,
+    defects.filter(defect => !progress.has(defect)).length + (options.skipClean || progress.detection.clean ? 0 : 1),
   )
   const removing: Promise<void>[] = []
   // If no images are cached yet, the first twin creates them, and the others start from them.
   const stands = Promise.withResolvers<void>()
   const runsIn =
-    (lane: number): RunOn =>
+    (worker: number): RunOn =>
     (defects, scenarios, name) => {
-      const screen = openScreen(lanes > 1 ? labelled(process.stderr, name) : process.stderr)
-      return withRetakes(
+      const screen = openScreen(workers > 1 ? labelled(process.stderr, name) : process.stderr)
+      return withReruns(
         scenarios,
         async (chosen, earlier) => {
           const until = options.full
@@ -163,17 +159,17 @@ async function detect(asked: Asked): Promise<Detection> {
             defects,
             without: options.without,
             until,
-            out: earlier ? retakeFolder(earlier) : join(out, `${name}-${stamp()}`),
+            out: earlier ? rerunFolder(earlier) : join(out, `${name}-${stamp()}`),
             interrupts,
             screen,
             stands: stands.resolve,
           })
           // Each worker may have at most one old twin still being removed.
-          await removing[lane]
-          removing[lane] = removed
+          await removing[worker]
+          removing[worker] = removed
           return { result, runDir }
         },
-        { retakes: options.retake, signal: interrupts.interrupted, say: screen.say },
+        { reruns: options.rerun, signal: interrupts.interrupted, say: screen.say },
       )
     }
 
@@ -181,38 +177,38 @@ async function detect(asked: Asked): Promise<Detection> {
   const longestMs = (defect: Defect): number =>
     Math.max(...likely(defect, scenarios).map(({ limit }) => milliseconds(limit)))
   const jobs: Job[] = defects
-    .filter(defect => !book.has(defect))
+    .filter(defect => !progress.has(defect))
     .toSorted((a, b) => longestMs(b) - longestMs(a))
     .map(
-      defect => async lane =>
-        book.add(
+      defect => async worker =>
+        progress.add(
           await tryDefect(
             defect,
             options.full ? scenarios : likely(defect, scenarios),
             options,
-            runsIn(lane),
+            runsIn(worker),
             interrupts.interrupted,
           ),
         ),
     )
-  if (!options.skipClean && !book.detection.clean) {
+  if (!options.skipClean && !progress.detection.clean) {
     const chosen = scenarios.filter(
       scenario => options.full || defects.some(defect => likely(defect, scenarios).includes(scenario)),
     )
     // The control run is the longest job. It does not go first, so that a twin that cannot start is reported for a
     // defect.
-    jobs.splice(lanes, 0, async lane => {
-      const takes = await runsIn(lane)([], chosen, 'clean')
-      const { verdict, scenarios: ended } = conclude(takes, true)
+    jobs.splice(workers, 0, async worker => {
+      const attempts = await runsIn(worker)([], chosen, 'clean')
+      const { verdict, scenarios: ended } = conclude(attempts, true)
       if (verdict === 'interrupted') return
-      book.write({
-        clean: { verdict, run: takes[0].runDir, scenarios: ended.map(({ id, verdict }) => ({ id, verdict })) },
+      progress.write({
+        clean: { verdict, run: attempts[0].runDir, scenarios: ended.map(({ id, verdict }) => ({ id, verdict })) },
       })
     })
   }
   let removals: PromiseSettledResult<void>[] = []
   try {
-    await inLanes(jobs, { lanes, others: stands.promise, signal: interrupts.interrupted })
+    await inParallel(jobs, { workers, others: stands.promise, signal: interrupts.interrupted })
   } catch (error) {
     // Errors caused by the interrupt are not failures.
     if (!interrupts.interrupted.aborted) throw error
@@ -224,7 +220,7 @@ async function detect(asked: Asked): Promise<Detection> {
   if (failed?.status === 'rejected') throw failed.reason
   if (interrupts.interrupted.aborted)
     throw new ExitError(exitCodes.interrupted, `interrupted; the results so far are in ${join(out, 'detect.json')}`)
-  return book.detection
+  return progress.detection
 }
 
 /**
@@ -238,7 +234,7 @@ function likely({ scenarios: named, breaks }: Defect, scenarios: CatalogueEntry[
   return chosen.toSorted((a, b) => milliseconds(a.limit) - milliseconds(b.limit))
 }
 
-type RunOn = (defects: Defect[], scenarios: CatalogueEntry[], name: string) => Promise<Takes>
+type RunOn = (defects: Defect[], scenarios: CatalogueEntry[], name: string) => Promise<Attempts>
 
 async function tryDefect(
   defect: Defect,
@@ -299,12 +295,12 @@ async function endedOn(
   scenario: CatalogueEntry,
 ): Promise<{ ended: ScenarioResult; runDir: string }> {
   try {
-    const takes = await run()
+    const attempts = await run()
     const {
       scenarios: [ended],
       takes: folders,
-    } = conclude(takes, true)
-    if (ended) return { ended, runDir: join(takes[0].runDir, folders?.[ended.id] ?? '.') }
+    } = conclude(attempts, true)
+    if (ended) return { ended, runDir: join(attempts[0].runDir, folders?.[ended.id] ?? '.') }
     throw new ExitError(exitCodes.inconclusive, 'the run ended without a result for the scenario')
   } catch (error) {
     if (!(error instanceof ExitError) || error.code === exitCodes.usage) throw error
@@ -324,7 +320,7 @@ async function endedOn(
 }
 
 /** The results so far, saved after every run so that an interrupted command can resume. */
-class Book {
+class Progress {
   readonly detection: Detection
   readonly #path: string
 
@@ -376,8 +372,6 @@ function describe({ clean, defects, leftOut }: Detection): string {
     if (why) lines.push(`                 ${why}`)
   }
   if (leftOut.length > 0)
-    lines.push(
-      `not tested: ${leftOut.length} of ${leftOut.length + defects.length} defects; use --all to include them`,
-    )
+    lines.push(`not tested: ${leftOut.length} of ${leftOut.length + defects.length} defects; use --all to include them`)
   return `${lines.join('\n')}\n`
 }

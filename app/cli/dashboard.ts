@@ -9,36 +9,36 @@ import type { ShownRun } from '../../reports/board/follow.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 import { findRun } from '../run/folder.ts'
-import { openBoard, withBoardOptions, type BoardPlace } from './board.ts'
+import { openDashboard, withDashboardOptions, type DashboardOptions } from './dashboard-server.ts'
 
-export function showCommand(): Command {
-  return withBoardOptions(
+export function dashboardCommand(): Command {
+  return withDashboardOptions(
     new Command('dashboard')
       .description('replay a run on the dashboard, or follow one that is still running')
       .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)'),
   ).action(show)
 }
 
-async function show(run: string | undefined, place: BoardPlace): Promise<void> {
+async function show(run: string | undefined, place: DashboardOptions): Promise<void> {
   const latest = join(runsDir(), 'latest')
   if (run === undefined && !existsSync(latest))
     throw new ExitError(exitCodes.usage, 'runs/latest does not exist here. Give the path of a run folder.')
   const shown = readFolder(run ?? latest)
-  const board = await openBoard(place)
+  const dashboard = await openDashboard(place)
   try {
-    board.show(shown)
+    dashboard.show(shown)
   } catch (cause) {
-    await board.close()
+    await dashboard.close()
     throw new ExitError(exitCodes.usage, `cannot show ${shown.runDir}: ${messageOf(cause)}`, { cause })
   }
-  process.stdout.write(`${board.viewers}\n`)
+  process.stdout.write(`${dashboard.viewers}\n`)
   process.stderr.write('Press Ctrl-C to stop.\n')
   const ended = new Promise(resolve => {
     process.once('SIGINT', resolve)
     process.once('SIGTERM', resolve)
   })
   await ended
-  await board.close()
+  await dashboard.close()
 }
 
 /** A run counts as still running if its history grew within this time. */

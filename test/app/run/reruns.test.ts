@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
 import type { RunResult, ScenarioResult, ScenarioVerdict } from '../../../app/scenario/result.ts'
-import { conclude, notRun, retakeFolder, withRetakes, type Retaking, type Takes } from '../../../app/run/retakes.ts'
+import { conclude, notRun, rerunFolder, withReruns, type RerunOptions, type Attempts } from '../../../app/run/reruns.ts'
 import { overallOf } from './results.ts'
 
 type Ended = [id: string, verdict: ScenarioVerdict, spoiled?: string]
@@ -32,33 +32,33 @@ const resultOf = (ended: Ended[], n: number): RunResult =>
     made: [{ thing: 'account', acknowledged: 10, refused: 1, unknown: 0, lost: [] }],
   }) as unknown as RunResult
 
-interface Taking extends Partial<Retaking> {
+interface Taking extends Partial<RerunOptions> {
   scenarios?: CatalogueEntry[]
 }
 
 /** Runs that end as they are told to, one after the other; what each was asked to run is kept. */
 async function taken(
   runs: (Ended[] | Error)[],
-  { scenarios = chosen('a', 'b', 'c'), ...retaking }: Taking = {},
-): Promise<{ asked: string[][]; said: string; takes: Takes }> {
+  { scenarios = chosen('a', 'b', 'c'), ...rerunOptions }: Taking = {},
+): Promise<{ asked: string[][]; said: string; takes: Attempts }> {
   const asked: string[][] = []
   let said = ''
-  const takes = await withRetakes(
+  const takes = await withReruns(
     scenarios,
     async (again, earlier) => {
       asked.push(again.map(({ id }) => id))
       const ended = runs[asked.length - 1] ?? []
       if (ended instanceof Error) throw ended
-      return { result: resultOf(ended, asked.length), runDir: earlier ? retakeFolder(earlier) : '/runs/x' }
+      return { result: resultOf(ended, asked.length), runDir: earlier ? rerunFolder(earlier) : '/runs/x' }
     },
     {
-      retakes: 8,
+      reruns: 8,
       calm: async () => true,
       say: text => {
         said += `${text}\n`
       },
       signal: new AbortController().signal,
-      ...retaking,
+      ...rerunOptions,
     },
   )
   return { asked, said, takes }
@@ -96,7 +96,7 @@ test('only what the host spoiled is taken again, until it shows something', asyn
 
 test('what ran on another twin is concluded with the rest', async () => {
   const { takes } = await taken([[['a', 'pass']]])
-  const elsewhere = { result: resultOf([['b', 'fail']], 2), runDir: retakeFolder(takes) }
+  const elsewhere = { result: resultOf([['b', 'fail']], 2), runDir: rerunFolder(takes) }
   expect(conclude([...takes, elsewhere], false)).toMatchObject({
     verdict: 'fail',
     exitCode: 1,
@@ -153,12 +153,12 @@ test('a retake that fails is a failure, whatever is taken again after it', async
 
 test('not more often than allowed, and not on a host that never keeps time', async () => {
   const spoiled: Ended[][] = Array.from({ length: 5 }, () => [['a', 'inconclusive', late]])
-  const few = await taken(spoiled, { retakes: 2 })
+  const few = await taken(spoiled, { reruns: 2 })
   expect(few.asked).toHaveLength(3)
   expect(conclude(few.takes, false)).toMatchObject({ verdict: 'inconclusive', exitCode: 4 })
-  expect((await taken(spoiled, { retakes: 0 })).asked).toHaveLength(1)
+  expect((await taken(spoiled, { reruns: 0 })).asked).toHaveLength(1)
   expect((await taken(spoiled, { calm: async () => false })).said).toContain(
-    'not taken again: the host did not keep time within 5min',
+    'no rerun: the host was still overloaded after 5min',
   )
 })
 
@@ -169,7 +169,7 @@ test('not where something is left in force, or the cluster was not handed back',
       ['b', 'unhealed'],
     ],
   ])
-  expect(unhealed.said).toContain('not taken again: not everything is healed')
+  expect(unhealed.said).toContain('no rerun: some faults are not healed')
   expect(conclude(unhealed.takes, false).exitCode).toBe(5)
   const kept = await taken(
     [
@@ -189,7 +189,7 @@ test('a retake that cannot be made, or not even be begun, leaves what there is',
     ['b', 'inconclusive', late],
   ]
   const unmade = await taken([first, new ExitError(exitCodes.unfit, 'the twin did not form')])
-  expect(unmade.said).toContain('the retake could not be made: the twin did not form')
+  expect(unmade.said).toContain('the rerun could not start: the twin did not form')
   expect(conclude(unmade.takes, false)).toMatchObject({ verdict: 'fail', exitCode: 1 })
   const unfit = await taken([[['b', 'inconclusive', late]], [['b', 'unfit']]], { scenarios: chosen('b') })
   expect(conclude(unfit.takes, false)).toMatchObject({ verdict: 'inconclusive', exitCode: 4 })
@@ -207,7 +207,7 @@ test('an interrupt ends the wait, and no retake is made', async () => {
     },
   })
   expect(asked).toHaveLength(1)
-  expect(said).toContain('not taken again: interrupted')
+  expect(said).toContain('no rerun: interrupted')
 })
 
 test('what ends a run ends a retake as well', async () => {

@@ -3,7 +3,7 @@ import { whileWaiting } from '../../reports/waiting.ts'
 import { ExitError, exitCodes, gravest, type ExitCode } from '../exit.ts'
 import type { OpenTarget, UpOptions, UpTarget } from '../targets/open-target.ts'
 
-export class LaneCluster {
+export class WorkerCluster {
   /** the exit code if a cluster could not be removed */
   trouble: ExitCode = exitCodes.pass
   /** the last run may have left the cluster unhealthy */

@@ -5,8 +5,8 @@ import { join, relative } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
-import { conclude, type Take } from '../../../app/run/retakes.ts'
-import { piecesOf, takeAll, type Part, type WholeRun } from '../../../app/run/whole-run.ts'
+import { conclude, type Attempt } from '../../../app/run/reruns.ts'
+import { piecesOf, runParts, type Part, type PartsRun } from '../../../app/run/run-parts.ts'
 import type { RunResult, ScenarioResult } from '../../../app/scenario/result.ts'
 import type { OpenTarget } from '../../../app/targets/open-target.ts'
 import { overallOf } from './results.ts'
@@ -33,26 +33,26 @@ const resultOf = (ids: string[], how: (id: string) => Partial<ScenarioResult>): 
 async function ran(
   parts: [Part, ...Part[]],
   how: (id: string, nth: number) => Partial<ScenarioResult> | Error,
-  more: Partial<WholeRun> = {},
-): Promise<{ takes: Take[]; done: string[]; out: string }> {
+  more: Partial<PartsRun> = {},
+): Promise<{ takes: Attempt[]; done: string[]; out: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const out = join(folder, 'run')
   const done: string[] = []
   const times = new Map<string, number>()
-  const takes = await takeAll(parts, {
+  const takes = await runParts(parts, {
     name: 'x',
     out,
-    lanes: 2,
-    retakes: 0,
+    workers: 2,
+    reruns: 0,
     mayGoOn: () => true,
     signal: new AbortController().signal,
     say: () => undefined,
     calm: async () => true,
     clear: async () => void done.push('the neighbours are removed'),
-    async take({ target, scenarios }, lane, begin) {
+    async runPart({ target, scenarios }, worker, begin) {
       const ids = scenarios.map(({ id }) => id)
-      done.push(`${ids.join()} on ${target.name} in lane ${lane + 1}`)
+      done.push(`${ids.join()} on ${target.name} in lane ${worker + 1}`)
       const ended = new Map(
         ids.map(id => {
           times.set(id, (times.get(id) ?? 0) + 1)
@@ -90,7 +90,7 @@ test('each scenario runs once, in one of the lanes, and all are in one folder', 
   const { takes, done, out } = await ran([part('a', '1', '2', '3'), part('b', '4')], () => ({}))
   expect(done).toHaveLength(4)
   expect(new Set(done.map(said => said.slice(-6)))).toEqual(new Set(['lane 1', 'lane 2']))
-  const { verdict, scenarios } = conclude(takes as [Take, ...Take[]], false)
+  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
   expect([verdict, scenarios.map(({ id }) => id).sort()]).toEqual(['pass', ['1', '2', '3', '4']])
   expect(takes[0]?.runDir).toBe(out)
   expect(new Set(takes.map(({ runDir }) => relative(out, runDir)))).toEqual(
@@ -104,7 +104,7 @@ test('what neighbours spoiled is taken again alone; what failed stands', async (
     id === '1' ? { verdict: 'fail' } : nth === 1 ? { verdict: 'inconclusive', spoiled: 'late' } : {},
   )
   expect(done.slice(3)).toEqual(['the neighbours are removed', '2 on a in lane 1', '3 on b in lane 1'])
-  const { verdict, scenarios } = conclude(takes as [Take, ...Take[]], false)
+  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
   expect(verdict).toBe('fail')
   expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`).sort()).toEqual(['1 fail', '2 pass', '3 pass'])
 })
@@ -115,17 +115,17 @@ test('a twin that does not come up beside others gets a second chance alone', as
     id === '2' && nth === 1 ? unfit : {},
   )
   expect(done.at(-1)).toBe('2 on b in lane 1')
-  expect(conclude(takes as [Take, ...Take[]], false).verdict).toBe('pass')
+  expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('pass')
 })
 
 test('a twin that came up and was not healthy, on a host that kept time, is not run again', async () => {
   const { takes } = await ran([part('a', '1'), part('b', '2')], (id, nth) =>
     id === '2' && nth === 1 ? { verdict: 'unfit', clusterInDoubt: true } : {},
   )
-  expect(conclude(takes as [Take, ...Take[]], false).verdict).toBe('unfit')
+  expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('unfit')
 })
 
-test.each([1, 2])('what is not healed is never taken for an interruption (%i lanes)', async lanes => {
+test.each([1, 2])('what is not healed is never taken for an interruption (%i lanes)', async workers => {
   const interrupt = new AbortController()
   const unhealed = new ExitError(exitCodes.unhealed, 'interrupted twice: healing was stopped')
   const how = (id: string): Error | object => {
@@ -133,32 +133,32 @@ test.each([1, 2])('what is not healed is never taken for an interruption (%i lan
     interrupt.abort(new Error('interrupted by SIGINT'))
     return unhealed
   }
-  const running = ran([part('a', '1'), part('b', '2')], how, { lanes, signal: interrupt.signal })
+  const running = ran([part('a', '1'), part('b', '2')], how, { workers, signal: interrupt.signal })
   await expect(running).rejects.toBe(unhealed)
 })
 
 test('where the first twin does not come up nothing else is tried', async () => {
   const unfit = new ExitError(exitCodes.unfit, 'no engine')
   const done: string[] = []
-  const take = async ({ target }: Part): Promise<Take> => {
+  const runPart = async ({ target }: Part): Promise<Attempt> => {
     done.push(target.name)
     throw unfit
   }
-  await expect(ran([part('a', '1'), part('b', '2')], () => ({}), { take })).rejects.toBe(unfit)
+  await expect(ran([part('a', '1'), part('b', '2')], () => ({}), { runPart })).rejects.toBe(unfit)
   expect(done).toEqual(['a'])
 })
 
-test.each([1, 2])('an interruption before a cluster stands is one, and no error (%i lanes)', async lanes => {
+test.each([1, 2])('an interruption before a cluster stands is one, and no error (%i lanes)', async workers => {
   const interrupt = new AbortController()
-  const take = async (): Promise<Take> => {
+  const runPart = async (): Promise<Attempt> => {
     interrupt.abort(new Error('interrupted by SIGINT'))
     throw new DOMException('The operation was aborted', 'AbortError')
   }
-  const running = ran([part('a', '1', '2')], () => ({}), { lanes, take, signal: interrupt.signal })
+  const running = ran([part('a', '1', '2')], () => ({}), { workers, runPart, signal: interrupt.signal })
   await expect(running).rejects.toThrow(
     expect.objectContaining({
       code: exitCodes.interrupted,
-      message: 'interrupted by SIGINT before anything was done to a cluster',
+      message: 'interrupted by SIGINT before any cluster was touched',
     }),
   )
 })
@@ -174,7 +174,7 @@ test('an interruption ends all lanes, and says what was not run', async () => {
     { signal: interrupt.signal },
   )
   expect(done).toEqual(['1 on a in lane 1'])
-  const { verdict, scenarios } = conclude(takes as [Take, ...Take[]], false)
+  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
   expect([verdict, scenarios.map(({ id }) => id).sort()]).toEqual(['interrupted', ['1', '2', '3', '4']])
   expect(scenarios.find(({ id }) => id === '4')?.why).toBe('interrupted by SIGINT')
 })

@@ -4,20 +4,22 @@ import { Command, Option } from 'commander'
 import { time } from '../../../reports/fleet.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { Database } from '../../fleet/database.ts'
-import { bookLab, freeLab, handOver, labStates, type LabState } from '../../fleet/labs.ts'
+import { reserveLab, freeLab, handOver, labStates, type LabState } from '../../fleet/labs.ts'
 import { person } from '../../fleet/shared-lab.ts'
 import { minutes } from '../options.ts'
 import { withFleet } from './open.ts'
 
 /** How often to check whether the run on a lab has ended. */
-const lookEveryMs = 1000
+const pollEveryMs = 1000
 
-export function bookCommand(): Command {
+export function reserveCommand(): Command {
   return new Command('reserve')
     .description('reserve a lab: no job starts on it, but your own `haywire run` can')
     .argument('<lab>', 'lab name, as shown by `fleet status`')
     .addOption(
-      new Option('--for <time>', 'how long, counted from when the lab is free, such as 30min or 8h').argParser(minutes).default(60, '1h'),
+      new Option('--for <time>', 'how long, counted from when the lab is free, such as 30min or 8h')
+        .argParser(minutes)
+        .default(60, '1h'),
     )
     .option('--to <person>', 'transfer your reservation to this login name; its end time stays the same')
     .action(async (lab: string, { for: length, to }: { for: number; to?: string }) => {
@@ -25,7 +27,7 @@ export function bookCommand(): Command {
       await withFleet({}, async ({ database }) => {
         if (to !== undefined) {
           if (!(await handOver(database, lab, who, to))) throw await notYours(database, lab, who)
-        } else await bookWhenFree(database, lab, { person: who, minutes: length })
+        } else await reserveWhenFree(database, lab, { person: who, minutes: length })
         const { bookedBy, bookedUntil, leftBy } = await stateOf(database, lab)
         process.stdout.write(`${lab} is reserved by ${bookedBy} until ${time(bookedUntil)}.\n`)
         if (leftBy !== undefined)
@@ -50,25 +52,24 @@ export function releaseCommand(): Command {
 }
 
 /** Waits for the running job, and lets no new one start. Ctrl-C cancels the reservation. */
-async function bookWhenFree(
+async function reserveWhenFree(
   database: Database,
   lab: string,
-  booking: { person: string; minutes: number },
+  reservation: { person: string; minutes: number },
 ): Promise<void> {
   const enough = new AbortController()
   process.once('SIGINT', () => enough.abort())
   for (let told = false; ; told = true) {
     if (enough.signal.aborted) {
-      await freeLab(database, lab, booking.person)
+      await freeLab(database, lab, reservation.person)
       throw new ExitError(exitCodes.interrupted, `${lab} is not reserved`)
     }
-    const booked = await bookLab(database, lab, booking)
-    if (!booked) throw await notYours(database, lab, booking.person)
-    if (booked.free) return
+    const reserved = await reserveLab(database, lab, reservation)
+    if (!reserved) throw await notYours(database, lab, reservation.person)
+    if (reserved.free) return
     const { doing, holder } = await stateOf(database, lab)
-    if (!told)
-      process.stderr.write(`${lab} is in use by ${holder} (${doing ?? 'a run'}); waiting until it is free\n`)
-    await pause(lookEveryMs, undefined, { signal: enough.signal }).catch(() => undefined)
+    if (!told) process.stderr.write(`${lab} is in use by ${holder} (${doing ?? 'a run'}); waiting until it is free\n`)
+    await pause(pollEveryMs, undefined, { signal: enough.signal }).catch(() => undefined)
   }
 }
 
@@ -89,6 +90,7 @@ async function stateOf(database: Database, lab: string): Promise<LabState> {
   if (found) return found
   throw new ExitError(
     exitCodes.usage,
-    `unknown lab ${lab}; known labs: ${labs.map(({ name }) => name).join(', ') || 'none'}. A lab is registered when a worker serves it or a job is added for it.`,
+    `unknown lab ${lab}; known labs: ${labs.map(({ name }) => name).join(', ') || 'none'}. ` +
+      'A lab is registered when a worker serves it or a job is added for it.',
   )
 }

@@ -12,9 +12,10 @@ import { acceptedSystems, requirementsOf } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { haywireVersion } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
-import { readDetails } from './book/details-file.ts'
-import { printed } from './book/print.ts'
-import { runsAt } from './book/runs-at.ts'
+import { readDetails } from './acceptance-report/details-file.ts'
+import { printed } from './acceptance-report/print.ts'
+import { runsAt } from './acceptance-report/runs-at.ts'
+import { examples } from './help.ts'
 
 interface Options {
   details?: string
@@ -26,26 +27,32 @@ interface Options {
   json?: true
 }
 
-export function bookCommand(): Command {
+export function acceptanceReportCommand(): Command {
   return new Command('acceptance-report')
-  .description('write an acceptance report (HTML and PDF) for a customer to sign')
-  .argument('[runs...]', 'run folders, their names under runs/, or a folder of runs (default: the latest run)')
-  .option('--details <file>', 'YAML file with the project, customer, signers and open issues')
-  .option('--example', 'print a commented example of the --details file')
-  .addOption(new Option('--language <language>', 'language of the report').choices(languages).default('en'))
-  .addOption(new Option('--paper <size>', 'paper size of the PDF').choices(['a4', 'letter']).default('a4'))
-  .option('--out <folder>', 'output folder, new or empty (default: next to the first run)')
-  .option('--key <file>', 'sign with this Ed25519 key; create one with: openssl genpkey -algorithm ed25519 -out key.pem')
-  .option('--json', 'print the verdict and the file paths as JSON')
-  .addHelpText('after', examples('acceptance-report --example > details.yaml', 'acceptance-report latest --details details.yaml'))
-  .addHelpText('after', '\nExit codes: 0 report written (with any verdict), 2 run not found or invalid details.')
+    .description('write an acceptance report (HTML and PDF) for a customer to sign')
+    .argument('[runs...]', 'run folders, their names under runs/, or a folder of runs (default: the latest run)')
+    .option('--details <file>', 'YAML file with the project, customer, signers and open issues')
+    .option('--example', 'print a commented example of the --details file')
+    .addOption(new Option('--language <language>', 'language of the report').choices(languages).default('en'))
+    .addOption(new Option('--paper <size>', 'paper size of the PDF').choices(['a4', 'letter']).default('a4'))
+    .option('--out <folder>', 'output folder, new or empty (default: next to the first run)')
+    .option(
+      '--key <file>',
+      'sign with this Ed25519 key; create one with: openssl genpkey -algorithm ed25519 -out key.pem',
+    )
+    .option('--json', 'print the verdict and the file paths as JSON')
+    .addHelpText(
+      'after',
+      examples('acceptance-report --example > details.yaml', 'acceptance-report latest --details details.yaml'),
+    )
+    .addHelpText('after', '\nExit codes: 0 report written (with any verdict), 2 run not found or invalid details.')
     .action(async (runs: string[], options: Options) => {
       if (options.example) process.stdout.write(exampleDetails)
-      else await makeBook(runs.length > 0 ? runs : ['latest'], options)
+      else await writeAcceptanceReport(runs.length > 0 ? runs : ['latest'], options)
     })
 }
 
-async function makeBook(asked: string[], options: Options): Promise<void> {
+async function writeAcceptanceReport(asked: string[], options: Options): Promise<void> {
   const details = options.details === undefined ? {} : readDetails(options.details)
   const key = options.key === undefined ? undefined : privateKey(options.key)
   const folders = byPath(asked.flatMap(runsAt))
@@ -67,7 +74,8 @@ async function makeBook(asked: string[], options: Options): Promise<void> {
   })
   if (print?.lacksChinese)
     process.stderr.write(
-      'haywire: no Chinese font is installed, so the PDF shows boxes instead of Chinese text. Install one (Debian: fonts-wqy-microhei) and run this command again, or print book.html on a machine that has one.\n',
+      'haywire: no Chinese font is installed, so the PDF shows boxes instead of Chinese text. Install one (Debian: ' +
+        'fonts-wqy-microhei) and run this command again, or print book.html on a machine that has one.\n',
     )
   const files = {
     html: join(out, 'book.html'),
@@ -78,16 +86,17 @@ async function makeBook(asked: string[], options: Options): Promise<void> {
   if (print) writeFileSync(join(out, 'book.pdf'), print.pdf)
   const { seal, content } = sealed(print?.pdf)
   writeFileSync(files.record, content)
+  const summary = { verdict: book.verdict.decision, twin: book.verdict.twin, reasons, document: book.document, seal }
   process.stdout.write(
     options.json
-      ? `${JSON.stringify({ verdict: book.verdict.decision, twin: book.verdict.twin, reasons, document: book.document, seal, ...files }, null, 2)}\n`
+      ? `${JSON.stringify({ ...summary, ...files }, null, 2)}\n`
       : [
-      [decision, ...reasons].join('\n  '),
-      `report  ${files.pdf ?? files.html}`,
-      `html    ${files.html}`,
-      `digest  ${grouped(seal)}`,
-      `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
-      ].join('\n'),
+          [decision, ...reasons].join('\n  '),
+          `report  ${files.pdf ?? files.html}`,
+          `html    ${files.html}`,
+          `digest  ${grouped(seal)}`,
+          `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
+        ].join('\n'),
   )
 }
 

@@ -53,14 +53,14 @@ for (let trial = 1; trial <= times; trial += 1) {
   const name = pick(Object.keys(troubles))
   const afterMs = Math.round(random() * struckWithinMs)
   const what = `trial ${trial}: ${name} ${(afterMs / 1000).toFixed(1)} s into ${scenario}`
-  const faults = await ordeal({ trial, scenario, name, afterMs }).catch((error: unknown) => [String(error)])
+  const faults = await runTrial({ trial, scenario, name, afterMs }).catch((error: unknown) => [String(error)])
   say(`${what}: ${faults.length === 0 ? 'no leftovers' : faults.join('; ')}`)
   wrong.push(...faults.map(fault => `${what}: ${fault}`))
   if (trial % cleanEvery !== 0 && trial !== times) continue
   const clean = start(
     'ssm/power-loss-of-the-standby',
     { folder: join(scratch, `clean-${trial}`), log: `clean-${trial}` },
-    ['--retake', '4'],
+    ['--rerun', '4'],
   )
   const code = await clean.ended
   say(`clean run after ${trial}: exit ${code}`)
@@ -74,7 +74,7 @@ say(
 if (wrong.length === 0) rmSync(scratch, { recursive: true })
 process.exitCode = wrong.length === 0 ? 0 : 1
 
-async function ordeal({
+async function runTrial({
   trial,
   scenario,
   name,
@@ -116,7 +116,8 @@ async function struck(
   const faults: string[] = []
   if (code === undefined) faults.push('the command never exited')
   say(`  ${hit ?? 'nothing to hit'}; the command exited with ${code}`)
-  if (code === 0 && hit !== undefined && undecided && !trouble.mayPass) faults.push('the run passed although it was disrupted')
+  if (code === 0 && hit !== undefined && undecided && !trouble.mayPass)
+    faults.push('the run passed although it was disrupted')
   if (code === exitCodes.failed) faults.push('the run blamed the cluster for a fault in Haywire')
   // Give the guardian time to heal.
   for (const limit = Date.now() + endsWithinMs; processesOf(run.context).length > 0 && Date.now() < limit;)

@@ -4,7 +4,7 @@ import { $, type ProcessOutput } from 'zx/core'
 import { saying } from '../../../harness/engine/progress.ts'
 import { findProgram, searchPath } from '../../../harness/host/programs.ts'
 import { healRuns } from '../heal.ts'
-import type { Mend } from './need.ts'
+import type { Fix } from './need.ts'
 
 type Say = (line: string) => void
 
@@ -19,13 +19,13 @@ const run = $({
 const apt = [...(process.getuid?.() === 0 ? [] : ['sudo']), 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get']
 
 /** Applies the fix. Returns false if it needs a person, and throws if it fails. */
-export async function apply(mend: Mend, say: Say): Promise<boolean> {
-  if ('packages' in mend) {
+export async function apply(fix: Fix, say: Say): Promise<boolean> {
+  if ('packages' in fix) {
     if (!findProgram('apt-get')) return false
-    await installPackages(mend.packages, say)
+    await installPackages(fix.packages, say)
     return true
   }
-  if ('verb' in mend) {
+  if ('verb' in fix) {
     await healRuns(undefined, say)
     return true
   }

@@ -5,8 +5,8 @@ import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { makeRunFolder } from './folder.ts'
-import { inLanes } from './in-parallel.ts'
-import { notRun, retakeFolder, withRetakes, type Retaking, type Take, type Takes } from './retakes.ts'
+import { inParallel } from './in-parallel.ts'
+import { notRun, rerunFolder, withReruns, type RerunOptions, type Attempt, type Attempts } from './reruns.ts'
 
 /** Scenarios that can share one cluster. */
 export interface Part {
@@ -16,23 +16,23 @@ export interface Part {
   scenarios: CatalogueEntry[]
 }
 
-export interface WholeRun extends Omit<Retaking, 'mayGoOn'> {
+export interface PartsRun extends Omit<RerunOptions, 'mayGoOn'> {
   name: string
   out: string | undefined
-  lanes: number
-  mayGoOn(part: Part, done: Take): boolean
+  workers: number
+  mayGoOn(part: Part, done: Attempt): boolean
   /** Runs the part on that worker. `begin` creates the run folder once the cluster is up. */
-  take(part: Part, lane: number, begin: () => string): Promise<Take>
+  runPart(part: Part, worker: number, begin: () => string): Promise<Attempt>
   /** Removes the clusters of all workers but the first, so that reruns have the host to themselves. */
   clear(): Promise<void>
 }
 
 /** Throws ExitError 130 if it is interrupted before any cluster is up. */
-export async function takeAll(parts: [Part, ...Part[]], whole: WholeRun): Promise<Takes> {
+export async function runParts(parts: [Part, ...Part[]], options: PartsRun): Promise<Attempts> {
   try {
-    return await takeEach(parts, whole)
+    return await runEachPart(parts, options)
   } catch (error) {
-    const { signal } = whole
+    const { signal } = options
     if (!signal.aborted || (error !== signal.reason && (error as Error).name !== 'AbortError')) throw error
     throw new ExitError(exitCodes.interrupted, `${textOf(signal.reason)} before any cluster was touched`, {
       cause: error,
@@ -40,56 +40,62 @@ export async function takeAll(parts: [Part, ...Part[]], whole: WholeRun): Promis
   }
 }
 
-async function takeEach(parts: [Part, ...Part[]], whole: WholeRun): Promise<Takes> {
-  const { name, out, lanes, signal, say } = whole
+async function runEachPart(parts: [Part, ...Part[]], options: PartsRun): Promise<Attempts> {
+  const { name, out, workers, signal, say } = options
   const begun: { runDir: string }[] = []
   const begin = (): string => {
     const [first, ...more] = begun
-    const folder = first ? retakeFolder([first, ...more]) : out
+    const folder = first ? rerunFolder([first, ...more]) : out
     const runDir = makeRunFolder({ name, ...(folder === undefined ? {} : { out: folder }) })
     begun.push({ runDir })
     return runDir
   }
-  if (lanes === 1) return oneAfterTheOther(parts, [], begin, whole)
+  if (workers === 1) return runInSequence(parts, [], begin, options)
 
-  const beside = await besideEachOther(parts, begin, whole)
-  const affected = new Set(beside.flatMap(({ result }) => result.scenarios.filter(isSpoiled).map(({ id }) => id)))
+  const beside = await runInParallel(parts, begin, options)
+  const affected = new Set(beside.flatMap(({ result }) => result.scenarios.filter(wasAffected).map(({ id }) => id)))
   const alone = parts
     .map(part => ({ ...part, scenarios: part.scenarios.filter(({ id }) => affected.has(id)) }))
     .filter(({ scenarios }) => scenarios.length > 0)
   if (alone.length === 0 || signal.aborted) return beside
-  await whole.clear()
+  await options.clear()
   say(`rerunning one at a time, because parallel load affected them: ${[...affected].join(', ')}`)
-  return oneAfterTheOther(alone, beside, begin, whole)
+  return runInSequence(alone, beside, begin, options)
 }
 
 /** If a twin did not come up, there is no result to replace. One that came up and was not healthy is a result. */
-function isSpoiled(scenario: Take['result']['scenarios'][number]): boolean {
+function wasAffected(scenario: Attempt['result']['scenarios'][number]): boolean {
   return mayBeRerun(scenario) || (scenario.verdict === 'unfit' && !scenario.clusterInDoubt)
 }
 
 /** If a later part cannot run, the earlier results are kept. */
-async function oneAfterTheOther(
+async function runInSequence(
   parts: Part[],
-  earlier: Take[],
+  earlier: Attempt[],
   begin: () => string,
-  { retakes, mayGoOn, signal, say, calm, take }: WholeRun,
-): Promise<Takes> {
-  const takes = [...earlier]
+  { reruns, mayGoOn, signal, say, calm, runPart }: PartsRun,
+): Promise<Attempts> {
+  const attempts = [...earlier]
   for (const part of parts)
     try {
-      if (takes.length > 0) signal.throwIfAborted()
-      const run = (scenarios: CatalogueEntry[]): Promise<Take> => take({ ...part, scenarios }, 0, begin)
-      const retaking = { retakes, mayGoOn: (done: Take) => mayGoOn(part, done), signal, say, ...(calm && { calm }) }
-      takes.push(...(await withRetakes(part.scenarios, run, retaking)))
+      if (attempts.length > 0) signal.throwIfAborted()
+      const run = (scenarios: CatalogueEntry[]): Promise<Attempt> => runPart({ ...part, scenarios }, 0, begin)
+      const rerunOptions = {
+        reruns,
+        mayGoOn: (done: Attempt) => mayGoOn(part, done),
+        signal,
+        say,
+        ...(calm && { calm }),
+      }
+      attempts.push(...(await withReruns(part.scenarios, run, rerunOptions)))
     } catch (error) {
-      const [first] = takes
+      const [first] = attempts
       if (!first || endsAll(error, signal)) throw error
-      takes.push(
+      attempts.push(
         notRun(first, part.scenarios, { verdict: signal.aborted ? 'interrupted' : 'unfit', why: textOf(error) }),
       )
     }
-  return takes as Takes
+  return attempts as Attempts
 }
 
 /** An internal error or an unhealed fault ends the run. Other errors affect only their own scenarios. */
@@ -98,32 +104,36 @@ function endsAll(error: unknown, signal: AbortSignal): boolean {
 }
 
 /** Each worker takes the next piece when it is free. The first run's folder contains all the others. */
-async function besideEachOther(parts: Part[], begin: () => string, { lanes, signal, take }: WholeRun): Promise<Takes> {
+async function runInParallel(
+  parts: Part[],
+  begin: () => string,
+  { workers, signal, runPart }: PartsRun,
+): Promise<Attempts> {
   const stands = Promise.withResolvers<void>()
   let stood = false
-  let first: Take | undefined
-  const others: Take[] = []
+  let first: Attempt | undefined
+  const others: Attempt[] = []
   const failed: { part: Part; why: string }[] = []
-  const waiting = new Set(piecesOf(parts, lanes))
-  const jobs = [...waiting].map(piece => async (lane: number) => {
+  const waiting = new Set(piecesOf(parts, workers))
+  const jobs = [...waiting].map(piece => async (worker: number) => {
     waiting.delete(piece)
     let isFirst = false
     try {
-      const taken = await take(piece, lane, () => {
+      const attempt = await runPart(piece, worker, () => {
         const runDir = begin()
         isFirst = !stood
         stood = true
         stands.resolve()
         return runDir
       })
-      if (isFirst) first = taken
-      else others.push(taken)
+      if (isFirst) first = attempt
+      else others.push(attempt)
     } catch (error) {
       if (isFirst || !stood || endsAll(error, signal)) throw error
       failed.push({ part: piece, why: textOf(error) })
     }
   })
-  await inLanes(jobs, { lanes, others: stands.promise, signal })
+  await inParallel(jobs, { workers, others: stands.promise, signal })
   if (!first) {
     signal.throwIfAborted()
     throw new Error('no run was started')
@@ -142,13 +152,13 @@ async function besideEachOther(parts: Part[], begin: () => string, { lanes, sign
  * Cuts the parts into pieces: large ones first to keep the number of runs low, and small ones last so that the workers
  * finish together. A piece never spans parts, so a worker can reuse its twin.
  */
-export function piecesOf(parts: Part[], lanes: number): Part[] {
+export function piecesOf(parts: Part[], workers: number): Part[] {
   let left = parts.flatMap(({ scenarios }) => scenarios).length
   return parts.flatMap(part => {
     const pieces: Part[] = []
     let rest = part.scenarios
     while (rest.length > 0) {
-      const size = Math.ceil(left / (2 * lanes))
+      const size = Math.ceil(left / (2 * workers))
       pieces.push({ ...part, scenarios: rest.slice(0, size) })
       left -= Math.min(size, rest.length)
       rest = rest.slice(size)

@@ -1,13 +1,13 @@
 // A lane keeps its twin for the next run, as long as that needs the same and the last one leaves no doubt.
 import { expect, test } from 'vitest'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
-import { LaneCluster } from '../../../app/run/lane-cluster.ts'
+import { WorkerCluster } from '../../../app/run/worker-cluster.ts'
 import type { OpenTarget } from '../../../app/targets/open-target.ts'
 import { untilEnd } from '../../until-end.ts'
 
-function lane(): { cluster: LaneCluster; done: string[]; target(name: string, more?: object): OpenTarget } {
+function worker(): { cluster: WorkerCluster; done: string[]; target(name: string, more?: object): OpenTarget } {
   const done: string[] = []
-  const cluster = new LaneCluster({ defects: [], say: text => void done.push(text), signal: untilEnd() })
+  const cluster = new WorkerCluster({ defects: [], say: text => void done.push(text), signal: untilEnd() })
   const target = (name: string, more: object = {}): OpenTarget =>
     ({
       name,
@@ -21,7 +21,7 @@ function lane(): { cluster: LaneCluster; done: string[]; target(name: string, mo
 }
 
 test('it stands until another one is needed, or it is in doubt', async () => {
-  const { cluster, done, target } = lane()
+  const { cluster, done, target } = worker()
   const [usual, other] = [target('usual'), target('other')]
   await cluster.for({ target: usual, wanted: ['sip'] })
   await cluster.for({ target: usual, wanted: ['sip'] })
@@ -41,7 +41,7 @@ test('it stands until another one is needed, or it is in doubt', async () => {
 })
 
 test('a real cluster is never taken for another', async () => {
-  const { cluster, done, target } = lane()
+  const { cluster, done, target } = worker()
   const real = target('real', { real: {} })
   await cluster.for({ target: real, wanted: [] })
   cluster.inDoubt = true
@@ -50,7 +50,7 @@ test('a real cluster is never taken for another', async () => {
 })
 
 test('what could not be removed is said, and ends nothing', async () => {
-  const { cluster, done, target } = lane()
+  const { cluster, done, target } = worker()
   const down = (): Promise<void> => Promise.reject(new ExitError(exitCodes.unhealed, 'the engine ended'))
   await cluster.for({ target: target('x', { up: async () => ({ target: {}, down }) }), wanted: [] })
   await cluster.remove()

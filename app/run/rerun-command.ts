@@ -1,7 +1,7 @@
 // Builds the shell command that reruns scenarios on the same cluster.
 import { quote } from '../../harness/access.ts'
 
-interface Again {
+interface RerunArguments {
   target?: string | undefined
   variant?: string | undefined
   handBack?: boolean | undefined
@@ -17,7 +17,7 @@ interface Again {
 }
 
 /** Without names, the command runs all scenarios that the options select. */
-export function againCommand(names: readonly string[], options: Again): string {
+export function rerunCommand(names: readonly string[], options: RerunArguments): string {
   const { target, variant, handBack, destroy, short, yes, defect = [], without = [], build, seed } = options
   const given = (option: string, value: string | number | undefined): string[] =>
     value === undefined ? [] : [option, String(value)]

@@ -11,13 +11,13 @@ import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError } from '../exit.ts'
 import { headOf, type RunResult, type ScenarioResult } from '../scenario/result.ts'
 
-export interface Take {
+export interface Attempt {
   result: ConcludedRun
   runDir: string
 }
 
 /** A run and its reruns, in order. */
-export type Takes = [Take, ...Take[]]
+export type Attempts = [Attempt, ...Attempt[]]
 
 /** A run with its reruns, holding for each scenario the attempt that counts. */
 export interface ConcludedRun extends RunResult {
@@ -27,13 +27,13 @@ export interface ConcludedRun extends RunResult {
 
 /** How long a rerun waits for the load to drop, and how long after the first attempt it may still start. */
 const calmWithin: Duration = '5min'
-const retakesWithin: Duration = '60min'
+const rerunsWithin: Duration = '60min'
 
-export interface Retaking {
+export interface RerunOptions {
   /** the maximum number of reruns */
-  retakes: number
+  reruns: number
   /** whether the cluster was left in a state that allows a rerun */
-  mayGoOn?(take: Take): boolean
+  mayGoOn?(attempt: Attempt): boolean
   signal: AbortSignal
   say(text: string): void
   /** waits for the host's load to drop (default: hostCalm) */
@@ -44,47 +44,49 @@ export interface Retaking {
  * Runs the scenarios, then reruns those that an overloaded host made inconclusive. All other verdicts stand. If a rerun
  * cannot start, the earlier results are kept.
  */
-export async function withRetakes(
+export async function withReruns(
   scenarios: CatalogueEntry[],
-  run: (scenarios: CatalogueEntry[], earlier?: Takes) => Promise<Take>,
-  { retakes, mayGoOn = () => true, signal, say, calm = hostCalm }: Retaking,
-): Promise<Takes> {
+  run: (scenarios: CatalogueEntry[], earlier?: Attempts) => Promise<Attempt>,
+  { reruns, mayGoOn = () => true, signal, say, calm = hostCalm }: RerunOptions,
+): Promise<Attempts> {
   const began = performance.now()
-  const takes: Takes = [await run(scenarios)]
+  const attempts: Attempts = [await run(scenarios)]
   for (;;) {
-    const last = takes.at(-1)
+    const last = attempts.at(-1)
     const affected = last?.result.scenarios.filter(mayBeRerun) ?? []
-    if (!last || affected.length === 0 || takes.length > retakes) return takes
-    const why = whyNot(last) ?? (await lateHost(affected))
+    if (!last || affected.length === 0 || attempts.length > reruns) return attempts
+    const why = whyNot(last) ?? (await waitForHost(affected))
     if (why !== undefined) {
       say(`no rerun: ${why}`)
-      return takes
+      return attempts
     }
     // A closing scenario, such as the one for --hand-back, is part of every attempt.
     const again = scenarios.filter(
       ({ id, onlyWith }) => onlyWith !== undefined || affected.some(result => result.id === id),
     )
     try {
-      takes.push(await run(again, takes))
+      attempts.push(await run(again, attempts))
     } catch (error) {
       if (!signal.aborted && !(error instanceof ExitError)) throw error
       say(`the rerun could not start: ${textOf(error)}`)
-      return takes
+      return attempts
     }
   }
 
-  function whyNot(last: Take): string | undefined {
+  function whyNot(last: Attempt): string | undefined {
     if (last.result.scenarios.some(({ verdict }) => verdict === 'unhealed')) return 'some faults are not healed'
     if (!mayGoOn(last)) return 'the cluster is not in its original state'
-    return performance.now() - began > milliseconds(retakesWithin)
-      ? `the first attempt started more than ${retakesWithin} ago`
+    return performance.now() - began > milliseconds(rerunsWithin)
+      ? `the first attempt started more than ${rerunsWithin} ago`
       : undefined
   }
 
   /** Waits for the load to drop. With several scenarios it prints only a count, since each has had its own line. */
-  async function lateHost(affected: ScenarioResult[]): Promise<string | undefined> {
+  async function waitForHost(affected: ScenarioResult[]): Promise<string | undefined> {
     const [only] = scenarios.length === 1 ? affected : []
-    const what = only?.spoiled?.split(';')[0] ?? `the host was overloaded during ${affected.length} of ${scenarios.length} scenarios`
+    const what =
+      only?.spoiled?.split(';')[0] ??
+      `the host was overloaded during ${affected.length} of ${scenarios.length} scenarios`
     say(`? ${what}; rerunning once the load drops`)
     try {
       return (await whileWaiting(calm({ within: calmWithin, signal }), 'the load on this host to drop', say))
@@ -99,21 +101,21 @@ export async function withRetakes(
 
 /** Records scenarios that never ran, so that the run cannot pass without them. */
 export function notRun(
-  { result, runDir }: Take,
+  { result, runDir }: Attempt,
   scenarios: CatalogueEntry[],
   { verdict, why }: Pick<ScenarioResult, 'why'> & { verdict: 'unfit' | 'interrupted' },
-): Take {
+): Attempt {
   const ended = scenarios.map(scenario => ({ ...headOf(scenario), verdict, why, clusterInDoubt: false }))
   return { runDir, result: withoutHistory(result, ended) }
 }
 
 /** Combines the attempts into one result. */
 export function conclude(
-  takes: Takes,
+  attempts: Attempts,
   askedByName: boolean,
   options: Omit<Concluding, 'askedByName'> = {},
 ): ConcludedRun {
-  const [first, ...others] = takes
+  const [first, ...others] = attempts
   if (others.length === 0 && !options.strict) return first.result
   const parts = others.map(({ result, runDir }) => ({ path: relative(first.runDir, runDir) || '.', run: result }))
   return concluded([{ path: '.', run: first.result }, ...parts], { ...options, askedByName })
@@ -123,7 +125,7 @@ export function conclude(
  * Returns a new folder inside the first attempt's, so that tools that keep or count runs see one run. Existing folders,
  * such as the reruns of a merged run, are kept.
  */
-export function retakeFolder([first, ...others]: [Pick<Take, 'runDir'>, ...unknown[]]): string {
+export function rerunFolder([first, ...others]: [Pick<Attempt, 'runDir'>, ...unknown[]]): string {
   const numbered = (n: number): string => {
     const folder = join(first.runDir, 'retakes', String(n))
     return existsSync(folder) ? numbered(n + 1) : folder

@@ -3,7 +3,7 @@ import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from '
 import type { Target } from '../../harness/target.ts'
 import { fitted, most, nextHolder, type Move, type Sequence } from './sequence.ts'
 
-interface ShortenOptions {
+interface ShrinkOptions {
   sequence: Sequence
   /** how many faults had started when the check failed, if known */
   begun?: number | undefined
@@ -20,7 +20,7 @@ interface ShortenOptions {
  * Returns the original sequence if no smaller one fails. `isCut` is true if time ran out first. `stopped` is the error
  * that ended the shrinking, if any.
  */
-export async function shorten({
+export async function shrink({
   sequence,
   begun = 0,
   all,
@@ -28,13 +28,13 @@ export async function shorten({
   untilMs,
   signal,
   fails,
-}: ShortenOptions): Promise<{ sequence: Sequence; tries: number; isCut: boolean; stopped?: unknown }> {
+}: ShrinkOptions): Promise<{ sequence: Sequence; tries: number; isCut: boolean; stopped?: unknown }> {
   let shortest = sequence
   let tries = 0
   let stopped: unknown
   const outcomes = new Map([[keyOf(sequence), 'fails']])
   /** True if the sequence does not fail, in which case nothing smaller than it is tried. */
-  const holds = async (shorter: Sequence): Promise<boolean> => {
+  const passes = async (shorter: Sequence): Promise<boolean> => {
     const key = keyOf(shorter)
     if (!outcomes.has(key)) {
       if (shorter.length === 0 || signal.aborted || stopped !== undefined || performance.now() >= untilMs) return true
@@ -51,12 +51,12 @@ export async function shorten({
   }
   // A run takes minutes, so try the likeliest causes first: the last one or two faults before the failure.
   for (const faults of [1, 2, begun])
-    if (!(await holds(fitted(sequence.slice(0, begun).slice(-faults), mayLose)))) break
+    if (!(await passes(fitted(sequence.slice(0, begun).slice(-faults), mayLose)))) break
   // Remove faults before shortening them, because each removed fault speeds up all later runs.
-  for (let kept = 0; kept < shortest.length;) if (await holds(fitted(shortest.toSpliced(kept, 1), mayLose))) kept += 1
+  for (let kept = 0; kept < shortest.length;) if (await passes(fitted(shortest.toSpliced(kept, 1), mayLose))) kept += 1
 
   let last: Promise<boolean> | undefined
-  const property = asyncProperty(all, moves => (last = holds(fitted(moves, mayLose))))
+  const property = asyncProperty(all, moves => (last = passes(fitted(moves, mayLose))))
   const padded = [...shortest, ...Array<null>(most - shortest.length).fill(null)]
   await assert(property, {
     numRuns: 1,
