@@ -17,6 +17,7 @@ const packageOf = {
   sudo: 'sudo',
   ipmitool: 'ipmitool',
   ipmi_sim: 'openipmi',
+  shellcheck: 'shellcheck',
 }
 
 /** Set by `npm test` once it has installed all of them. */

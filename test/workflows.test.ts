@@ -91,9 +91,9 @@ test.each(files)('%s ends its scripts before their job, so that their runs are k
   expect(limits).toEqual([{ healsInTime: true, uploadsInTime: true }])
 })
 
-test('every change runs npm test, as root', () => {
+test('every push to any branch, and every pull request, runs npm test as root', () => {
   const file = '.github/workflows/test.yml'
-  expect(Object.keys(parse(readFileSync(file, 'utf8')).on)).toEqual(['push', 'pull_request'])
+  expect(parse(readFileSync(file, 'utf8')).on).toEqual({ push: null, pull_request: null })
   expect(jobsIn(file).flatMap(({ steps }) => steps.map(({ run }) => run))).toContainEqual(
     expect.stringMatching(/^sudo .* npm test$/),
   )

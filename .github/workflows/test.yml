@@ -3,7 +3,6 @@ name: test
 
 on:
   push:
-    branches: [main]
   pull_request:
 
 permissions:
