@@ -32,12 +32,13 @@ export async function buildImages(...twins: string[]): Promise<number> {
   return codeOf(await shown(`engine and images: ${twins.join(', ')}`)`${haywire} engine start ${twins}`)
 }
 
-/** Types, format and lint. */
+/** Types, format, lint, and whether the API reference is up to date. */
 export async function checkCode(): Promise<Counts> {
   const parts = [
     await quiet('types')`tsc --noEmit`,
     await quiet('format')`oxfmt --check`,
     await quiet('lint')`oxlint --type-aware`,
+    await quiet('API reference')`node scripts/api-docs.ts --check`,
   ]
   return { passed: 0, failed: parts.filter(({ ok }) => !ok).length, skipped: 0 }
 }
