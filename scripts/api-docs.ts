@@ -9,7 +9,8 @@ const { check } = parseArgs({ options: { check: { type: 'boolean' } } }).values
 
 // TypeDoc needs the compiler API of TypeScript 6, which TypeScript 7 does not have.
 registerHooks({
-  resolve: (specifier, context, next) => next(specifier === 'typescript' ? 'typescript-for-typedoc' : specifier, context),
+  resolve: (specifier, context, next) =>
+    next(specifier === 'typescript' ? 'typescript-for-typedoc' : specifier, context),
 })
 const { referencePages } = await import('./api-docs/reference.ts')
 

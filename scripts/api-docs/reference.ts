@@ -2,7 +2,15 @@
 import { globSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { Application, Comment, CommentTag, Converter, ReflectionKind, type ProjectReflection, type TypeDocOptions } from 'typedoc'
+import {
+  Application,
+  Comment,
+  CommentTag,
+  Converter,
+  ReflectionKind,
+  type ProjectReflection,
+  type TypeDocOptions,
+} from 'typedoc'
 import type { PluginOptions } from 'typedoc-plugin-markdown'
 import { CompactTheme } from './theme.ts'
 

@@ -9,7 +9,10 @@ const archive = join(import.meta.dirname, 'recording.tar.gz')
 export function keepRecording(runDir: string): void {
   const kept = ['history.jsonl', 'run.json', 'evidence']
   // Packed in memory, so that a folder without a run leaves the old recording as it is.
-  writeFileSync(archive, execFileSync('tar', ['-czf', '-', '-C', runDir, '--exclude=runner.log', ...kept], { maxBuffer: Infinity }))
+  writeFileSync(
+    archive,
+    execFileSync('tar', ['-czf', '-', '-C', runDir, '--exclude=runner.log', ...kept], { maxBuffer: Infinity }),
+  )
 }
 
 /** Returns the folder of the run. Its name is always the same, because pages show it. */

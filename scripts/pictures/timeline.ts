@@ -15,5 +15,8 @@ export async function timelineStill(page: Page, runDir: string): Promise<Buffer>
   await page.emulateMedia({ colorScheme: 'light' })
   await page.goto(pathToFileURL(html).href)
   const shot = await page.locator('[data-timeline="0"]').screenshot({ style: withoutControls })
-  return sharp(shot).extend({ top: 16, bottom: 16, left: 16, right: 16, background: 'white' }).png({ palette: true, dither: 0 }).toBuffer()
+  return sharp(shot)
+    .extend({ top: 16, bottom: 16, left: 16, right: 16, background: 'white' })
+    .png({ palette: true, dither: 0 })
+    .toBuffer()
 }

@@ -1,0 +1,28 @@
+// Turns a YAML block of the manual into a whole target file.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse, stringify } from 'yaml'
+import type { Block } from './pages.ts'
+
+type Mapping = Record<string, unknown>
+
+const bases = parse(readFileSync(join(import.meta.dirname, 'base-targets.yaml'), 'utf8')) as Record<string, Mapping>
+
+/** A block with a `system` key is whole already. Any other is merged into the base target of its system. */
+export function targetFileOf({ text, marks: { system = 'described', under } }: Block): string {
+  const content = parse(text) as Mapping
+  if (under === undefined && 'system' in content) return text
+  const base = bases[system]
+  if (!base) throw new Error(`system=${system} is not one of: ${Object.keys(bases).join(', ')}`)
+  const part = (under?.split('.') ?? []).reduceRight((inner, key) => ({ [key]: inner }), content)
+  return stringify(merged(base, part))
+}
+
+function merged(base: unknown, part: unknown): unknown {
+  if (!isMapping(base) || !isMapping(part)) return part
+  return { ...base, ...Object.fromEntries(Object.entries(part).map(([key, value]) => [key, merged(base[key], value)])) }
+}
+
+function isMapping(value: unknown): value is Mapping {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
