@@ -116,7 +116,9 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
       : [
           message('reason.target-has-no', 'the target {name} has no {what}', {
             name: target.name,
-            what: nested([...lacking].join(' and no ')),
+            what: [...lacking]
+              .map(nested)
+              .reduce((what, other) => nested(message('reason.and-no', '{what} and no {other}', { what, other }))),
           }),
         ]),
     ...new Set(unread),

@@ -3,6 +3,7 @@
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { milliseconds, type Duration } from '../duration.ts'
+import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { ServiceClock } from '../target.ts'
@@ -34,7 +35,18 @@ export function clockOffset(
     kind: 'clock-offset',
     node: nameOf(node),
     parameters: { service, offsetS },
-    title: `the clock of ${service} on ${nameOf(node)} is ${'ahead' in by ? `${by.ahead} ahead` : `${by.behind} behind`}`,
+    title:
+      'ahead' in by
+        ? message('step.clock-ahead', 'the clock of {service} on {node} is {time} ahead', {
+            service,
+            node,
+            time: by.ahead,
+          })
+        : message('step.clock-behind', 'the clock of {service} on {node} is {time} behind', {
+            service,
+            node,
+            time: by.behind,
+          }),
   }
 }
 

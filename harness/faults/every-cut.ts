@@ -2,6 +2,7 @@
 // on the node.
 import type { Cluster, NodeLike } from '../cluster.ts'
 import type { Fault } from '../fault.ts'
+import { message } from '../message.ts'
 import { hasFirewall } from './cut/ports.ts'
 import { canTakeCards, engineDisconnect } from './engine-disconnect.ts'
 import { isolate } from './isolate.ts'
@@ -16,13 +17,20 @@ export function everyCut(
 ): Record<string, (node: NodeLike) => Fault> {
   return {
     // First, so that those who meet it in turn go on with a card that came back as another one.
-    ...(canTakeCards(target) ? { 'taken away by the engine': (node: NodeLike) => engineDisconnect(node, from) } : {}),
-    'dropped, both directions': node => isolate(node, { from }),
+    ...(canTakeCards(target)
+      ? {
+          [message('fault.cut-taken-away-by-engine', 'taken away by the engine')]: (node: NodeLike) =>
+            engineDisconnect(node, from),
+        }
+      : {}),
+    [message('fault.cut-dropped-both-directions', 'dropped, both directions')]: node => isolate(node, { from }),
     ...(hasFirewall(target)
       ? {
-          'dropped, coming in only': (node: NodeLike) => isolate(node, { from, direction: 'in' }),
-          'dropped, going out only': (node: NodeLike) => isolate(node, { from, direction: 'out' }),
-          refused: (node: NodeLike) => isolate(node, { from, manner: 'reject' }),
+          [message('fault.cut-dropped-coming-in-only', 'dropped, coming in only')]: (node: NodeLike) =>
+            isolate(node, { from, direction: 'in' }),
+          [message('fault.cut-dropped-going-out-only', 'dropped, going out only')]: (node: NodeLike) =>
+            isolate(node, { from, direction: 'out' }),
+          [message('fault.cut-refused', 'refused')]: (node: NodeLike) => isolate(node, { from, manner: 'reject' }),
         }
       : {}),
   }

@@ -2,7 +2,7 @@
 // by packets of our own.
 import { setTimeout as pause } from 'node:timers/promises'
 import { nameOf, type NodeLike } from '../cluster.ts'
-import { listed, message } from '../message.ts'
+import { listed, message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext } from '../fault.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
@@ -67,17 +67,25 @@ export function isolate(
   const where = networks
     ? message('fault.one-network', 'the network {network}', { network: listed(networks) })
     : message('fault.every-network', 'every network')
-  const what = whom ? `${whom.join(' and ')} on ${where}` : where
+  const what = whom
+    ? message('fault.nodes-on-networks', '{nodes} on {networks}', { nodes: listed(whom), networks: nested(where) })
+    : where
   const how = {
     both: message('fault.both-directions', 'both directions'),
     in: message('fault.incoming-only', 'incoming only'),
     out: message('fault.outgoing-only', 'outgoing only'),
   }[direction]
+  const manners =
+    manner === 'reject' ? message('step.refusing', '{directions}, refusing', { directions: nested(how) }) : how
   return {
     kind: 'isolate',
     node: name,
     parameters: { direction, manner, ...(networks ? { from: networks } : {}), ...(whom ? { peers: whom } : {}) },
-    title: `isolate ${name} from ${what}, ${how}${manner === 'reject' ? ', refusing' : ''}`,
+    title: message('step.isolate', 'isolate {node} from {whom}, {how}', {
+      node,
+      whom: nested(what),
+      how: nested(manners),
+    }),
   }
 }
 

@@ -47,7 +47,11 @@ export function killProcessWith(node: NodeLike, argument: string, ...names: stri
     kind: 'kill-process',
     node: nameOf(node),
     parameters: { names, argument },
-    title: `kill ${sayService({ names })} with ${argument} on ${nameOf(node)}`,
+    title: message('fault.kill-process-with-argument', 'kill {process} with {argument} on {node}', {
+      process: nested(sayService({ names })),
+      argument,
+      node,
+    }),
   }
 }
 

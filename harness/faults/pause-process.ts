@@ -44,7 +44,11 @@ export function pauseProcessWith(node: NodeLike, argument: string, ...names: str
     kind: 'pause-process',
     node: nameOf(node),
     parameters: { names, argument },
-    title: `pause ${sayService({ names })} with ${argument} on ${nameOf(node)}`,
+    title: message('fault.pause-process-with-argument', 'pause {process} with {argument} on {node}', {
+      process: nested(sayService({ names })),
+      argument,
+      node,
+    }),
   }
 }
 

@@ -42,7 +42,7 @@ export async function expectAcknowledged(watched: Watched, asked: Acknowledging)
   await expectWritten(watched, asked)
   await story.expect(list, {
     check: lossCheck,
-    expected: `every ${thing} that was acknowledged until now`,
+    expected: message('reason.everything-acknowledged', 'every {thing} that was acknowledged until now', { thing }),
     rows,
     look: async signal => {
       const { acknowledged, missing } = await workload.unlisted({ access: cluster.access, signal })
@@ -65,7 +65,10 @@ export async function expectWritten(
 ): Promise<void> {
   await story.expect(title, {
     check,
-    expected: `${/^[aeiou]/.test(thing) ? 'an' : 'a'} ${thing} asked for now is acknowledged`,
+    expected: message('reason.new-write-acknowledged', '{article} {thing} asked for now is acknowledged', {
+      article: /^[aeiou]/.test(thing) ? 'an' : 'a',
+      thing,
+    }),
     within,
     rows,
     look: async signal => {

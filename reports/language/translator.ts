@@ -81,8 +81,8 @@ export class Translator {
     let mixed = false
     const translated = this.#format(message.id, message.values, inner => {
       const own = this.#render(inner, kind)
-      // A single word without an id is a name.
-      if (own === undefined && ('id' in inner || /\s/.test(inner.text))) mixed = true
+      // A text without an id is a name or a figure, unless it has several words.
+      if (own === undefined && ('id' in inner || /\p{L}.*\s.*\p{L}/su.test(inner.text))) mixed = true
       return own ?? inner.text
     })
     return mixed && kind === 'reason' ? undefined : translated

@@ -1,5 +1,5 @@
 // The primary's database disk fills up, and is then freed.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { diskFull } from 'haywire/faults'
 
 export default scenario(
@@ -13,7 +13,10 @@ export default scenario(
     t.stage('fault')
     await using fault = await t.cluster.inject(diskFull(await t.primary()))
     t.stage('observe')
-    await t.step('the cluster is left to itself for 60s', () => fault.hold('60s', t.signal))
+    await t.step(
+      message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: '60s' }),
+      () => fault.hold('60s', t.signal),
+    )
     await t.expectServed(t.cluster.nodes)
 
     t.stage('heal')

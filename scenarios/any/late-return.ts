@@ -1,5 +1,5 @@
 // The primary loses power and returns a minute after the failover, with stale data.
-import { othersThan, scenario } from 'haywire'
+import { message, othersThan, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 
 export default scenario(
@@ -17,7 +17,9 @@ export default scenario(
     await using fault = await t.cluster.inject(powerOff(primary))
     t.stage('observe')
     await t.expectServed(others)
-    await t.step('the others go on without it for 60s', () => fault.hold('60s', t.signal))
+    await t.step(message('step.others-go-on-without', 'the others go on without it for {time}', { time: '60s' }), () =>
+      fault.hold('60s', t.signal),
+    )
     await t.expectServed(others)
 
     t.stage('heal')

@@ -1,6 +1,6 @@
 // Peers share lists and single settings. What is removed or set on the primary is so everywhere and takes effect there, and
 // what another peer removes comes back. What a peer has of its own stays its own.
-import type { ClusterNode } from 'haywire'
+import { message, type ClusterNode } from 'haywire'
 import {
   administeredScenario,
   deniedOn,
@@ -70,7 +70,7 @@ export default administeredScenario(
 /** What is marked with a dagger goes to no other peer. */
 function expectOtherNames(expressway: Expressway, others: ClusterNode[], name: string): Promise<void> {
   return expressway.bySurface(others, {
-    title: node => `${ownName} on ${node}`,
+    title: node => message('step.setting-on-node', '{setting} on {node}', { setting: ownName, node }),
     check: 'configuration-follows-the-primary',
     expected: `another one than ${name}`,
     rows: ['EXP-76'],

@@ -1,4 +1,5 @@
 // The disk of a peer that copies fills up: it cannot keep what the primary has, and may not hide that.
+import { message } from 'haywire'
 import { administeredScenario, expectToServe, ownAlarms } from 'haywire/expressway'
 import { diskFull } from 'haywire/faults'
 
@@ -19,8 +20,9 @@ export default administeredScenario(
     const { cluster, console, story, patience } = expressway
     const { primary, peer } = await expressway.roles()
     const synchronize = () =>
-      story.step(`xCommand ForceConfigUpdate on ${peer}`, () =>
-        console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
+      story.step(
+        message('step.xcommand', 'xCommand {command} on {node}', { command: 'ForceConfigUpdate', node: peer }),
+        () => console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
       )
     const before = await expressway.change(primary, 'before')
     await synchronize()

@@ -1,5 +1,6 @@
 // The primary's disk fills up while clients change its configuration, and once there is room again it loses power: what was
 // only in its memory is gone then, and everybody copies from it.
+import { message } from 'haywire'
 import { expectFollowing, expectToServe, expresswayScenario } from 'haywire/expressway'
 import { diskFull, powerOff } from 'haywire/faults'
 
@@ -20,7 +21,9 @@ export default expresswayScenario(
     story.stage('fault')
     await using full = await cluster.inject(diskFull(primary))
     story.stage('observe')
-    await story.step('clients go on for 20s', () => full.hold('20s', story.signal))
+    await story.step(message('step.clients-go', 'clients go on for {time}', { time: '20s' }), () =>
+      full.hold('20s', story.signal),
+    )
     await expressway.expectToHave(cluster.nodes, before)
     await expectToServe(expressway, [primary])
     story.stage('heal')

@@ -1,5 +1,6 @@
 // A peer that could not copy the primary's configuration has an alarm until the next copy. An administrator who does not
 // want to wait asks for it now.
+import { message } from 'haywire'
 import {
   administeredScenario,
   followingAlarms,
@@ -38,8 +39,9 @@ export default administeredScenario(
     // Just now, or a copy that came by itself meanwhile would have done it all.
     const change = await expressway.change(primary, 'on-the-primary')
     const own = await expressway.change(peer, 'on-a-subordinate')
-    await story.step(`xCommand ForceConfigUpdate on ${peer}`, () =>
-      console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
+    await story.step(
+      message('step.xcommand', 'xCommand {command} on {node}', { command: 'ForceConfigUpdate', node: peer }),
+      () => console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
     )
     story.stage('observe')
     // A page may take so long; a copy that comes by itself takes minutes.

@@ -1,5 +1,6 @@
 // The active server loses every network at once in every way networks can be lost, and runs on: it lets go of
 // everything, and the other takes over.
+import { message } from 'haywire'
 import { cardTaken, cutsOfTheActive, giveUp, guardGivesUp, unplannedOutage } from 'haywire/ssm'
 
 // The documents are silent on it. However it is cut off, an operator demands what ssm/isolation-of-the-active proves
@@ -12,6 +13,6 @@ export default cutsOfTheActive('ssm/all-networks-cuts', {
   networks: ['public', 'heartbeat'],
   outage: unplannedOutage,
   giveUp,
-  other: 'the survivor, alone',
+  other: message('step.survivor-alone', 'the survivor, alone'),
   expectedLines: [...guardGivesUp, ...cardTaken],
 })

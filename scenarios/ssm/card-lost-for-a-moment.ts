@@ -30,7 +30,9 @@ export default ssmScenario(
 
     story.stage('fault')
     await using loss = await cluster.inject(engineDisconnect(active, ['public']))
-    await story.step('the card is away for 500ms', () => loss.hold('500ms', story.signal))
+    await story.step(message('step.card-away', 'the card is away for {time}', { time: '500ms' }), () =>
+      loss.hold('500ms', story.signal),
+    )
     story.stage('heal')
     await loss.heal()
     story.stage('observe')

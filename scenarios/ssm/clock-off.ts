@@ -1,5 +1,6 @@
 // The wall clocks of the cluster's services are wrong by 10 minutes, ahead and behind, and jump: nobody who counts
 // seconds may count them by the time of day.
+import { listed, message } from 'haywire'
 import { clockOffset } from 'haywire/faults'
 import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -37,7 +38,11 @@ export default standbyScenario(
         await ssm.expectStatus(active, masterOf(standby))
         await ssm.expectPage(normalPage(cluster, active))
         await ssm.expectAcknowledged(
-          `accounts are acknowledged while the clocks of ${services.join(' and ')} on ${node} are off`,
+          message(
+            'step.accounts-acknowledged-while-clocks-off',
+            'accounts are acknowledged while the clocks of {services} on {node} are off',
+            { services: listed(services), node },
+          ),
           { within: ssm.patience.writing },
         )
         story.stage('heal')

@@ -1,5 +1,6 @@
 // The servers lose each other, and nothing else: both reach the gateway and every client, and each might think that the
 // other has died.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { cutOffPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -30,7 +31,10 @@ export default standbyScenario(
     story.stage('observe')
     await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
     // As long as a takeover is allowed to last (unplannedOutage), from here on.
     await ssm.expectVipServedBy(active, { for: '20s' })
     await ssm.expectNoGui(standby)

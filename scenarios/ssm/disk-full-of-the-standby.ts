@@ -1,5 +1,6 @@
 // The disk under the standby's database fills up: it is told everything, keeps nothing, and may not keep the active
 // server from going on.
+import { message } from 'haywire'
 import { diskFull } from 'haywire/faults'
 import { convergenceOfTheFailed, diskIsFull, masterOf, normalPage, slaveOf, standbyScenario } from 'haywire/ssm'
 
@@ -25,9 +26,15 @@ export default standbyScenario(
     story.stage('fault')
     await using full = await cluster.inject(diskFull(standby))
     story.stage('observe')
-    await story.step('the cluster is left to itself for 40s', () => full.hold('40s', story.signal))
+    await story.step(
+      message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: '40s' }),
+      () => full.hold('40s', story.signal),
+    )
     await ssm.expectVipServedBy(active, {})
-    await ssm.expectAcknowledged('accounts are acknowledged while it lasts', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
+      { within: ssm.patience.writing },
+    )
 
     story.stage('heal')
     await full.heal()

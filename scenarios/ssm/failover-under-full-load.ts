@@ -1,5 +1,6 @@
 // The active server loses power while clients ask for as many accounts as it will bear: the standby is behind by
 // whatever is under way, and has to have what was acknowledged.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { cardTaken, fullLoad, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
 
@@ -37,7 +38,10 @@ export default ssmScenario(
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover })
-    await ssm.expectAcknowledged('accounts are acknowledged by the survivor, alone', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      { within: ssm.patience.service },
+    )
 
     story.stage('heal')
     await loss.heal()

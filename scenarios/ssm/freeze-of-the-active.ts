@@ -1,5 +1,6 @@
 // The active server is frozen as a whole, longer than T2, and thawed: it wakes up believing that it is active, while
 // the other is.
+import { message } from 'haywire'
 import { freezeNode } from 'haywire/faults'
 import {
   degradedPage,
@@ -50,7 +51,10 @@ export default ssmScenario(
     await using freeze = await cluster.inject(freezeNode(frozen))
     story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover })
-    await ssm.expectAcknowledged('accounts are acknowledged by the survivor, alone', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      { within: ssm.patience.service },
+    )
     await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.patience.view })
     await ssm.expectStatus(survivor, masterAlone(frozen), { within: ssm.patience.page })
 

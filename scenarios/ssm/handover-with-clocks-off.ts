@@ -1,5 +1,6 @@
 // A planned handover between two servers whose services disagree on the time of day by 20 minutes: it is none of the
 // clock's business who may be active.
+import { message } from 'haywire'
 import { clockOffset } from 'haywire/faults'
 import {
   degradedPage,
@@ -57,9 +58,15 @@ export default ssmScenario(
     await ssm.expectPage(degradedPage(cluster, second), { within: ssm.patience.view })
     await ssm.expectStatus(first, stopped)
     await ssm.expectStatus(second, masterAlone(first), { within: ssm.patience.handover })
-    await ssm.expectAcknowledged('accounts are acknowledged by the server whose clock is behind', {
-      within: ssm.patience.service,
-    })
+    await ssm.expectAcknowledged(
+      message(
+        'step.accounts-acknowledged-by-server-whose-clock-behind',
+        'accounts are acknowledged by the server whose clock is behind',
+      ),
+      {
+        within: ssm.patience.service,
+      },
+    )
 
     story.stage('heal')
     await handover.heal()

@@ -1,4 +1,5 @@
 // PostgreSQL of the standby hangs: it takes what it is sent into its buffers, confirms nothing, and looks alive.
+import { message } from 'haywire'
 import { pauseProcess } from 'haywire/faults'
 import { databaseKilled, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -27,7 +28,10 @@ export default standbyScenario(
     story.stage('fault')
     await using hang = await cluster.inject(pauseProcess(standby, 'postgres'))
     story.stage('observe')
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
     await ssm.expectVipServedBy(active, {})
     // Before anybody heals it: within its monitor's interval and time-out, a stop that hangs, and a start.
     await ssm.expectSteady({ within: ssm.patience.mended })

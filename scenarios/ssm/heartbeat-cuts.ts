@@ -1,6 +1,6 @@
 // The heartbeat network is lost in every way a network can be lost: silently, refused, half, with the link, with the
 // network card. They differ for whoever sends; for a client they must not.
-import type { NodeLike } from 'haywire'
+import { message, nested, type NodeLike } from 'haywire'
 import { everyCut, linkDown } from 'haywire/faults'
 import { cutOffPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -28,7 +28,7 @@ export default standbyScenario(
       ...everyCut(cluster, ['heartbeat']),
       // A port that is cut takes the link down as well.
       ...(hasRoot(cluster.target) && (await ssm.comesBackFromLinkDown(standby))
-        ? { 'link down': (node: NodeLike) => linkDown(node, 'heartbeat') }
+        ? { [message('fault.cut-link-down', 'link down')]: (node: NodeLike) => linkDown(node, 'heartbeat') }
         : {}),
     }
 
@@ -43,9 +43,16 @@ export default standbyScenario(
       story.stage('observe')
       await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
       await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
-      await ssm.expectAcknowledged(`accounts are acknowledged without the standby (${how})`, {
-        within: ssm.patience.writing,
-      })
+      await ssm.expectAcknowledged(
+        message(
+          'step.accounts-acknowledged-without-standby-how',
+          'accounts are acknowledged without the standby ({how})',
+          { how: nested(how) },
+        ),
+        {
+          within: ssm.patience.writing,
+        },
+      )
 
       story.stage('heal')
       await cut.heal()

@@ -83,7 +83,10 @@ export default ssmScenario(
     await using cut = await cluster.inject(isolate(active))
     story.stage('observe')
     await ssm.expectVipServedBy(standby, { within: ssm.patience.takeover, rows: ['SSM-55'] })
-    await ssm.expectAcknowledged('accounts are acknowledged by the survivor, alone', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      { within: ssm.patience.service },
+    )
 
     story.stage('heal')
     await cut.heal()

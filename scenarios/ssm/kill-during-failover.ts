@@ -1,4 +1,5 @@
 // While the standby takes over, its database is killed: a failover has to survive a fault of its own.
+import { message } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import { databaseKilled, failoverInterrupted, haStop, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
@@ -41,7 +42,10 @@ export default ssmScenario(
     await using failover = await stopping
     story.stage('observe')
     await ssm.expectVipServedBy(second, { within: ssm.patience.service })
-    await ssm.expectAcknowledged('accounts are acknowledged by the other server', { within: ssm.patience.service })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-by-other-server', 'accounts are acknowledged by the other server'),
+      { within: ssm.patience.service },
+    )
 
     story.stage('heal')
     await loss.heal()

@@ -1,5 +1,6 @@
 // The cluster software of the standby dies, one part after the other: reads go on, and the cluster is whole again by
 // itself.
+import { message, nested } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import { guardGivesUp, masterOf, normalPage, pacemakerDaemons, standbyScenario } from 'haywire/ssm'
 
@@ -23,7 +24,7 @@ export default standbyScenario(
     for (const [what, processes] of Object.entries({
       corosync: ['corosync'],
       pacemaker: pacemakerDaemons,
-      'the guard': ['ssm-guard'],
+      [message('step.guard', 'the guard')]: ['ssm-guard'],
     })) {
       story.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
@@ -33,9 +34,16 @@ export default standbyScenario(
       story.stage('fault')
       await using loss = await cluster.inject(killProcess(standby, ...processes))
       story.stage('observe')
-      await ssm.expectAcknowledged(`accounts are acknowledged without ${what} of the standby`, {
-        within: ssm.patience.writing,
-      })
+      await ssm.expectAcknowledged(
+        message(
+          'step.accounts-acknowledged-without-process-of-standby',
+          'accounts are acknowledged without {process} of the standby',
+          { process: nested(what) },
+        ),
+        {
+          within: ssm.patience.writing,
+        },
+      )
       // Longer than it takes until a death is seen; and before anybody heals it the standby is one again.
       await ssm.expectVipServedBy(active, { for: '5s' })
       await ssm.expectSteady({ within: ssm.patience.rejoin })

@@ -1,5 +1,6 @@
 // A server that is alone loses its web application, and then its database: there is nobody to hand over to, so it
 // serves again itself.
+import { message } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import {
   databaseKilled,
@@ -43,16 +44,41 @@ export default ssmScenario(
     story.stage('fault')
     await using stopped = await cluster.inject(haStop(standby))
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.handover })
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
 
-    for (const [what, process] of Object.entries({ 'the web application': 'ssm-web', 'the database': 'postgres' })) {
+    const kills = [
+      {
+        process: 'ssm-web',
+        left: message('step.web-application-left-to-cluster', 'the web application is left to the cluster for {time}', {
+          time: '8s',
+        }),
+        acknowledged: message(
+          'step.accounts-acknowledged-after-web-application-died',
+          'accounts are acknowledged after the web application had died',
+        ),
+      },
+      {
+        process: 'postgres',
+        left: message('step.database-left-to-cluster', 'the database is left to the cluster for {time}', {
+          time: '8s',
+        }),
+        acknowledged: message(
+          'step.accounts-acknowledged-after-database-died',
+          'accounts are acknowledged after the database had died',
+        ),
+      },
+    ]
+    for (const { process, left, acknowledged } of kills) {
       story.stage('fault')
       await using loss = await cluster.inject(killProcess(active, process))
       story.stage('observe')
       // Longer than it takes until its monitor looks: before, it may still be answered.
-      await story.step(`${what} is left to the cluster for 8s`, () => loss.hold('8s', story.signal))
+      await story.step(left, () => loss.hold('8s', story.signal))
       await ssm.expectVipServedBy(active, { within: ssm.patience.takeover })
-      await ssm.expectAcknowledged(`accounts are acknowledged after ${what} had died`, { within: ssm.patience.service })
+      await ssm.expectAcknowledged(acknowledged, { within: ssm.patience.service })
       story.stage('heal')
       await loss.heal()
     }

@@ -1,5 +1,6 @@
 // The standby is lost, the active server goes on alone and is lost as well; then only the standby comes back. What was
 // acknowledged meanwhile is not in its copy.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { cardTaken, masterAlone, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
@@ -31,7 +32,10 @@ export default ssmScenario(
     await using first = await cluster.inject(powerOff(older))
     story.stage('observe')
     await ssm.expectStatus(newer, masterAlone(older), { within: ssm.patience.page })
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
     story.stage('fault')
     await using second = await cluster.inject(powerOff(newer))
     story.stage('heal')

@@ -1,5 +1,6 @@
 // Maintenance of both servers: HA is stopped on the standby, then on the active server, and started in the same order.
 // Between the two stops accounts are acknowledged that only one copy has.
+import { message } from 'haywire'
 import { degradedPage, haStop, masterAlone, masterOf, ssmScenario, stopped, underLoad, writeOutage } from 'haywire/ssm'
 
 // With two nodes each stop has the quorum at stake. An operator demands that the first one stops nothing but the
@@ -32,7 +33,10 @@ export default ssmScenario(
     await ssm.expectStatus(older, stopped)
     await ssm.expectPage(degradedPage(cluster, newer), { within: ssm.patience.view })
     await ssm.expectStatus(newer, masterAlone(older), { within: ssm.patience.page })
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
     story.stage('fault')
     await using second = await cluster.inject(haStop(newer))
     story.stage('observe')

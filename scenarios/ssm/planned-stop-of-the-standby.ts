@@ -1,4 +1,5 @@
 // Maintenance of one server: HA is stopped on the standby and started again, while clients are served by the other.
+import { message } from 'haywire'
 import { degradedPage, haStop, masterAlone, masterOf, standbyScenario, stopped } from 'haywire/ssm'
 
 export default standbyScenario(
@@ -24,7 +25,10 @@ export default standbyScenario(
     await ssm.expectStatus(standby, stopped)
     await ssm.expectPage(degradedPage(cluster, active), { within: ssm.patience.view })
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
-    await ssm.expectAcknowledged('accounts are acknowledged without the standby', { within: ssm.patience.writing })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
+      { within: ssm.patience.writing },
+    )
 
     story.stage('heal')
     await stop.heal()

@@ -1,5 +1,6 @@
 // The standby loses power and returns; later the active server loses power. Nothing learnt of the first loss may keep the
 // standby from taking over, and commits have to wait for it again, or the last ones are lost.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -48,21 +49,30 @@ export default ssmScenario(
     await using first = await cluster.inject(powerOff(standby))
     story.stage('observe')
     await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.patience.page })
-    await ssm.expectAcknowledged('accounts are acknowledged by the active server, alone', {
-      within: ssm.patience.writing,
-    })
+    await ssm.expectAcknowledged(
+      message(
+        'step.accounts-acknowledged-by-active-server-alone',
+        'accounts are acknowledged by the active server, alone',
+      ),
+      {
+        within: ssm.patience.writing,
+      },
+    )
     // As in a long absence: more than the 128 MB of log that the twin's active server keeps for its standby.
     if (cluster.target.twin)
-      await story.expect(`${active} writes 200 MB of log`, {
-        check: 'replication-runs-from-active-to-standby',
-        expected: 'they are written',
-        acts: true,
-        look: async signal => {
-          for (const sql of [muchLog, 'checkpoint'])
-            await query(cluster.access.root(active.name), 'postgres', sql, signal)
-          return { value: undefined, satisfied: true, observed: 'written' }
+      await story.expect(
+        message('step.writes-mb-of-log', '{node} writes {number} MB of log', { node: active, number: 200 }),
+        {
+          check: 'replication-runs-from-active-to-standby',
+          expected: 'they are written',
+          acts: true,
+          look: async signal => {
+            for (const sql of [muchLog, 'checkpoint'])
+              await query(cluster.access.root(active.name), 'postgres', sql, signal)
+            return { value: undefined, satisfied: true, observed: 'written' }
+          },
         },
-      })
+      )
     story.stage('heal')
     await first.heal()
     await ssm.expectFollows(standby, active)
@@ -71,9 +81,15 @@ export default ssmScenario(
     await using second = await cluster.inject(powerOff(active))
     story.stage('observe')
     await ssm.expectVipServedBy(standby, { within: ssm.patience.takeover })
-    await ssm.expectAcknowledged('accounts are acknowledged by the server that had come back', {
-      within: ssm.patience.service,
-    })
+    await ssm.expectAcknowledged(
+      message(
+        'step.accounts-acknowledged-by-server-come-back',
+        'accounts are acknowledged by the server that had come back',
+      ),
+      {
+        within: ssm.patience.service,
+      },
+    )
     story.stage('heal')
     await second.heal()
     story.stage('settle')

@@ -1,6 +1,6 @@
 // Both servers lose power at the same moment and come back in every order: whoever was active has all that was
 // acknowledged, and one serves when both are there.
-import type { ClusterNode } from 'haywire'
+import { message, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { bothLost, cardTaken, masterOf, normalPage, slaveOf, ssmScenario, underLoad } from 'haywire/ssm'
 
@@ -23,11 +23,20 @@ export default ssmScenario(
   async ssm => {
     const { cluster, story } = ssm
     const orders = {
-      'both at once': ([active, standby]: Pair) => [[active, standby]],
-      'the active one first': ([active, standby]: Pair) => [[active], [standby]],
-      'the standby first': ([active, standby]: Pair) => [[standby], [active]],
+      [message(
+        'step.accounts-acknowledged-after-they-came-back-both-at-once',
+        'accounts are acknowledged after they came back both at once',
+      )]: ([active, standby]: Pair) => [[active, standby]],
+      [message(
+        'step.accounts-acknowledged-after-they-came-back-with-active-one',
+        'accounts are acknowledged after they came back with the active one first',
+      )]: ([active, standby]: Pair) => [[active], [standby]],
+      [message(
+        'step.accounts-acknowledged-after-they-came-back-with-standby-first',
+        'accounts are acknowledged after they came back with the standby first',
+      )]: ([active, standby]: Pair) => [[standby], [active]],
     }
-    for (const [order, batchesOf] of Object.entries(orders)) {
+    for (const [acknowledged, batchesOf] of Object.entries(orders)) {
       story.stage('steady')
       const active = await ssm.active()
       const standby = cluster.otherThan(active)
@@ -51,10 +60,7 @@ export default ssmScenario(
       story.stage('settle')
       await ssm.expectSteady({ within: ssm.patience.rejoin })
       const serving = await ssm.active()
-      await ssm.expectAcknowledged(
-        `accounts are acknowledged after they came back ${order === 'both at once' ? order : `with ${order}`}`,
-        { within: ssm.patience.service },
-      )
+      await ssm.expectAcknowledged(acknowledged, { within: ssm.patience.service })
       await ssm.expectStatus(cluster.otherThan(serving), slaveOf(serving), { within: ssm.patience.rejoin })
       await ssm.expectPage(normalPage(cluster, serving), { within: ssm.patience.view })
     }

@@ -1,4 +1,5 @@
 // The active server loses power: the other serves within the bound, and the lost one comes back as its standby.
+import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import {
@@ -60,10 +61,13 @@ export default ssmScenario(
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover, rows: ['SSM-55'] })
-    await ssm.expectAcknowledged('accounts are acknowledged by the survivor, alone', {
-      within: ssm.patience.service,
-      rows: ['SSM-55'],
-    })
+    await ssm.expectAcknowledged(
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      {
+        within: ssm.patience.service,
+        rows: ['SSM-55'],
+      },
+    )
     if (ssm.mayMakeAccounts) {
       await ssm.expectAccount(kept, 'Active')
       await ssm.expectAccount(deleted, 'not listed')

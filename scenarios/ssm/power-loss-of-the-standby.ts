@@ -1,5 +1,6 @@
 // The standby loses power, twice: clients notice nothing but a pause in writing, and nothing that was acknowledged is
 // lost.
+import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import { degradedPage, masterBesideDead, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
@@ -16,7 +17,29 @@ export default standbyScenario(
   async (ssm, { active, standby }) => {
     const { cluster, story } = ssm
     // Twice: what was learnt of the first loss must not be held against the second.
-    for (const time of ['the first time', 'the second time']) {
+    const rounds = [
+      {
+        again: message(
+          'step.accounts-acknowledged-again-first-time',
+          'accounts are acknowledged again, the first time',
+        ),
+        atOnce: message(
+          'step.accounts-acknowledged-without-delay-first-time',
+          'accounts are acknowledged without delay, the first time',
+        ),
+      },
+      {
+        again: message(
+          'step.accounts-acknowledged-again-second-time',
+          'accounts are acknowledged again, the second time',
+        ),
+        atOnce: message(
+          'step.accounts-acknowledged-without-delay-second-time',
+          'accounts are acknowledged without delay, the second time',
+        ),
+      },
+    ]
+    for (const { again, atOnce } of rounds) {
       story.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
       await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
@@ -27,9 +50,9 @@ export default standbyScenario(
       story.stage('observe')
       await ssm.expectPage(degradedPage(cluster, active), { within: ssm.patience.view })
       await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.patience.page })
-      await ssm.expectAcknowledged(`accounts are acknowledged again, ${time}`, { within: ssm.patience.writing })
+      await ssm.expectAcknowledged(again, { within: ssm.patience.writing })
       // By then it is known that there is nobody to wait for.
-      await ssm.expectAcknowledged(`accounts are acknowledged without delay, ${time}`, { within: ssm.patience.atOnce })
+      await ssm.expectAcknowledged(atOnce, { within: ssm.patience.atOnce })
 
       story.stage('heal')
       await loss.heal()

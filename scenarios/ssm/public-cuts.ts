@@ -1,5 +1,6 @@
 // The active server loses the clients' network in every way a network can be lost, and keeps the heartbeat: the service
 // goes to where clients can reach it.
+import { message } from 'haywire'
 import { cardTaken, cutsOfTheActive, outOfReach } from 'haywire/ssm'
 
 // The documents are silent on it. A server that no client can reach serves nobody, however healthy it is, while its
@@ -12,7 +13,7 @@ export default cutsOfTheActive('ssm/public-cuts', {
     'However the active server loses the public network, the service is handed over to the server that clients can reach',
   networks: ['public'],
   outage: outOfReach,
-  other: 'the server in reach',
+  other: message('step.server-in-reach', 'the server in reach'),
   // What is cut is not the heartbeat.
   page: (lost, other) => ({
     heartbeat: 'Connected',

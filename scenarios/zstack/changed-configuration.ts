@@ -1,4 +1,5 @@
 // A configuration that is imported reaches all nodes at once, and the management VM when it is switched off from inside.
+import { message } from 'haywire'
 import {
   configured,
   currentConfiguration,
@@ -53,7 +54,13 @@ export default zstackScenario(
     await expectNameServer(zstack, { asked: true, rows: ['ZST-41'] })
     // What was changed inside is in its image.
     if (secret) await expectFirstPassword(zstack, holder, { accepted: false, rows: ['ZST-45'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM with its new configuration', { rows: ['ZST-41'] })
+    await zstack.expectAcknowledged(
+      message(
+        'step.zones-acknowledged-by-vm-with-its-new-configuration',
+        'zones are acknowledged by the VM with its new configuration',
+      ),
+      { rows: ['ZST-41'] },
+    )
     await zstack.expectWhole(holder, { within: patience.rejoined, rows: ['ZST-41'] })
 
     story.stage('heal')

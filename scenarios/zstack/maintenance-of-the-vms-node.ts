@@ -1,5 +1,6 @@
 // The management VM's own node is maintained: the VM first moves to another one while it runs, and clients are served
 // throughout.
+import { message } from 'haywire'
 import { shutDown } from 'haywire/faults'
 import { maintenance, moveVm, zstackScenario } from 'haywire/zstack'
 
@@ -27,7 +28,10 @@ export default zstackScenario(
     )
     await using off = await cluster.inject(shutDown(maintained))
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged while the node is off', { rows: ['ZST-52'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-while-node-off', 'zones are acknowledged while the node is off'),
+      { rows: ['ZST-52'] },
+    )
 
     story.stage('heal')
     await off.heal()

@@ -1,4 +1,5 @@
 // The node that runs the management VM loses the network by which clients come to it: the VM moves to where they do.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { managementNetwork, zstackScenario } from 'haywire/zstack'
 
@@ -22,7 +23,9 @@ export default zstackScenario(
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost)
-    await zstack.expectAcknowledged('zones are acknowledged by the VM on its new node')
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+    )
     // A port that is cut at its switch takes the console away, too.
     await zstack.expectWhole(holder, { by: lost, needs: ['packet-filter'] })
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts })

@@ -1,4 +1,5 @@
 // The node that the management VM is moving to loses power in the middle: the VM goes on where it is.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { beginToMove, expectStays, zstackScenario } from 'haywire/zstack'
 
@@ -22,7 +23,10 @@ export default zstackScenario(
     await using loss = await cluster.inject(powerOff(dying))
     story.stage('observe')
     await expectStays(zstack, holder, moving)
-    await zstack.expectAcknowledged('zones are acknowledged by the VM where it is', { rows: ['ZST-40'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-where-it', 'zones are acknowledged by the VM where it is'),
+      { rows: ['ZST-40'] },
+    )
 
     story.stage('heal')
     await loss.heal()

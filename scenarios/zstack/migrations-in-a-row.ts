@@ -1,4 +1,5 @@
 // The management VM moves from node to node, twenty times: each move is measured as clients see it.
+import { message } from 'haywire'
 import { moveVm, zstackScenario } from 'haywire/zstack'
 
 const moves = 20
@@ -25,7 +26,10 @@ export default zstackScenario(
       if (from && to) await moveVm(zstack, from, { to, by: 'address', rows: ['ZST-36'] })
     }
     story.stage('settle')
-    await zstack.expectAcknowledged('zones are acknowledged after the last move', { rows: ['ZST-36'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-after-last-move', 'zones are acknowledged after the last move'),
+      { rows: ['ZST-36'] },
+    )
     await zstack.expectHostsConnected({ within: patience.hosts })
   },
 )

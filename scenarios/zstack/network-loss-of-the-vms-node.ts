@@ -1,4 +1,5 @@
 // The node that runs the management VM is cut off and goes on running: it has to end its copy before another one starts.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
@@ -25,7 +26,10 @@ export default zstackScenario(
     // A port that is cut at its switch takes the console away, too.
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'], needs: ['packet-filter'] })
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM on its new node', { rows: ['ZST-69'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      { rows: ['ZST-69'] },
+    )
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-69'] })
 
     story.stage('heal')

@@ -1,6 +1,6 @@
 // The node that runs the management VM is cut off, ten times, whichever it is: each time is measured from the loss to
 // the end of the old copy, and to the answer of the new one, and what the first losses leave behind shows at the last.
-import { again } from 'haywire'
+import { again, message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { vitalNetworks, zstackScenario } from 'haywire/zstack'
 
@@ -26,7 +26,10 @@ export default zstackScenario(
       await using cut = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
       story.stage('observe')
       holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
-      await zstack.expectAcknowledged('zones are acknowledged by the VM on its new node', { rows: ['ZST-69'] })
+      await zstack.expectAcknowledged(
+        message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+        { rows: ['ZST-69'] },
+      )
       story.stage('heal')
       await cut.heal()
       story.stage('settle')

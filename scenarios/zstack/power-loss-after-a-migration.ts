@@ -1,5 +1,6 @@
 // The management VM has just moved, while it ran, to a node that runs business VMs as well, and that node loses power: what
 // was written since the move has to be in the image, and the platform that is started anew looks after the VMs.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   byHand,
@@ -34,12 +35,17 @@ export default zstackScenario(
     story.stage('fault')
     await using hands = await cluster.inject(byHand(cluster))
     await moveVm(zstack, first, { to: lost, by: 'address', rows: ['ZST-36'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM that has moved')
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-moved', 'zones are acknowledged by the VM that has moved'),
+    )
     const deleted = await makeAndDelete(zstack)
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM that was started anew', { rows: ['ZST-66'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-started-anew', 'zones are acknowledged by the VM that was started anew'),
+      { rows: ['ZST-66'] },
+    )
     await expectStillDeleted(zstack, deleted)
     await expectRunsWithout(zstack, lost, neverStop, { rows: ['ZST-76'] })
 

@@ -1,4 +1,5 @@
 // All nodes lose power at once, and only a majority comes back: that is enough.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
@@ -32,7 +33,10 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(losses.map(loss => loss.heal()))
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged with two of three nodes', { rows: ['ZST-01', 'ZST-72'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-with-two-of-three-nodes', 'zones are acknowledged with two of three nodes'),
+      { rows: ['ZST-01', 'ZST-72'] },
+    )
     const holder = await zstack.holder(others)
 
     story.stage('heal')

@@ -1,4 +1,5 @@
 // The node that runs the management VM loses power: another one runs it, and the lost one returns without taking it back.
+import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import { servedOtherwise, zstackScenario } from 'haywire/zstack'
@@ -25,7 +26,10 @@ export default zstackScenario(
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM on its new node', { rows: ['ZST-66'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      { rows: ['ZST-66'] },
+    )
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-66'] })
 
     await loss.hold(patience.told, story.signal)

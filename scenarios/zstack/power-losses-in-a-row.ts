@@ -1,5 +1,6 @@
 // The management VM's node loses power, then the one that took the VM over: the last one runs nothing alone. They come
 // back one at a time.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
@@ -26,7 +27,10 @@ export default zstackScenario(
     await using firstLoss = await cluster.inject(powerOff(first))
     story.stage('observe')
     const second = await zstack.expectMovedFrom(first, { rows: ['ZST-66'] })
-    await zstack.expectAcknowledged('zones are acknowledged after the first loss', { rows: ['ZST-01', 'ZST-66'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-after-first-loss', 'zones are acknowledged after the first loss'),
+      { rows: ['ZST-01', 'ZST-66'] },
+    )
 
     story.stage('fault')
     await using secondLoss = await cluster.inject(powerOff(second))
@@ -41,7 +45,10 @@ export default zstackScenario(
     story.stage('heal')
     await firstLoss.heal()
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged when one of them is back', { rows: ['ZST-72'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-when-one-of-them-back', 'zones are acknowledged when one of them is back'),
+      { rows: ['ZST-72'] },
+    )
     const holder = await zstack.holder([left])
 
     story.stage('heal')

@@ -1,4 +1,5 @@
 // A node whose disk is lost is replaced by a newly installed machine: the others go on, and it becomes a node like them.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   convergence,
@@ -61,7 +62,13 @@ export default plainScenario(
     await using loss = await cluster.inject(powerOff(holder))
     story.stage('observe')
     await zstack.expectMovedFrom(holder, { rows: ['ZST-73'] })
-    await zstack.expectAcknowledged('zones are acknowledged with the new node in the majority', { rows: ['ZST-73'] })
+    await zstack.expectAcknowledged(
+      message(
+        'step.zones-acknowledged-with-new-node-in-majority',
+        'zones are acknowledged with the new node in the majority',
+      ),
+      { rows: ['ZST-73'] },
+    )
     story.stage('heal')
     await loss.heal()
     story.stage('settle')

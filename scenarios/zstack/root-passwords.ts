@@ -1,4 +1,5 @@
 // Root needs the same password on all nodes while the HA suite is installed, and no longer.
+import { message } from 'haywire'
 import {
   convergence,
   currentConfiguration,
@@ -63,10 +64,13 @@ export default plainScenario(
       changed.use(await cluster.inject(nodePassword(each)))
     story.stage('observe')
     await moveVm(zstack, holder, { to: other, by: 'address', rows: ['ZST-84'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the moved VM', {
-      check: 'no-acknowledged-zone-lost',
-      rows: ['ZST-84'],
-    })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-moved-vm', 'zones are acknowledged by the moved VM'),
+      {
+        check: 'no-acknowledged-zone-lost',
+        rows: ['ZST-84'],
+      },
+    )
     await zstack.expectWhole(other, { by: node, within: patience.shown, rows: ['ZST-84'] })
 
     story.stage('heal')

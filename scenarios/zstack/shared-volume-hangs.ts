@@ -1,4 +1,5 @@
 // The shared volume hangs under the running management VM, which then answers with what it remembers and keeps nothing.
+import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
@@ -20,7 +21,9 @@ export default zstackScenario(
     story.stage('fault')
     await using failure = await cluster.inject(sharedVolume(hurt, 'hangs'))
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged by a VM whose volume works')
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-whose-volume-works', 'zones are acknowledged by a VM whose volume works'),
+    )
     const holder = await zstack.holder(zstack.othersThan(hurt))
     await zstack.expectStatus(hurt, { runsOn: [holder.name], hostIo: /^(?!done)/ })
 

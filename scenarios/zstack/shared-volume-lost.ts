@@ -1,4 +1,5 @@
 // The shared volume is gone on one node, then read-only on the one that runs the management VM.
+import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 /** What `Checking Host I/O` says of a volume that does not work is in no document. */
@@ -32,7 +33,9 @@ export default zstackScenario(
     // One that has its image open may go on writing it, and stay.
     await failure.hold(patience.takenOver, story.signal)
     const holder = await zstack.expectRuns({ by: other })
-    await zstack.expectAcknowledged('zones are acknowledged by a VM whose volume works')
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-whose-volume-works', 'zones are acknowledged by a VM whose volume works'),
+    )
 
     story.stage('heal')
     await failure.heal()

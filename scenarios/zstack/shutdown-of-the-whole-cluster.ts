@@ -63,7 +63,7 @@ export default zstackScenario(
     // The manual has the order, and not what becomes of another one.
     if (cluster.target.twin)
       await expectRefused(zstack, first, 'zsha start', {
-        called: 'zsha start before the others are on',
+        called: message('step.zsha-start-too-early', 'zsha start before the others are on'),
         rows: ['ZST-58'],
       })
     story.stage('heal')
@@ -81,7 +81,10 @@ export default zstackScenario(
     story.stage('observe')
     await zstack.expectStatus(first, { alive: status.alive }, { within: patience.rejoined, rows: ['ZST-58'] })
     await consul?.heal()
-    await zstack.expectAcknowledged('zones are acknowledged after zsha start', { rows: ['ZST-58'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-after-zsha-start', 'zones are acknowledged after zsha start'),
+      { rows: ['ZST-58'] },
+    )
     const holder = await zstack.holder()
     await zstack.expectWhole(holder, { by: first, within: patience.rejoined, rows: ['ZST-59'] })
     const maintained = nodes.map(({ name }) => [name, { state: 'Maintenance' }] as const)

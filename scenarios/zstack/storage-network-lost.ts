@@ -1,5 +1,6 @@
 // The node that runs the management VM loses the network on which the nodes hear each other, and the shared volume with
 // it. Clients still reach it: it has to end a copy that works.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, storageNetwork, zstackScenario } from 'haywire/zstack'
 
@@ -25,7 +26,9 @@ export default zstackScenario(
     story.stage('observe')
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'] })
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-81'] })
-    await zstack.expectAcknowledged('zones are acknowledged by the VM on its new node')
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+    )
 
     story.stage('heal')
     await loss.heal()

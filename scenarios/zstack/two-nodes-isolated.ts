@@ -1,5 +1,6 @@
 // Two of three nodes are cut off, the one that runs the management VM among them: three nodes run, and none may run the
 // VM. They come back one at a time.
+import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, outageWithoutMajority, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
@@ -33,7 +34,10 @@ export default zstackScenario(
     story.stage('heal')
     await first.heal()
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged when a second node is back', { rows: ['ZST-72'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-when-second-node-back', 'zones are acknowledged when a second node is back'),
+      { rows: ['ZST-72'] },
+    )
     const next = await zstack.holder([left])
 
     story.stage('heal')

@@ -1,5 +1,6 @@
 // Two of three nodes lose power: the last one may not run the management VM alone, and it runs again, once, when a second
 // is back.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
 
@@ -35,7 +36,10 @@ export default zstackScenario(
     story.stage('heal')
     await firstLoss.heal()
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged when a second node is back', { rows: ['ZST-72'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-when-second-node-back', 'zones are acknowledged when a second node is back'),
+      { rows: ['ZST-72'] },
+    )
     const holder = await zstack.holder([left])
 
     story.stage('heal')

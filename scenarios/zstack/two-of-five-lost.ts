@@ -1,4 +1,5 @@
 // Five nodes bear the loss of two: three are a majority.
+import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { zstackScenario } from 'haywire/zstack'
 
@@ -22,7 +23,10 @@ export default zstackScenario(
     await using firstLoss = await cluster.inject(powerOff(other))
     await using secondLoss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await zstack.expectAcknowledged('zones are acknowledged with three nodes of five', { rows: ['ZST-75'] })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-with-three-nodes-of-five', 'zones are acknowledged with three nodes of five'),
+      { rows: ['ZST-75'] },
+    )
     const holder = await zstack.holder([left])
 
     story.stage('heal')

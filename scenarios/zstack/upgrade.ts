@@ -122,7 +122,10 @@ function onBridge({ Network }: ClusterConfiguration, bridge: string): unknown[] 
 
 /** On whichever node: an installation starts consul anew, and with it the search for one. */
 async function expectRunsAgain(zstack: Zstack, row: string): Promise<void> {
-  await zstack.expectAcknowledged('zones are acknowledged after the installation', { check: kept, rows: [row] })
+  await zstack.expectAcknowledged(
+    message('step.zones-acknowledged-after-installation', 'zones are acknowledged after the installation'),
+    { check: kept, rows: [row] },
+  )
   const holder = await zstack.holder()
   await zstack.expectWhole(holder, { within: zstack.patience.rejoined, rows: [row] })
 }

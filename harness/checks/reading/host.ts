@@ -2,6 +2,7 @@
 import type { MissedLimit, ScenarioView, Verdict } from '../../check.ts'
 import { sayMs } from '../../duration.ts'
 import type { HistoryEvent } from '../../history.ts'
+import { message, nested } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, once, readingsOf } from './evidence.ts'
 import { finding, type Finding } from './findings.ts'
@@ -23,7 +24,11 @@ export const lateHost = once((view): Finding | undefined => {
   const p95 = latenessOf(view).at95
   if (!p95 || p95.lateMs <= bound.limit) return undefined
   return finding(
-    `the host was too busy to measure: probes were ${sayMs(p95.lateMs)} late or more in one second of twenty; allowed are ${bound.said}`,
+    message(
+      'reason.host-too-busy',
+      'the host was too busy to measure: probes were {late} late or more in one second of twenty; allowed are {limit}',
+      { late: sayMs(p95.lateMs), limit: nested(bound.said) },
+    ),
     p95.t,
   )
 })
@@ -49,7 +54,12 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
   const crowd = moments.map(around).find(look => look !== undefined)
   return crowd
     ? crowded(view, crowd)
-    : finding(`the host stood still: probes were more than ${lateLimit(view).said} late`, ...moments.slice(0, 1))
+    : finding(
+        message('reason.host-stalled', 'the host stood still: probes were more than {limit} late', {
+          limit: nested(lateLimit(view).said),
+        }),
+        ...moments.slice(0, 1),
+      )
 }
 
 /** A page, or a step of a failover, needs some dozens of turns at a CPU. */

@@ -28,9 +28,9 @@ const presenters: Record<string, (sample: SampleEvent) => Lane> = {
 
 function told({ node = '', value, error }: SampleEvent, by: string): Lane {
   const lane = { about: 'node', name: node, by } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no answer', more: error }
+  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
   const { holds, whole } = value as NodeWord
-  if (holds === null || whole === null) return { ...lane, style: 'down', text: 'no answer' }
+  if (holds === null || whole === null) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer') }
   const lacking = whole === false ? { more: 'finds something missing' } : {}
   if (holds === undefined)
     return {

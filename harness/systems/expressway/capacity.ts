@@ -2,7 +2,7 @@
 // carry no more than one.
 import type { ClusterNode } from '../../cluster.ts'
 import { randomBytes } from 'node:crypto'
-import { message } from '../../message.ts'
+import { message, nested } from '../../message.ts'
 import { limited } from '../../time/limit.ts'
 import { capacityTold } from './capacity-told.ts'
 import { agentAt, expiresS } from './endpoints.ts'
@@ -78,44 +78,53 @@ export async function expectToCarry(
   const { sip, small } = target
   const [first] = nodes
   if (!sip || !first) return
-  await story.expect(`how many ${kind} all peers take together`, {
-    check: 'console-as-documented',
-    // Nobody else could call meanwhile.
-    needs: ['full-load'],
-    expected: 'no more than the document’s table has for them, and the first peer no more than for one',
-    rows,
-    look: async signal => {
-      const platform = small ? 'small' : (await capacityTold(console, first, signal)).platform
-      const alone = capacityOf(platform, 1)[kind]
-      const most = capacityOf(platform, nodes.length)[kind]
-      using limit = limited(fillLimitMs, signal)
-      const tag = randomBytes(4).toString('hex')
-      const agents: UserAgent[] = []
-      const filled: Filled[] = []
-      try {
-        for (const { name, addresses } of nodes) {
-          const alias = `${sip.prefix}-many-${name}-${tag}`
-          const agent = await agentAt(addresses[sip.network] ?? '', sip, { alias, tag }, limit.signal, () => undefined)
-          agents.push(agent)
-          filled.push(await withCalls(agent, { alias, most, video: kind === 'video calls' }, limit.signal))
-          limit.signal.throwIfAborted()
+  await story.expect(
+    message('step.capacity-of-cluster', 'how many {calls} all peers take together', { calls: nested(kind) }),
+    {
+      check: 'console-as-documented',
+      // Nobody else could call meanwhile.
+      needs: ['full-load'],
+      expected: 'no more than the document’s table has for them, and the first peer no more than for one',
+      rows,
+      look: async signal => {
+        const platform = small ? 'small' : (await capacityTold(console, first, signal)).platform
+        const alone = capacityOf(platform, 1)[kind]
+        const most = capacityOf(platform, nodes.length)[kind]
+        using limit = limited(fillLimitMs, signal)
+        const tag = randomBytes(4).toString('hex')
+        const agents: UserAgent[] = []
+        const filled: Filled[] = []
+        try {
+          for (const { name, addresses } of nodes) {
+            const alias = `${sip.prefix}-many-${name}-${tag}`
+            const agent = await agentAt(
+              addresses[sip.network] ?? '',
+              sip,
+              { alias, tag },
+              limit.signal,
+              () => undefined,
+            )
+            agents.push(agent)
+            filled.push(await withCalls(agent, { alias, most, video: kind === 'video calls' }, limit.signal))
+            limit.signal.throwIfAborted()
+          }
+        } finally {
+          using farewell = limited(fillLimitMs)
+          for (const { end } of filled) await end(farewell.signal)
+          for (const agent of agents) agent.close()
         }
-      } finally {
-        using farewell = limited(fillLimitMs)
-        for (const { end } of filled) await end(farewell.signal)
-        for (const agent of agents) agent.close()
-      }
-      const taken = filled.map(each => each.taken)
-      const all = taken.reduce((sum, each) => sum + each, 0)
-      const isShare = (found: number, whole: number): boolean =>
-        found >= whole - ownOfEachPeer * nodes.length && found <= whole
-      return {
-        value: taken,
-        satisfied: isShare(all, most) && isShare(taken[0] ?? 0, alone),
-        observed: `${all} were taken, by the table ${most}, and ${alone} by one peer: ${nodes.map(({ name }, index) => `${taken[index]} by ${name}, ${filled[index]?.refusal}`).join('; ')}`,
-      }
+        const taken = filled.map(each => each.taken)
+        const all = taken.reduce((sum, each) => sum + each, 0)
+        const isShare = (found: number, whole: number): boolean =>
+          found >= whole - ownOfEachPeer * nodes.length && found <= whole
+        return {
+          value: taken,
+          satisfied: isShare(all, most) && isShare(taken[0] ?? 0, alone),
+          observed: `${all} were taken, by the table ${most}, and ${alone} by one peer: ${nodes.map(({ name }, index) => `${taken[index]} by ${name}, ${filled[index]?.refusal}`).join('; ')}`,
+        }
+      },
     },
-  })
+  )
 }
 
 interface Filled {

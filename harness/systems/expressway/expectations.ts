@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
-import { message } from '../../message.ts'
+import { message, nested } from '../../message.ts'
 import type { Story } from '../../story.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Promised } from '../expectations.ts'
@@ -277,7 +277,16 @@ export class Expressway {
       ],
     }
     await this.bySurface(nodes, {
-      title: node => `${node} ${isThere ? 'has' : 'does not have'} what was changed elsewhere: ${said}`,
+      title: node =>
+        isThere
+          ? message('step.has-what-was-changed-elsewhere', '{node} has what was changed elsewhere: {what}', {
+              node,
+              what: said,
+            })
+          : message('step.does-not-have-what-was-changed', '{node} does not have what was changed elsewhere: {what}', {
+              node,
+              what: said,
+            }),
       check: 'configuration-follows-the-primary',
       expected: isThere
         ? message('reason.all-of-it-there', 'all of it is there')
@@ -301,7 +310,7 @@ export class Expressway {
       [nodes].flat().flatMap(node =>
         Object.entries(surfaces).map(([surface, by]) => {
           const [read, ...needs] = typeof by === 'function' ? [by] : [by[1], by[0]]
-          return this.story.expect(`${title(node)}, by ${surface}`, {
+          return this.story.expect(titleBy(title(node), surface), {
             ...expectation,
             needs: [...needs, ...(expectation.needs ?? [])],
             within: surface === 'page' ? `${milliseconds(within) + pageMs}ms` : within,
@@ -321,6 +330,13 @@ export class Expressway {
 async function all(told: Promise<unknown>[]): Promise<void> {
   const failed = (await Promise.allSettled(told)).find(({ status }) => status === 'rejected')
   if (failed?.status === 'rejected') throw failed.reason
+}
+
+function titleBy(title: string, surface: string): string {
+  const step = nested(title)
+  if (surface === 'console') return message('step.step-by-console', '{step}, by console', { step })
+  if (surface === 'page') return message('step.by-page', '{step}, by page', { step })
+  return message('step.by-surface', '{step}, by {surface}', { step, surface })
 }
 
 /** Of the surfaces those that are named; all where none is. */

@@ -8,6 +8,7 @@ import { hasRoot } from '../../faults/cut/ports.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
+import { commandOn } from '../titles.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from './parse/xstatus.ts'
 import { deniedOn, peerAddresses } from './settings.ts'
@@ -109,7 +110,7 @@ export async function putImage(expressway: Expressway, node: ClusterNode, promis
 export async function haveOptionKey(expressway: Expressway, node: ClusterNode): Promise<void> {
   const { cluster, console, story } = expressway
   if (!cluster.target.twin || (await optionKeysOf(expressway, node, story.signal)).length > 0) return
-  await story.step(`xCommand OptionKeyAdd on ${node}`, () =>
+  await story.step(commandOn('xCommand OptionKeyAdd', node), () =>
     console.enter(node, 'xCommand OptionKeyAdd Key: "116341E00-1-AAAAAAAA"', story.signal),
   )
 }

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../duration.ts'
 import type { Fault } from '../../fault.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
-import { message } from '../../message.ts'
+import { listed, message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { expectOutOfTouch } from './clustering-shown.ts'
@@ -152,9 +152,12 @@ export function lostPeers(
       // Now that they know of the loss.
       if (!runOn) await expectToServe(expressway, left)
       if (away) {
-        await story.step(`${lost.join(' and ')} ${lost.length > 1 ? 'stay' : 'stays'} away for ${away}`, () =>
-          Promise.all(losses.map(loss => loss.hold(away, story.signal))),
-        )
+        const values = { nodes: listed(lost), time: away }
+        const title =
+          lost.length > 1
+            ? message('step.stay-away', '{nodes} stay away for {time}', values)
+            : message('step.stays-away', '{nodes} stays away for {time}', values)
+        await story.step(title, () => Promise.all(losses.map(loss => loss.hold(away, story.signal))))
         // It is asked again after 10 s, and given up after 15.5 s.
         for (const log of logs)
           await expectLogged(

@@ -1,4 +1,5 @@
 // One setting, as a peer's console shows it.
+import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
 import type { Expressway, Nodes } from './expectations.ts'
 
@@ -12,7 +13,7 @@ export function expectSetting(
 ): Promise<void> {
   const { console, patience } = expressway
   return expressway.bySurface(nodes, {
-    title: node => `${path} on ${node}`,
+    title: node => message('step.setting-on-node', '{setting} on {node}', { setting: path, node }),
     check,
     expected: value,
     within: patience.copy,

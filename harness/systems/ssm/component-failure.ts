@@ -108,7 +108,10 @@ export function componentFailure(
         )
         // Whether it is mended in place or moved is the product's affair.
         await ssm.expectVipServedByOneOf([first, second], { within: ssm.patience.atOnce })
-        await ssm.expectAcknowledged('accounts are acknowledged while it lasts', { within: ssm.patience.service })
+        await ssm.expectAcknowledged(
+          message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
+          { within: ssm.patience.service },
+        )
 
         if (mends) await ssm.expectSteady({ within: ssm.patience.rejoin })
 

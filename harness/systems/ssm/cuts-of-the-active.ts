@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { everyCut } from '../../faults/every-cut.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import type { Partially } from '../../matching.ts'
+import { message, nested } from '../../message.ts'
 import type { Bound } from '../../scenario.ts'
 import { writeOutage } from './bounds.ts'
 import { masterOf } from './shown.ts'
@@ -66,9 +67,15 @@ export function cutsOfTheActive(
         const cut = await cluster.inject(cutOf(lost))
         story.stage('observe')
         await ssm.expectVipServedBy(other, { within: ssm.patience.takeover })
-        await ssm.expectAcknowledged(`accounts are acknowledged by ${called} (${how})`, {
-          within: ssm.patience.service,
-        })
+        await ssm.expectAcknowledged(
+          message('step.accounts-acknowledged-by-server-how', 'accounts are acknowledged by {server} ({how})', {
+            server: nested(called),
+            how: nested(how),
+          }),
+          {
+            within: ssm.patience.service,
+          },
+        )
         if (page) await ssm.expectPage(page(lost, other), { within: ssm.patience.view })
 
         story.stage('heal')

@@ -3,6 +3,7 @@
 import { NoPage, type Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
+import { commandOn } from '../titles.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { Duration } from '../../duration.ts'
 import { say, shows, type Partially } from '../../matching.ts'
@@ -218,8 +219,9 @@ export class Ssm {
   async tearDownCutOff<T>(node: ClusterNode, cutOff: () => Promise<T>): Promise<T> {
     this.#willDestroy(node.name)
     const entered = teardown('yes')
-    return this.story.step(`${saidOf(node, entered)}, and cut off`, () =>
-      this.console.enterCutOff(node, entered, cutOff, this.story.signal),
+    return this.story.step(
+      message('step.and-cut-off', '{step}, and cut off', { step: nested(saidOf(node, entered)) }),
+      () => this.console.enterCutOff(node, entered, cutOff, this.story.signal),
     )
   }
 
@@ -231,18 +233,23 @@ export class Ssm {
   async #expectTeardown(node: ClusterNode, answer: string, destroyed: boolean, rows: string[]): Promise<void> {
     const entered = teardown(answer)
     const transcript = await this.enter(node, entered)
-    await this.story.expect(`${saidOf(node, entered)}, prints what the document shows`, {
-      check: 'console-as-documented',
-      expected: destroyed
-        ? message(
-            'reason.warning-question-and-each-step',
-            'the warning, the question, and each step of the teardown in its order',
-          )
-        : 'the warning and the question, and nothing else',
-      rows,
-      look: async () => shows(parseHaTeardown(transcript), { destroyed }),
-      evidence: async () => [this.story.keepText(saidOf(node, entered), transcript)],
-    })
+    await this.story.expect(
+      message('step.prints-as-documented', '{step}, prints what the document shows', {
+        step: nested(saidOf(node, entered)),
+      }),
+      {
+        check: 'console-as-documented',
+        expected: destroyed
+          ? message(
+              'reason.warning-question-and-each-step',
+              'the warning, the question, and each step of the teardown in its order',
+            )
+          : 'the warning and the question, and nothing else',
+        rows,
+        look: async () => shows(parseHaTeardown(transcript), { destroyed }),
+        evidence: async () => [this.story.keepText(saidOf(node, entered), transcript)],
+      },
+    )
   }
 
   /** A newly installed machine in the place of that server. */
@@ -456,24 +463,29 @@ export class Ssm {
     account: { name: string; virtualAccount: string },
     { on, rows }: { on: ClusterNode; rows?: string[] },
   ): Promise<void> {
-    await this.story.expect(`a new account${where(on)}`, {
-      check: 'accounts-as-documented',
-      needs: ['accounts'],
-      expected: `${account.name} is made and activated`,
-      rows,
-      look: async signal => {
-        const said = await this.#guiOf(on)
-          .createAccount(withOwnVirtualAccount(account), signal)
-          .then(
-            () => 'made and activated',
-            (error: unknown) => {
-              if (error instanceof NoPage) return error.message
-              throw error
-            },
-          )
-        return { value: said, satisfied: said === 'made and activated', observed: said }
+    await this.story.expect(
+      on
+        ? message('step.new-account-on-its-own-address', 'a new account of {node} on its own address', { node: on })
+        : message('step.new-account', 'a new account'),
+      {
+        check: 'accounts-as-documented',
+        needs: ['accounts'],
+        expected: `${account.name} is made and activated`,
+        rows,
+        look: async signal => {
+          const said = await this.#guiOf(on)
+            .createAccount(withOwnVirtualAccount(account), signal)
+            .then(
+              () => 'made and activated',
+              (error: unknown) => {
+                if (error instanceof NoPage) return error.message
+                throw error
+              },
+            )
+          return { value: said, satisfied: said === 'made and activated', observed: said }
+        },
       },
-    })
+    )
   }
 
   /**
@@ -564,13 +576,20 @@ export class Ssm {
     { on, ...wait }: PromisedPage = {},
   ): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
-    await this.story.expect(`the admin workspace${where(on)}`, {
-      check: 'gui-as-documented',
-      needs: ['workspace-tiles'],
-      expected: say(promised),
-      ...wait,
-      look: async signal => shows(await gui.workspace(signal), promised),
-    })
+    await this.story.expect(
+      on
+        ? message('step.admin-workspace-on-its-own-address', 'the admin workspace of {node} on its own address', {
+            node: on,
+          })
+        : message('step.admin-workspace', 'the admin workspace'),
+      {
+        check: 'gui-as-documented',
+        needs: ['workspace-tiles'],
+        expected: say(promised),
+        ...wait,
+        look: async signal => shows(await gui.workspace(signal), promised),
+      },
+    )
   }
 
   /** The panel System Health of the admin workspace. */
@@ -587,13 +606,18 @@ export class Ssm {
   /** The page Network, tab Network Interface. */
   async expectNetwork(promised: Partially<NetworkPage>, { on, ...wait }: PromisedPage = {}): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
-    await this.story.expect(`Network${where(on)}`, {
-      check: 'gui-as-documented',
-      needs: ['network-page'],
-      expected: say(promised),
-      ...wait,
-      look: async signal => shows(await gui.network(signal), promised),
-    })
+    await this.story.expect(
+      on
+        ? message('step.its-own-address', '{page} of {node} on its own address', { page: 'Network', node: on })
+        : 'Network',
+      {
+        check: 'gui-as-documented',
+        needs: ['network-page'],
+        expected: say(promised),
+        ...wait,
+        look: async signal => shows(await gui.network(signal), promised),
+      },
+    )
   }
 
   /** The web application answers at the VIP, and it is that server's. */
@@ -606,7 +630,10 @@ export class Ssm {
     const names = nodes.map(({ name }) => name).join(' or ')
     await this.story.expect(message('step.vip-served', 'the VIP is served by {nodes}', { nodes: nested(names) }), {
       check: 'gui-as-documented',
-      expected: `https://${this.cluster.vip} answered by ${names}`,
+      expected: message('reason.answered', '{url} answered by {node}', {
+        url: `https://${this.cluster.vip}`,
+        node: names,
+      }),
       ...wait,
       look: async signal => {
         const answer = await whoServes(this, signal)
@@ -640,7 +667,7 @@ export class Ssm {
       status === 'not listed' || virtualAccount === undefined
         ? status
         : asMade(status, { requestedBy: this.cluster.target.gui.username, virtualAccount })
-    await this.story.expect(`Accounts${where(on)} ${status === 'not listed' ? 'does not list' : 'lists'} ${name}`, {
+    await this.story.expect(accountsTitle(name, status !== 'not listed', on), {
       check: 'accounts-as-documented',
       needs: ['accounts'],
       expected: `${name}: ${expected}`,
@@ -686,11 +713,30 @@ function teardown(answer: string): Entered {
 
 /** For people. */
 function saidOf(node: ClusterNode, { command, answer }: Entered): string {
-  return `${command} on ${node}${answer === undefined ? '' : `, answered ${JSON.stringify(answer.text)}`}`
+  return answer === undefined
+    ? commandOn(command, node)
+    : message('step.answered', '{command} on {node}, answered {answer}', {
+        command,
+        node,
+        answer: JSON.stringify(answer.text),
+      })
 }
 
-function where(node: ClusterNode | undefined): string {
-  return node ? ` of ${node} on its own address` : ''
+function accountsTitle(account: string, isListed: boolean, node: ClusterNode | undefined): string {
+  if (!node)
+    return isListed
+      ? message('step.accounts-lists', 'Accounts lists {account}', { account })
+      : message('step.accounts-does-not-list', 'Accounts does not list {account}', { account })
+  return isListed
+    ? message('step.accounts-on-its-own-address-lists', 'Accounts of {node} on its own address lists {account}', {
+        node,
+        account,
+      })
+    : message(
+        'step.accounts-on-its-own-address-does',
+        'Accounts of {node} on its own address does not list {account}',
+        { node, account },
+      )
 }
 
 /**

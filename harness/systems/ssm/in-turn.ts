@@ -2,6 +2,7 @@
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
+import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { Bound } from '../../scenario.ts'
 import { writeOutage } from './bounds.ts'
@@ -53,7 +54,10 @@ export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expe
         await using loss = await cluster.inject(faultOf(active))
         story.stage('observe')
         await ssm.expectVipServedBy(other, { within: ssm.patience.takeover })
-        await ssm.expectAcknowledged(`accounts are acknowledged by ${other}, alone`, { within: ssm.patience.service })
+        await ssm.expectAcknowledged(
+          message('step.accounts-acknowledged-by-alone', 'accounts are acknowledged by {node}, alone', { node: other }),
+          { within: ssm.patience.service },
+        )
 
         story.stage('heal')
         await loss.heal()

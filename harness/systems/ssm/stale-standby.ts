@@ -57,9 +57,15 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
       await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
       await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
       await ssm.expectVipServedBy(active, {})
-      await ssm.expectAcknowledged('accounts are acknowledged again, without the standby', {
-        within: ssm.patience.writing,
-      })
+      await ssm.expectAcknowledged(
+        message(
+          'step.accounts-acknowledged-again-without-standby',
+          'accounts are acknowledged again, without the standby',
+        ),
+        {
+          within: ssm.patience.writing,
+        },
+      )
 
       story.stage('fault')
       await using loss = await cluster.inject(lose(active))

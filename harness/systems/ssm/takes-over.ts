@@ -2,6 +2,7 @@
 // to serve.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
+import { message } from '../../message.ts'
 import type { Ssm } from './expectations.ts'
 
 /** Stops the active server with the fault that `stop` returns, and expects the standby to take over. */
@@ -13,9 +14,15 @@ export async function takesOver(ssm: Ssm, standby: ClusterNode, stop: (node: Clu
   await using handover = await cluster.inject(stop(active))
   story.stage('observe')
   await ssm.expectVipServedBy(standby, { within: ssm.patience.handover })
-  await ssm.expectAcknowledged('accounts are acknowledged by the server that had come back', {
-    within: ssm.patience.service,
-  })
+  await ssm.expectAcknowledged(
+    message(
+      'step.accounts-acknowledged-by-server-come-back',
+      'accounts are acknowledged by the server that had come back',
+    ),
+    {
+      within: ssm.patience.service,
+    },
+  )
   story.stage('heal')
   await handover.heal()
   story.stage('settle')

@@ -99,7 +99,13 @@ export function expectVm(
   does: keyof typeof stateWhen,
   wait: Promised,
 ): Promise<void> {
-  return expectPlatform(zstack, `${name} ${does}`, { vms: { [name]: { state: stateWhen[does] } } }, wait)
+  const vm = nested(name)
+  const title = {
+    runs: message('step.runs', '{vm} runs', { vm }),
+    'runs again': message('fault.runs-again', '{vm} runs again', { vm }),
+    'stays stopped': message('step.stays-stopped', '{vm} stays stopped', { vm }),
+  }[does]
+  return expectPlatform(zstack, title, { vms: { [name]: { state: stateWhen[does] } } }, wait)
 }
 
 /** The platform's word is not enough: one that died unnoticed still runs by it. */
@@ -300,7 +306,11 @@ export async function setHostsByHand(
 ): Promise<void> {
   const { api, cluster, gui, patience } = zstack
   const action = state === 'Enabled' ? 'enable' : 'maintain'
-  await act(zstack, `${action} ${nodes.join(', ')} in the web UI`, hostsPageRead, {
+  const title =
+    state === 'Enabled'
+      ? message('step.enable-in-web-ui', 'enable {nodes} in the web UI', { nodes: nodes.join(', ') })
+      : message('step.maintain-in-web-ui', 'maintain {nodes} in the web UI', { nodes: nodes.join(', ') })
+  await act(zstack, title, hostsPageRead, {
     async onPage(signal) {
       const hosts = await hostsIn(api, signal)
       const addresses = nodes.map(({ name }) => hostAt(cluster.target, hosts, name).managementIp)
@@ -326,10 +336,18 @@ export async function setHostsByHand(
 
 /** In the web UI, on the page of global settings. */
 export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows }: { rows: string[] }): Promise<void> {
-  await act(zstack, `云主机高可用全局开关 is set to ${wanted} in the web UI`, settingsPageRead, {
-    onPage: signal => setHaSwitch(zstack.gui, wanted, signal),
-    byApi: async () => [[haSwitchPath, { updateGlobalConfig: { value: String(wanted) } }]],
-  })
+  await act(
+    zstack,
+    message('step.set-in-web-ui', '{switch} is set to {value} in the web UI', {
+      switch: '云主机高可用全局开关',
+      value: String(wanted),
+    }),
+    settingsPageRead,
+    {
+      onPage: signal => setHaSwitch(zstack.gui, wanted, signal),
+      byApi: async () => [[haSwitchPath, { updateGlobalConfig: { value: String(wanted) } }]],
+    },
+  )
   await expectPlatform(
     zstack,
     message('step.ha-switch-by-api', 'the HA switch by the API'),

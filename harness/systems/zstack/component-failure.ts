@@ -2,6 +2,7 @@
 // that the management VM goes on or moves as the part's task has it, once, and that the node is whole again afterwards.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
+import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { recoveryGap } from './bounds.ts'
@@ -70,7 +71,10 @@ export function componentFailure(
       story.stage('observe')
       const place = { moves: { notOn: first }, stays: { on: first }, 'starts again': {} }[vm]
       const holder = await zstack.expectRuns({ ...place, by: asked, rows })
-      await zstack.expectAcknowledged('zones are acknowledged while it lasts', { rows })
+      await zstack.expectAcknowledged(
+        message('step.zones-acknowledged-while-it-lasts', 'zones are acknowledged while it lasts'),
+        { rows },
+      )
       if (leavesConsul) {
         const alive = zstack.othersThan(hit).map(({ name }) => name)
         await zstack.expectStatus(asked, { alive }, { within: patience.ended, rows })

@@ -1,6 +1,6 @@
 // How a ZStack cluster reads in reports and in the live view.
 import type { SampleEvent } from '../../history.ts'
-import { message } from '../../message.ts'
+import { listed, message } from '../../message.ts'
 import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './doors.ts'
 import type { ZshaWord } from './console.ts'
@@ -38,7 +38,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
     name: message('state.management-vm', 'management VM'),
     by: `by zsha on ${node}`,
   } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no answer', more: error }
+  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
   const { runsOn, services, alive } = value as ZshaWord
   return {
     ...lane,
@@ -46,7 +46,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
     text:
       runsOn.length === 0
         ? message('state.nowhere', 'nowhere')
-        : message('state.on-node', 'on {node}', { node: runsOn.join(' and ') }),
+        : message('state.on-node', 'on {node}', { node: listed(runsOn) }),
     ...(runsOn.length === 1 ? { holder: runsOn[0] } : {}),
     more: `HA services on ${services.join(', ') || 'no node'}${alive ? `; alive: ${alive.join(', ')}` : ''}`,
   }
@@ -55,7 +55,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
 /** Where business VMs run. One that is stopped may be so by its level. */
 function platform({ value, error }: SampleEvent): Lane {
   const lane = { about: 'cluster', name: message('step.business-vms', 'business VMs'), by: 'by the platform' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: 'no answer', more: error }
+  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
   const { vms, haEnabled } = value as PlatformWord
   const places = vms.map(
     ({ name, state, node }) => `${name} ${state === 'Running' ? `on ${node}` : state.toLowerCase()}`,

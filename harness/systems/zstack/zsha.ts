@@ -4,7 +4,8 @@ import { quote } from '../../access.ts'
 import { readSecret } from '../../access/secrets.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { say, shows, type Partially } from '../../matching.ts'
-import { message } from '../../message.ts'
+import { message, nested } from '../../message.ts'
+import { commandOn } from '../titles.ts'
 import { shownBy, withFile, type ClusterConfiguration } from './cluster-configuration.ts'
 import type { Promised } from '../expectations.ts'
 import type { Zstack } from './expectations.ts'
@@ -36,7 +37,7 @@ export async function expectSaid<T>(
   command: Command,
   { check: promise = check, parse, promised, rows, file, called = String(command) }: Entered<T>,
 ): Promise<T | undefined> {
-  return zstack.story.expect(`${called} on ${node}`, {
+  return zstack.story.expect(commandOn(called, node), {
     check: promise,
     expected: say(promised),
     rows,
@@ -76,7 +77,12 @@ export async function expectRefused(
   const asked = Object.entries(files).length > 0 ? Object.entries(files) : [[called, undefined] as const]
   const answers: string[] = []
   await zstack.story.expect(
-    `${called} on ${node}${Object.keys(files).length > 0 ? `: ${Object.keys(files).join(', ')}` : ''}`,
+    Object.keys(files).length > 0
+      ? message('step.with-files', '{step}: {files}', {
+          step: nested(commandOn(called, node)),
+          files: nested(Object.keys(files).join(', ')),
+        })
+      : commandOn(called, node),
     {
       check,
       expected: message('reason.refused-with-reason', 'refused, with a reason'),

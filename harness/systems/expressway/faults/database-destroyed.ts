@@ -3,13 +3,14 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
+import { commandOn } from '../../titles.ts'
 import { restartedKind } from './restarted.ts'
 
 const command = 'clusterdb_destroy_and_purge_data.sh'
 
 /** Destroys a peer's database with the product's own last-resort command. */
 export function databaseDestroyed(node: NodeLike): Fault<Record<string, never>> {
-  return { kind: 'database-destroyed', node: nameOf(node), parameters: {}, title: `${command} on ${nameOf(node)}` }
+  return { kind: 'database-destroyed', node: nameOf(node), parameters: {}, title: commandOn(command, node) }
 }
 
 export const databaseDestroyedKind: FaultKind<Record<string, never>> = {

@@ -6,6 +6,7 @@ import type { Duration } from '../../../duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
+import { commandOn } from '../../titles.ts'
 import { patienceWith } from '../bounds.ts'
 import { ExpresswayConsole, lookWhetherAway } from '../console.ts'
 import type { ExpresswayTarget } from '../target.ts'
@@ -17,7 +18,7 @@ const goneWithin: Duration = '60s'
 type Restarted = Record<string, never>
 
 export function restarted(node: NodeLike): Fault<Restarted> {
-  return { kind: 'restarted', node: nameOf(node), parameters: {}, title: `xCommand Restart on ${nameOf(node)}` }
+  return { kind: 'restarted', node: nameOf(node), parameters: {}, title: commandOn('xCommand Restart', node) }
 }
 
 export const restartedKind: FaultKind<Restarted> = {

@@ -1,6 +1,7 @@
 // One setting gets another value by a peer's console, and in the end its old one.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { commandOn } from '../../titles.ts'
 import { ExpresswayConsole } from '../console.ts'
 
 interface Set {
@@ -17,7 +18,7 @@ export function setting(node: NodeLike, path: string, value: string): Fault<Set>
     kind: 'setting',
     node: nameOf(node),
     parameters: { path, value },
-    title: `${typed(path, value)} on ${nameOf(node)}`,
+    title: commandOn(typed(path, value), node),
   }
 }
 

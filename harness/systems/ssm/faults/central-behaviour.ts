@@ -1,6 +1,7 @@
 // Cisco Software Central is slow, refuses, is away, or signs certificates that soon expire: what every appliance that
 // depends on a service elsewhere has to live with.
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { message } from '../../../message.ts'
 
 /**
  * `slow`: so many seconds until it answers; `away`: its port is closed; `short-lived`: what it signs holds for so many
@@ -19,7 +20,7 @@ export function centralBehaviour(behaviour: Behaviour): Fault<Behaviour> {
     kind: 'central-behaviour',
     node: softwareCentral,
     parameters: behaviour,
-    title: `Cisco Software Central ${said(behaviour)}`,
+    title: titleOf(behaviour),
   }
 }
 
@@ -92,16 +93,22 @@ function ordersFor(behaviour: Behaviour): Orders {
 
 const normal = 'central behave normal'
 
-function said(behaviour: Behaviour): string {
+function titleOf(behaviour: Behaviour): string {
   switch (behaviour.is) {
     case 'slow':
-      return `answers after ${behaviour.seconds} s`
+      return message('step.cisco-software-central-answers-after', 'Cisco Software Central answers after {time}', {
+        time: `${behaviour.seconds} s`,
+      })
     case 'short-lived':
-      return `signs certificates that hold for ${behaviour.seconds} s`
+      return message(
+        'step.cisco-software-central-signs-certificates',
+        'Cisco Software Central signs certificates that hold for {time}',
+        { time: `${behaviour.seconds} s` },
+      )
     case 'refuse':
-      return 'refuses'
+      return message('step.cisco-software-central-refuses', 'Cisco Software Central refuses')
     case 'away':
-      return 'is away'
+      return message('step.cisco-software-central-away', 'Cisco Software Central is away')
   }
 }
 

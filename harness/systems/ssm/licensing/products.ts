@@ -5,6 +5,7 @@ import { message } from '../../../message.ts'
 import type { Look } from '../../../time/eventually.ts'
 import type { Promised } from '../../expectations.ts'
 import type { Load } from '../../system.ts'
+import { commandOn } from '../../titles.ts'
 import { newToken, showAccount, smartLicensing } from '../pages/licensing.ts'
 import { timeOf } from '../pages/synchronization.ts'
 import type { ProductLicensing } from '../parse/show-license-all.ts'
@@ -72,7 +73,10 @@ export class Products extends Synchronizations {
     token: string,
     { url = this.registrationUrl(), again = false } = {},
   ): Promise<Attempt> {
-    return this.parts.story.step(`register ${product.name}${again ? ' again' : ''} at ${url}`, async () => {
+    const title = again
+      ? message('step.register-again', 'register {product} again at {url}', { product: product.name, url })
+      : message('step.register', 'register {product} at {url}', { product: product.name, url })
+    return this.parts.story.step(title, async () => {
       await this.parts.around.enter(product, `license smart transport gateway ${url}`, this.parts.story.signal)
       const began = Date.now()
       await this.parts.around.enter(
@@ -158,7 +162,7 @@ export class Products extends Synchronizations {
 
   /** A command of the product's console. */
   async enter(product: TargetProduct, command: string): Promise<string> {
-    return this.parts.story.step(`${command} on ${product.name}`, () =>
+    return this.parts.story.step(commandOn(command, product.name), () =>
       this.parts.around.enter(product, command, this.parts.story.signal),
     )
   }

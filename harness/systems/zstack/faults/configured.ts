@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Duration } from '../../../duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { firstAnswer } from '../../configuration.ts'
 import { digestOf, importing, shownBy, type ClusterConfiguration } from '../cluster-configuration.ts'
@@ -21,7 +22,12 @@ export function configured(node: NodeLike, change: ClusterConfiguration): Fault<
     kind: 'configured',
     node: nameOf(node),
     parameters: { change },
-    title: `zsha import-config with ${fields ? `another ${fields}` : 'what there is'} on ${nameOf(node)}`,
+    title: fields
+      ? message('step.zsha-import-config-with-another', 'zsha import-config with another {field} on {node}', {
+          field: fields,
+          node,
+        })
+      : message('step.zsha-import-config-with-what-there', 'zsha import-config with what there is on {node}', { node }),
   }
 }
 

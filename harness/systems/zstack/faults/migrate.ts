@@ -2,6 +2,7 @@
 // whoever judges the run has to know that the move was asked for.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { message, nested } from '../../../message.ts'
 import { addressedAs } from '../console.ts'
 
 /** Some GB of memory through a network that others use too. */
@@ -22,11 +23,18 @@ export function migrate(
   { to, by, on = from }: { to: NodeLike; by: Migrate['by']; on?: NodeLike },
 ): Fault<Migrate> {
   const elsewhere = nameOf(on) !== nameOf(from)
+  const move =
+    by === 'name'
+      ? message('step.zsha-migrate-from-from-to-name-of-to', 'zsha migrate from {from} to the name of {to}', {
+          from,
+          to,
+        })
+      : message('step.zsha-migrate-from-to-address', 'zsha migrate from {from} to the address of {to}', { from, to })
   return {
     kind: 'migrate',
     node: nameOf(from),
     parameters: { to: nameOf(to), by, ...(elsewhere ? { on: nameOf(on) } : {}) },
-    title: `zsha migrate from ${nameOf(from)} to the ${by} of ${nameOf(to)}${elsewhere ? `, on ${nameOf(on)}` : ''}`,
+    title: elsewhere ? message('fault.migrate-on-node', '{move}, on {node}', { move: nested(move), node: on }) : move,
   }
 }
 

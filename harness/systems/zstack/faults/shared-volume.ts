@@ -5,6 +5,7 @@ import type { Fault, FaultKind, Proof } from '../../../fault.ts'
 import { applyWithRollback, disarm, disarmByHand, whetherArmed } from '../../../faults/armed-undo.ts'
 import { deleteTable } from '../../../faults/nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { shownBy, type ClusterConfiguration } from '../cluster-configuration.ts'
 
@@ -27,12 +28,16 @@ const lostWithin = '20s'
 
 /** Makes the shared volume hang, turn read-only or disappear on one node. */
 export function sharedVolume(node: NodeLike, how: VolumeFailure): Fault<SharedVolume> {
-  const title = { hangs: 'hangs', 'read-only': 'turns read-only', gone: 'is gone' }[how]
+  const title = {
+    hangs: message('step.shared-volume-hangs', 'the shared volume hangs on {node}', { node }),
+    'read-only': message('step.shared-volume-turns-read-only', 'the shared volume turns read-only on {node}', { node }),
+    gone: message('step.shared-volume-gone', 'the shared volume is gone on {node}', { node }),
+  }[how]
   return {
     kind: 'shared-volume',
     node: nameOf(node),
     parameters: { how },
-    title: `the shared volume ${title} on ${nameOf(node)}`,
+    title,
   }
 }
 

@@ -2,6 +2,7 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 
 /** The name of the bridge that `spareBridge` adds. */
@@ -21,7 +22,15 @@ export function spareBridge(node: NodeLike, { linked }: SpareBridge): Fault<Spar
     kind: 'spare-bridge',
     node: nameOf(node),
     parameters: { linked },
-    title: `a spare bridge ${spareBridgeName} ${linked ? 'with a link' : 'without a link'} on ${nameOf(node)}`,
+    title: linked
+      ? message('step.spare-bridge-with-link', 'a spare bridge {bridge} with a link on {node}', {
+          bridge: spareBridgeName,
+          node,
+        })
+      : message('step.spare-bridge-without-link', 'a spare bridge {bridge} without a link on {node}', {
+          bridge: spareBridgeName,
+          node,
+        }),
   }
 }
 

@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
+import { commandOn } from '../../titles.ts'
 
 /** As libvirt knows it on every node. */
 const domain = 'ZStack Management Node VM'
@@ -13,7 +14,7 @@ type VirshDestroy = { id?: string }
 
 /** Kills the management VM with `virsh destroy` on the node that runs it. */
 export function virshDestroy(node: NodeLike): Fault<VirshDestroy> {
-  return { kind: 'virsh-destroy', node: nameOf(node), parameters: {}, title: `virsh destroy on ${nameOf(node)}` }
+  return { kind: 'virsh-destroy', node: nameOf(node), parameters: {}, title: commandOn('virsh destroy', node) }
 }
 
 export const virshDestroyKind: FaultKind<VirshDestroy> = {

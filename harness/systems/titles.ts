@@ -1,0 +1,8 @@
+// Titles of steps and faults that several systems share.
+import type { NodeLike } from '../cluster.ts'
+import { message, nested } from '../message.ts'
+
+/** `command` is the command itself, or a message that describes it. */
+export function commandOn(command: string, node: NodeLike): string {
+  return message('step.command-on-node', '{command} on {node}', { command: nested(command), node })
+}
