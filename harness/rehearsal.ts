@@ -18,6 +18,7 @@ export type Rehearsed =
 type Tell = (rehearsed: Rehearsed) => void
 
 export class RehearsedStory extends Story {
+  override readonly dryRun = true
   readonly #tell: Tell
 
   constructor(scenario: string, tell: Tell) {

@@ -49,6 +49,8 @@ export function observedAfter(seen: NestedText, tookMs: number): string {
 /** Records the stages, steps and expectations of a scenario in the history, for the reports and the checks. */
 export class Story {
   readonly signal: AbortSignal
+  /** True if the scenario is only being planned: nothing is injected, awaited or asserted. */
+  readonly dryRun: boolean = false
   readonly #history: HistoryWriter
   readonly #evidence: EvidenceFolder
   readonly #scenario: string

@@ -1,5 +1,6 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
 import { disruptionValues, withDefaults, type Disruption } from '../../harness/disruption.ts'
+import { messageOf } from '../../harness/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history.ts'
 import { knownNeeds } from '../../harness/needs.ts'
@@ -10,7 +11,7 @@ import { faultKinds, systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { nearName } from '../input/near.ts'
 import { lackingFor } from './capabilities.ts'
-import { rehearse } from './rehearse.ts'
+import { ClusterUsedInDryRun, rehearse } from './rehearse.ts'
 
 /** A message for each of `names` that is not among `known`. */
 export function unknownAmong(what: string, names: readonly unknown[], known: readonly unknown[]): string[] {
@@ -54,10 +55,9 @@ export function mistakesInOptions({ options, body }: ScenarioDefinition): string
 /** The mistakes that show on a target: in what the scenario names, and in a dry run of its body. */
 export async function mistakesOn(target: Target, scenario: Scenario): Promise<string[]> {
   const steps: Rehearsed[] = []
-  // A body that reaches for the cluster itself cannot finish a dry run, and may still work in a real one.
-  const finished = await rehearse(target, scenario, step => steps.push(step)).then(
-    () => true,
-    () => false,
+  const failed = await rehearse(target, scenario, step => steps.push(step)).then(
+    () => undefined,
+    (error: unknown) => ({ error }),
   )
   const faults = steps.flatMap(step => (step.does === 'fault' ? [step.fault] : []))
   const asserted = steps.flatMap(step => (step.does === 'expect' ? [step.check] : []))
@@ -67,9 +67,11 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
     ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], knownNeeds),
     ...unknownAmong('fault', [...new Set(faults.map(({ kind }) => kind))], Object.keys(faultKinds)),
     // A scenario may name a check that consists of its own assertions.
-    ...(finished ? unknownAmong('check', promises, [...new Set([...checks, ...asserted])]) : []),
+    ...(failed ? [] : unknownAmong('check', promises, [...new Set([...checks, ...asserted])])),
   ]
-  if (unknown.length > 0 || !finished || !disruption || lackingFor(target, scenario) !== undefined) return unknown
+  if (unknown.length > 0 || !disruption || lackingFor(target, scenario) !== undefined) return unknown
+  // A body that runs commands on the nodes cannot finish a dry run, and may still work in a real one.
+  if (failed) return failed.error instanceof ClusterUsedInDryRun ? [] : [`its dry run failed: ${messageOf(failed.error)}`]
   return [
     ...wrongDefaults(disruption, faults, target),
     ...Object.entries(assertedOnlyBy)

@@ -1,44 +1,69 @@
 // `haywire run --plan`: every step, fault, node and undo, in the order in which a run would take them.
-import { addressOf, type Target } from '../../harness/target.ts'
+import { milliseconds, type Duration } from '../../harness/duration.ts'
 import type { Rehearsed } from '../../harness/rehearsal.ts'
-import type { CatalogueEntry } from './catalogue.ts'
 import { systemOf } from '../../harness/systems/index.ts'
+import { addressOf, type Target } from '../../harness/target.ts'
+import { unseenOn } from './capabilities.ts'
+import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchOf, recoveryWatchTitle } from './recovery-watch.ts'
 import { refusedBy, rehearse } from './rehearse.ts'
 
-export async function printPlan(
-  target: Target,
-  scenarios: CatalogueEntry[],
-  say: (line: string) => void,
-): Promise<void> {
-  say(
-    `${target.name} (${target.twin ? 'a twin' : 'a real cluster'}): ${target.nodes.map(node => `${node.name} ${addressOf(node)}`).join(', ')}, ${systemOf(target).described(target)}`,
-  )
-  say(
-    target.workload
-      ? `workload: ${target.workload.perSecond} ${systemOf(target).allWrites[0]?.thing ?? 'thing'}s a second, named ${target.workload.prefix}…; ${target.workload.cleanUp === 'remove' ? 'removed at the end of each scenario' : 'they stay'}`
-      : 'workload: none',
-  )
+type Say = (line: string) => void
+
+export async function printPlan(target: Target, scenarios: CatalogueEntry[], say: Say): Promise<void> {
+  printTarget(target, say)
   for (const scenario of scenarios) {
     say(`\n${scenario.id}: ${scenario.title}`)
-    if (scenario.destroys)
-      say(
-        scenario.destroys === 'for good'
-          ? `${scenario.needs.includes('upgrade') ? 'The nodes keep their new version' : 'It leaves no cluster'}, and nothing undoes that.`
-          : 'It takes the cluster apart, and deploys it anew; one that fails in between leaves none.',
-      )
-    for (const [check, why] of Object.entries(scenario.waived ?? {})) say(`${check} is not promised: ${why}`)
+    if (scenario.destroys) say(`warning: ${damageBy(scenario)}`)
     const refused = await refusedBy(target, scenario)
-    if (refused) say(`skipped: ${refused}`)
-    else await printSteps(target, scenario, say)
+    if (refused) {
+      say(`skipped: ${refused}`)
+      continue
+    }
+    await printSteps(target, scenario, say)
+    printChecks(target, scenario, say)
   }
-  say('\nNothing was touched.')
+  say('\nThis is only a plan. Nothing was changed.')
+}
+
+/** In the largest unit that keeps it exact: `70000ms` is `70s`, and `600s` is `10min`. */
+export function readable(duration: Duration): Duration {
+  const ms = milliseconds(duration)
+  if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000}min`
+  return ms < 1000 ? `${ms}ms` : `${ms / 1000}s`
+}
+
+function printTarget(target: Target, say: Say): void {
+  const { name, twin, nodes, workload } = target
+  const { described, allWrites } = systemOf(target)
+  say(`target: ${name}, ${twin ? 'a test cluster in containers' : 'a real cluster'} (${described(target)})`)
+  say(`nodes: ${nodes.map(node => `${node.name} (${addressOf(node)})`).join(', ')}`)
+  if (!workload) return say('workload: none')
+  const things = `${workload.perSecond} ${allWrites[0]?.thing ?? 'record'}s`
+  const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'
+  say(`workload: Haywire creates ${things} per second with the prefix ${workload.prefix}, and ${afterwards}`)
+}
+
+function damageBy({ destroys, needs }: CatalogueEntry): string {
+  if (destroys === 'for a while')
+    return 'This scenario removes the cluster and deploys it again. If it fails in between, no cluster is left.'
+  const damage = needs.includes('upgrade') ? 'The nodes keep their new version' : 'This scenario destroys the cluster'
+  return `${damage}. That cannot be undone.`
+}
+
+function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
+  const unchecked = unseenOn(target, scenario)
+  const checked = scenario.promises.filter(check => !unchecked.has(check))
+  say(`checks: ${checked.join(', ') || 'none'}`)
+  for (const [why, checks] of Map.groupBy(unchecked, ([, why]) => why))
+    say(`not checked: ${checks.map(([check]) => check).join(', ')}, because ${why}`)
 }
 
 /** The scenario's own steps, and the watches that a run adds to them. */
-async function printSteps(target: Target, scenario: CatalogueEntry, say: (line: string) => void): Promise<void> {
+async function printSteps(target: Target, scenario: CatalogueEntry, say: Say): Promise<void> {
   const watch = recoveryWatchOf(target, scenario)
-  const sayWatch = (): void => say(`  do      ${recoveryWatchTitle}, until it has been healthy for ${watch?.length}`)
+  const sayWatch = (): void =>
+    watch && say(`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(watch.length)}`)
   const faults = { injected: 0, inForce: 0 }
   let settled = false
   await rehearse(target, scenario, rehearsed => {
@@ -52,20 +77,20 @@ async function printSteps(target: Target, scenario: CatalogueEntry, say: (line: 
     if (rehearsed.does === 'fault' || rehearsed.does === 'heal') settled = false
     lineOf(rehearsed).forEach(say)
   })
-  if (watch && faults.injected > 0) sayWatch()
+  if (faults.injected > 0) sayWatch()
 }
 
 function lineOf(rehearsed: Rehearsed): string[] {
   switch (rehearsed.does) {
     case 'stage':
-      return [rehearsed.stage]
+      return [`stage: ${rehearsed.stage}`]
     case 'step':
       return [`  do      ${rehearsed.title}`]
     case 'measure':
       return [`  measure ${rehearsed.probe} of ${rehearsed.node}`]
     case 'expect': {
       const { title, expected, within, for: length, rows = [] } = rehearsed
-      const limit = within ? ` within ${within}` : length ? ` for ${length}` : ''
+      const limit = within ? ` within ${readable(within)}` : length ? ` for ${readable(length)}` : ''
       return [`  expect  ${title}${limit}${rows.length > 0 ? ` [${rows.join(', ')}]` : ''}: ${expected}`]
     }
     case 'fault':
@@ -77,6 +102,6 @@ function lineOf(rehearsed: Rehearsed): string[] {
     case 'heal':
       return [`  heal    on ${rehearsed.fault.node}: ${rehearsed.fault.title}`]
     case 'hold':
-      return [`  hold    for ${rehearsed.length}`]
+      return [`  hold    for ${readable(rehearsed.length)}`]
   }
 }

@@ -7,6 +7,10 @@ import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { lackingFor } from './capabilities.ts'
 
+export class ClusterUsedInDryRun extends Error {
+  override name = 'ClusterUsedInDryRun'
+}
+
 /** Resolves with the nodes that it breaks at the same time, where those are most. */
 export async function rehearse(
   target: Target,
@@ -18,7 +22,9 @@ export async function rehearse(
     {},
     {
       get: (_, name) => () => {
-        throw new Error(`the rehearsal of ${scenario.id} reached for the cluster (${String(name)})`)
+        throw new ClusterUsedInDryRun(
+          `${scenario.id} uses cluster.access.${String(name)}() in its dry run. Skip that if \`t.dryRun\` is true.`,
+        )
       },
     },
   )

@@ -97,12 +97,14 @@ async function run(typed: string[], asked: Options): Promise<void> {
     process.stderr.write(
       `left out: ${left.length > 5 ? `${left.length} scenarios` : left.map(({ id }) => id).join(', ')}, ${why}\n`,
     )
+  if (!options.plan) requireYes(target, options)
+  // This calls the user's code for a dry run, so it comes after the confirmation.
+  for (const part of parts) await requireSound(part.target.described, part.scenarios)
   if (options.plan) {
     for (const part of parts)
       await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`))
     return
   }
-  requireYes(target, options)
   if (options.pause && !process.stdin.isTTY && !wantsDashboard(options))
     throw new ExitError(exitCodes.usage, '--pause needs a terminal or --dashboard, so that you can continue the run')
   const screen = openScreen(process.stderr)
@@ -158,7 +160,6 @@ export async function resolveArguments<T extends Choosing>(
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
   await requireBounds(Object.keys(usual.described.bounds), usual.system)
   const all = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
-  await requireSound(usual.described, all)
   return { options, usual, names, defects, all }
 }
 

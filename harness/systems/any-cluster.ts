@@ -29,8 +29,8 @@ export interface ScenarioDefinition {
 }
 
 /**
- * Defines a scenario that runs on any cluster. Haywire also calls `body` for a dry run, in which nothing is injected or
- * awaited, so it should touch the cluster only through `t`.
+ * Defines a scenario that runs on any cluster. Haywire first calls `body` for a dry run, in which nothing is injected
+ * or awaited. If the body has side effects of its own, skip them while `t.dryRun` is true.
  *
  * @example
  * export default scenario({ title: 'A standby takes over', needs: ['power'] }, async t => {

@@ -12,6 +12,8 @@ export interface ScenarioContext {
   detectionTime: Duration
   /** Aborts when the run is interrupted or times out. Pass it to anything that waits. */
   signal: AbortSignal
+  /** True in the dry run that comes before each run, and for `--plan`. Skip your own side effects then. */
+  dryRun: boolean
   /** The scenario's record of steps. `story.expect()` adds an assertion of your own. */
   story: Story
 
@@ -92,6 +94,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     cluster,
     detectionTime,
     signal: story.signal,
+    dryRun: story.dryRun,
     story,
     primary: () => driver.primary(),
     expectServed: by => driver.expectServed(by),

@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
-import { importFromPackage, withoutWatch, withTodaysUndo } from './since.ts'
+import { importFromPackage, stepsOf, withoutWatch, withTodaysUndo } from './since.ts'
 
 const here = join(import.meta.dirname, 'ca32285')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
@@ -37,7 +37,7 @@ const plans = new Map(
   today(timeless(gunzipSync(readFileSync(join(here, 'plan.txt.gz'))).toString()))
     .split(/^(?=ssm\/)/m)
     .slice(1)
-    .map(plan => [plan.slice(0, plan.indexOf(':')), plan.replace('\nNothing was touched.\n', '')]),
+    .map(plan => [plan.slice(0, plan.indexOf(':')), plan]),
 )
 const files = readdirSync(join(folder, 'scenarios/ssm')).filter(file => file.endsWith('.ts') && file !== 'hand-back.ts')
 
@@ -45,8 +45,7 @@ test.each(files)('%s', async file => {
   const { default: scenario } = await import(pathToFileURL(join(folder, 'scenarios/ssm', file)).href)
   const lines = []
   await printPlan(readTargetFile(join(here, 'target.yaml')), [scenario], line => lines.push(line))
-  const plan = timeless(`${withoutWatch(lines).slice(2, -1).join('\n')}\n`).trimStart()
-  expect(plan.trimEnd()).toBe(plans.get(scenario.id)?.trimEnd())
+  expect(stepsOf(timeless(withoutWatch(lines).join('\n')))).toEqual(stepsOf(plans.get(scenario.id)))
 })
 
 test('none of them is missing', () => {

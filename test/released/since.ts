@@ -1,7 +1,9 @@
 // What has changed since the releases for every scenario and plan.
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readable } from '../../app/catalogue/plan.ts'
 import { recoveryWatchTitle } from '../../app/catalogue/recovery-watch.ts'
+import type { Duration } from '../../harness/duration.ts'
 
 /** A released plan with the advice for undoing faults by hand as it is today. */
 export function withTodaysUndo(plan: string): string {
@@ -19,4 +21,13 @@ export function withoutWatch(lines: string[]): string[] {
 export function importFromPackage(folder: string): void {
   for (const file of globSync(join(folder, 'scenarios/**/*.ts')))
     writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'../../harness/", "'haywire/"))
+}
+
+/** The title and the steps of a plan, whichever way stages and durations are written. */
+export function stepsOf(plan: string): string[] {
+  return plan
+    .split('\n')
+    .map(line => line.replace(/^stage: /, ''))
+    .filter(line => /^(?: |[a-z]+\/|[a-z]+$|skipped: )/.test(line))
+    .map(line => line.replaceAll(/(?<= (?:within|for) )[\d.]+(?:ms|s|min)\b/g, found => readable(found as Duration)))
 }

@@ -129,7 +129,7 @@ test('one for any cluster is a scenario of each system, and runs where it is nam
   expect((await chooseScenarios(['loss-of-the-holder'], 'zstack')).map(({ id }) => id)).toEqual([
     'any/loss-of-the-holder',
   ])
-  // It cannot befall ZStack, whose nodes keep nothing of what clients make.
+  // It does not run on ZStack, whose nodes keep nothing of what clients make.
   expect(all.filter(({ id }) => id === 'any/disk-full').map(({ system }) => system)).not.toContain('zstack')
   // A short name means what the system has of its own, and so does no name.
   expect((await chooseScenarios(['blips'], 'zstack')).map(({ id }) => id)).toEqual(['zstack/blips'])
@@ -137,7 +137,7 @@ test('one for any cluster is a scenario of each system, and runs where it is nam
   expect((await chooseScenarios([], 'zstack')).filter(({ id }) => id.startsWith('any/'))).toEqual([])
 })
 
-test('one of the user for any cluster runs on each system, and has to say what befalls it', async () => {
+test('a plain object with `befalls`, as earlier releases had them, runs on each system', async () => {
   const folder = temporaryFolder()
   const written = (name: string, befalls: string): string => {
     const file = join(folder, `${name}.ts`)
@@ -149,7 +149,7 @@ test('one of the user for any cluster runs on each system, and has to say what b
   const all = [...chosen, ...(await chooseScenarios(['any/blips', 'zstack/blips'], 'zstack'))]
   expect((await loadNamed(all.map(nameOf), 'zstack')).map(({ file }) => file)).toEqual(all.map(({ file }) => file))
   await expect(chooseScenarios([written('typo', 'the holder is lots')], 'zstack')).rejects.toThrow(
-    /typo\.ts: befalls is "the holder is lots", and has to be one of: the holder is lost, /,
+    'typo.ts: unknown befalls "the holder is lots". Did you mean "the holder is lost"?',
   )
 })
 

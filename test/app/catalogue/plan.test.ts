@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { catalogue, type CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { demonstrationFor } from '../../../app/targets/demonstration.ts'
-import { printPlan } from '../../../app/catalogue/plan.ts'
+import { printPlan, readable } from '../../../app/catalogue/plan.ts'
 import { recoveryWatchTitle } from '../../../app/catalogue/recovery-watch.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import { scenariosOf } from '../../../harness/check.ts'
@@ -32,10 +32,10 @@ test.each(scenarios.map(scenario => [scenario.id, scenario] as const))(
     const faults = lines.flatMap(line => /^ {2}fault {3}(on .*)$/.exec(line)?.[1] ?? [])
     expect(lines.filter(line => line.startsWith('skipped'))).toEqual([])
     if (scenario.promises.includes('every-fault-proven-and-healed')) expect(faults.length).toBeGreaterThan(0)
-    expect(lines.some(line => line.endsWith(', and nothing undoes that.'))).toBe(scenario.destroys === 'for good')
+    expect(lines.some(line => line.endsWith('That cannot be undone.'))).toBe(scenario.destroys === 'for good')
     expect(lines.flatMap(line => /^ {2}heal {4}(on .*)$/.exec(line)?.[1] ?? []).toSorted()).toEqual(faults.toSorted())
     expect(lines.filter(line => /^ {10}undo: \S/.test(line))).toHaveLength(faults.length)
-    expect(lines.at(-1)).toBe('\nNothing was touched.')
+    expect(lines.at(-1)).toBe('\nThis is only a plan. Nothing was changed.')
   },
 )
 
@@ -140,4 +140,25 @@ test('the plan shows each watch of the recovered cluster, with the length that t
   const watch = `  do      ${recoveryWatchTitle}, until it has been healthy for 45s`
   const acts = lines.flatMap(line => (line === watch ? 'watch' : (/^ {2}(fault|heal) /.exec(line)?.[1] ?? [])))
   expect(acts).toEqual(['fault', 'heal', 'watch', 'fault', 'heal', 'watch'])
+})
+
+test('the plan names the checks, and says why it leaves one out', async () => {
+  const scenario = scenarios.find(({ id, system }) => id === 'any/loss-of-all' && system === pair.system)!
+  const lines: string[] = []
+  await printPlan({ ...pair, promises: [] }, [scenario], line => lines.push(line))
+  expect(lines.find(line => line.startsWith('checks: '))).toContain('outage-shorter-than-bound')
+  expect(lines.filter(line => line.includes('minority-holds-nothing'))).toEqual([
+    expect.stringMatching(/^not checked: minority-holds-nothing, because the target \S+ has no /),
+  ])
+})
+
+test.each([
+  ['500ms', '500ms'],
+  ['3500ms', '3.5s'],
+  ['70000ms', '70s'],
+  ['60s', '60s'],
+  ['600s', '10min'],
+  ['150s', '150s'],
+] as const)('a plan shows %s as %s', (duration, shown) => {
+  expect(readable(duration)).toBe(shown)
 })

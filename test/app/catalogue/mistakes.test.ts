@@ -1,0 +1,119 @@
+// A user's scenario is refused before it runs if it has a mistake, with a message that says how to correct it.
+import { spawnSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { chooseScenarios } from '../../../app/catalogue/catalogue.ts'
+import { requireSound } from '../../../app/catalogue/own-scenario.ts'
+import { ExitError } from '../../../app/exit.ts'
+import { twinOf } from '../../../app/targets/twins.ts'
+import type { Target } from '../../../harness/target.ts'
+import { pair } from '../../systems/described/pair.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
+
+const served = 'await t.expectServed(t.cluster.nodes)'
+const injecting = (fault: string): string => `await using _ = await t.cluster.inject(${fault}); ${served}`
+const failover = injecting('powerOff(primary)')
+
+function fileWith(options: string, body: string): string {
+  const file = join(temporaryFolder(), 'mine.ts')
+  writeFileSync(
+    file,
+    `import { othersThan, scenario } from 'haywire'
+import { isolate, killProcess, powerOff } from 'haywire/faults'
+export default scenario({ title: 'Mine', ${options} }, async t => {
+  const primary = await t.primary()
+  const [standby] = othersThan(primary, t.cluster)
+  ${body}
+})`,
+  )
+  return file
+}
+
+/** The message of the refusal without the file's name, or undefined if the scenario is accepted. */
+async function refusal(options: string, body = failover, target: Target = pair): Promise<string | undefined> {
+  const file = fileWith(options, body)
+  try {
+    await requireSound(target, await chooseScenarios([file], target.system))
+    return undefined
+  } catch (error) {
+    if (!(error instanceof ExitError)) throw error
+    return error.message.replaceAll(`${file}: `, '')
+  }
+}
+
+test('a scenario needs only a title: its id comes from its file, and it is judged as a loss of the primary', async () => {
+  const [mine] = await chooseScenarios([fileWith('', failover)], 'described')
+  const [shipped] = await chooseScenarios(['any/loss-of-the-holder'], 'described')
+  expect([mine?.id, mine?.promises, mine?.bounds]).toEqual(['any/mine', shipped?.promises, shipped?.bounds])
+})
+
+test.each(['described', 'ssm', 'zstack', 'expressway'])('on %s the defaults fit a failover', async system => {
+  const target = system === 'described' ? pair : twinOf(system).described()
+  expect(await refusal("needs: ['power']", failover, target)).toBeUndefined()
+  expect(await refusal('', injecting('powerOff(standby)'), target)).toContain("affects: 'standby'")
+})
+
+test.each([
+  ["needs: ['powr']", 'unknown need "powr". Did you mean "power"?'],
+  ["needs: 'power'", '`needs` must be a list, in square brackets.'],
+  ["need: ['power']", 'unknown option "need". Did you mean "needs"?'],
+  ["checks: ['no-write-fail']", 'unknown check "no-write-fail". Did you mean "no-write-fails"?'],
+  ['checks: [null]', 'each of `checks` must be the id of a check, or come from defineCheck().'],
+  ["systems: ['zstak']", 'unknown system "zstak". Did you mean "zstack"?'],
+  ['systems: []', 'it runs on none of the systems in its `systems`.'],
+  ["disruption: 'partition'", "`disruption` must be an object, such as { failure: 'partition' }."],
+  ["disruption: { afects: 'all' }", 'unknown disruption key "afects". Did you mean "affects"?'],
+  ["disruption: { failure: 'partiton' }", 'unknown disruption.failure "partiton". Did you mean "partition"?'],
+  ["disruption: { primary: 'whatever' }", 'unknown disruption.primary "whatever". Use one of: may-move, stays.'],
+  ["disruption: { duringUpgrade: 'true' }", 'unknown disruption.duringUpgrade "true". Use one of: true, false.'],
+  ['title: undefined', '`title` is missing: say what the scenario shows.'],
+  ["id: 'any/other'", 'its default export must be a scenario with the id any/mine, but is any/other'],
+])('%s is refused', async (options, message) => {
+  expect(await refusal(options)).toBe(message)
+})
+
+test.each([
+  [injecting("{ ...powerOff(primary), kind: 'power-of' }"), 'unknown fault "power-of". Did you mean "power-off"?'],
+  ['await t.expectHelthy()', 'its dry run failed: t.expectHelthy is not a function'],
+  [served, 'the scenario injects no fault. Add one with t.cluster.inject().'],
+  [
+    'await using _ = await t.cluster.inject(powerOff(primary))',
+    'the scenario never calls t.expectServed(), so the check service-is-held could not pass. Add that call.',
+  ],
+])('the body %s is refused', async (body, message) => {
+  expect(await refusal('', body)).toBe(message)
+})
+
+test.each([
+  ['isolate(primary)', "{ failure: 'partition', affects: 'primary' }"],
+  ["killProcess(primary, 'nginx')", "{ failure: 'degraded', affects: 'primary' }"],
+  ['powerOff(standby)', "{ failure: 'node-loss', affects: 'standby' }"],
+])('the defaults do not judge %s: it has to say %s', async (fault, disruption) => {
+  const body = `${injecting(fault)}; await t.expectPrimaryStays(primary)`
+  expect(await refusal('', body)).toContain(`probably: disruption: ${disruption}`)
+  expect(await refusal(`disruption: ${disruption}`, body)).toBeUndefined()
+})
+
+test.each([
+  ['names a check of its own assertions', "checks: ['mine']", "await t.story.expect('x', { check: 'mine' })"],
+  ['runs commands on a node', '', "await t.cluster.access.root(primary.name).run('true')"],
+  ['skips its side effects in a dry run', '', "if (!t.dryRun) throw new Error('side effect')"],
+  ['uses the names of earlier releases', '', 'await t.expectStays(await t.holder()); await t.expectWhole()'],
+])('a scenario that %s is accepted', async (_, options, more) => {
+  expect(await refusal(options, `${failover}; ${more}`)).toBeUndefined()
+})
+
+test('a fault that only a generic cluster has is refused on a product', async () => {
+  expect(await refusal('', 't.partitionFromPeers(primary)', twinOf('ssm').described())).toBe(
+    'its dry run failed: t.partitionFromPeers() works only on a generic cluster (`system: described`), not on ssm',
+  )
+})
+
+test('`run --plan` exits 2 for a mistake, and prints no plan', { timeout: 60_000 }, () => {
+  const main = join(import.meta.dirname, '../../../app/cli/main.ts')
+  const args = [main, 'run', fileWith("needs: ['powr']", failover), '--target', 'keepalived', '--plan']
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+  expect([status, stdout]).toEqual([2, ''])
+  expect(stderr).toContain('mine.ts: unknown need "powr". Did you mean "power"?')
+})

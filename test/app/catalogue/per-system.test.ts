@@ -1,0 +1,98 @@
+// Which checks and limits each disruption gets on each system. A change to the snapshot changes verdicts.
+import { expect, test } from 'vitest'
+import { catalogue } from '../../../app/catalogue/catalogue.ts'
+import { isForAny, perSystem } from '../../../app/catalogue/per-system.ts'
+import { rehearse } from '../../../app/catalogue/rehearse.ts'
+import { twinOf } from '../../../app/targets/twins.ts'
+import { disruptionValues } from '../../../harness/disruption.ts'
+import { knownNeeds } from '../../../harness/needs.ts'
+import type { Scenario } from '../../../harness/scenario.ts'
+import { scenario } from '../../../harness/systems/any-cluster.ts'
+import { readingsOf, systems } from '../../../harness/systems/index.ts'
+import { befallings, type AnyScenario } from '../../../harness/systems/released-names.ts'
+import { pair } from '../../systems/described/pair.ts'
+
+const body = async (): Promise<void> => undefined
+const released = befallings.flatMap(befalls =>
+  perSystem({ id: 'any/x', title: befalls, needs: [], befalls, body }, 'x'),
+)
+
+function termsOf({ promises, waived = {}, bounds, needs, uses = [], limit }: Scenario): string[] {
+  return [
+    ...promises.map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
+    ...Object.entries(bounds)
+      .map(([name, bound]) => `${name}=${bound.limit}`)
+      .toSorted(),
+    ...needs.map(need => `needs:${need}`),
+    ...uses.map(need => `uses:${need}`),
+    `timeout:${limit}`,
+  ]
+}
+
+test.each(Object.keys(systems))('%s judges each value of `befalls` as the releases did', system => {
+  const own = released.filter(each => each.system === system)
+  const terms = own.map(termsOf)
+  const common = terms.reduce((all, next) => all.filter(term => next.includes(term)))
+  expect({
+    always: common.join(' '),
+    ...Object.fromEntries(own.map(({ title }, at) => [title, terms[at]?.filter(t => !common.includes(t)).join(' ')])),
+  }).toMatchSnapshot()
+})
+
+test('each shipped scenario for any cluster is judged as one of those values', async () => {
+  const judged = ({ system, promises, bounds }: Scenario): unknown => [system, promises, bounds]
+  for (const shipped of (await catalogue()).filter(isForAny)) expect(released.map(judged)).toContainEqual(judged(shipped))
+})
+
+test('no disruption goes without the checks for data loss, recovery and proven faults', () => {
+  const { failure, affects, primary } = disruptionValues
+  const all = failure.flatMap(failure =>
+    affects.flatMap(affects => primary.map(primary => ({ failure, affects, primary }))),
+  )
+  for (const disruption of all)
+    for (const { promises } of perSystem(scenario({ title: 'x', disruption }, body), 'x')) {
+      expect(promises).toContainEqual(expect.stringMatching(/^no-acknowledged-\w+-lost$/))
+      expect(promises).toContain('every-fault-proven-and-healed')
+      expect(promises.includes('cluster-converges')).toBe(disruption.failure !== 'overlapping')
+    }
+})
+
+test('a released scenario injects its faults by the names that it knew', async () => {
+  const old: AnyScenario = {
+    id: 'any/old',
+    title: 'old',
+    needs: [],
+    befalls: "the holder's services hang",
+    async body(any) {
+      const [standby] = await any.upgrades.inTurn()
+      const holder = await any.holder()
+      const faults = [any.killed(holder, 'nginx'), any.hangs(holder, 'nginx'), any.stopped(standby ?? holder)]
+      await using all = await any.cluster.injectAll([...faults, ...any.cutFromOthers(holder)])
+      await all.hold(any.noticed, any.story.signal)
+      await any.expectStays(holder)
+      await any.expectWhole()
+    },
+  }
+  const done = new Set<string>()
+  for (const each of perSystem(old, 'old'))
+    await rehearse(pair, each, step => {
+      if (step.does === 'fault') done.add(step.fault.kind)
+      if (step.does === 'expect') done.add(step.check)
+    })
+  expect([...done]).toMatchInlineSnapshot(`
+    [
+      "kill-service",
+      "pause-process",
+      "stop-node",
+      "isolate",
+      "unheard-node",
+      "service-stays",
+      "cluster-converges",
+    ]
+  `)
+})
+
+test.each(Object.values(systems))('all that $name offers is a known need', ({ name, capabilities }) => {
+  const readings = readingsOf(name === pair.system ? pair : twinOf(name).described())
+  expect(knownNeeds).toEqual(expect.arrayContaining([...Object.keys(capabilities), ...readings.map(one => one.name)]))
+})
