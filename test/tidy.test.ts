@@ -143,6 +143,7 @@ const mayNameProducts: Record<string, string> = {
   'harness/systems/index.ts': 'lists the systems',
   'harness/systems/checks.ts': 'lists the checks',
   'app/catalogue/library-paths.ts': 'lists the entry points',
+  'harness/needs.ts': 'lists the needs, as one union type',
   'harness/history.ts': 'a released field of a history: vip',
 }
 

@@ -71,7 +71,8 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   ]
   if (unknown.length > 0 || !disruption || lackingFor(target, scenario) !== undefined) return unknown
   // A body that runs commands on the nodes cannot finish a dry run, and may still work in a real one.
-  if (failed) return failed.error instanceof ClusterUsedInDryRun ? [] : [`its dry run failed: ${messageOf(failed.error)}`]
+  if (failed)
+    return failed.error instanceof ClusterUsedInDryRun ? [] : [`its dry run failed: ${messageOf(failed.error)}`]
   return [
     ...wrongDefaults(disruption, faults, target),
     ...Object.entries(assertedOnlyBy)

@@ -3,9 +3,8 @@ import type { Check } from '../check.ts'
 import type { Cluster, ClusterNode } from '../cluster.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Disruption, DisruptionFacts } from '../disruption.ts'
+import type { SystemName } from './index.ts'
 import type { ClusterDriver, ScenarioContext } from './scenario-context.ts'
-
-export type SystemName = 'described' | 'ssm' | 'zstack' | 'expressway'
 
 export interface ScenarioOptions {
   /** What the scenario shows, in one sentence. */

@@ -18,7 +18,11 @@ import { ssm } from './ssm/system.ts'
 import type { System } from './system.ts'
 import { zstack } from './zstack/system.ts'
 
-export const systems: Readonly<Record<string, System>> = { ssm, zstack, expressway, described }
+const byName = { ssm, zstack, expressway, described }
+
+/** The `system` of a target file. */
+export type SystemName = keyof typeof byName
+export const systems: Readonly<Record<string, System>> = byName
 
 /** Throws where no system has that name. */
 export function systemOf({ system }: Pick<Target, 'system'>): System {

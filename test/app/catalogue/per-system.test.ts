@@ -12,6 +12,7 @@ import { readingsOf, systems } from '../../../harness/systems/index.ts'
 import { befallings, type AnyScenario } from '../../../harness/systems/released-names.ts'
 import { pair } from '../../systems/described/pair.ts'
 
+const shippedForAny = (await catalogue()).filter(isForAny)
 const body = async (): Promise<void> => undefined
 const released = befallings.flatMap(befalls =>
   perSystem({ id: 'any/x', title: befalls, needs: [], befalls, body }, 'x'),
@@ -39,9 +40,9 @@ test.each(Object.keys(systems))('%s judges each value of `befalls` as the releas
   }).toMatchSnapshot()
 })
 
-test('each shipped scenario for any cluster is judged as one of those values', async () => {
+test('each shipped scenario for any cluster is judged as one of those values', () => {
   const judged = ({ system, promises, bounds }: Scenario): unknown => [system, promises, bounds]
-  for (const shipped of (await catalogue()).filter(isForAny)) expect(released.map(judged)).toContainEqual(judged(shipped))
+  for (const shipped of shippedForAny) expect(released.map(judged)).toContainEqual(judged(shipped))
 })
 
 test('no disruption goes without the checks for data loss, recovery and proven faults', () => {
