@@ -52,7 +52,7 @@ const mayImport: Record<string, string[]> = {
   'harness/api': library,
   // Only the forwarding of released paths leads here.
   'harness/compat': library,
-  'harness/custom': ['harness core', 'harness/checks', 'harness/faults', 'harness/systems'],
+  'harness/custom': ['harness core', 'harness/faults', 'harness/systems'],
   scenarios: ['harness core', 'harness/faults', 'harness/systems'],
   containers: ['harness core', 'harness/engine', 'harness/systems'],
   reports: ['harness core'],

@@ -44,6 +44,7 @@ export function mistakesInOptions({ options, body }: ScenarioDefinition): string
     ...(checks.every(check => typeof check === 'string' || typeof check?.judge === 'function')
       ? []
       : ['each of `checks` must be the id of a check, or come from defineCheck().']),
+    ...sharedNames(checks).map(name => `two of \`checks\` have the name ${JSON.stringify(name)}. Rename one.`),
     ...unknownAmong('system', only, Object.keys(systems)),
     ...unknownAmong('disruption key', Object.keys(disruption), Object.keys(disruptionValues)),
     ...Object.entries(disruptionValues).flatMap(([key, values]) =>
@@ -119,6 +120,12 @@ function wrongDefaults(stated: Disruption, faults: Fault[], { nodes }: Target): 
     'by default, the checks expect that the primary loses power, but this scenario does something else. ' +
       `Say what it does in its options, probably: disruption: { ${suggested.join(', ')} }`,
   ]
+}
+
+/** Only one of two custom checks with the same name would be judged. */
+function sharedNames(checks: NonNullable<ScenarioOptions['checks']>): string[] {
+  const names = [...new Set(checks)].flatMap(check => (typeof check === 'string' ? [] : [check?.name]))
+  return [...new Set(names.filter((name, index) => names.indexOf(name) !== index))]
 }
 
 function isObject(value: unknown): boolean {

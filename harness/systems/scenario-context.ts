@@ -1,5 +1,6 @@
 // The `t` that a scenario for any cluster is given, and the driver that each system supplies for it.
-import type { Cluster, ClusterNode } from '../cluster.ts'
+import type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
+import { observe, type ObservationSource } from '../checks/observations.ts'
 import type { Duration } from '../duration.ts'
 import type { Fault } from '../fault.ts'
 import type { Stage, Story } from '../story.ts'
@@ -33,6 +34,11 @@ export interface ScenarioContext {
   stage: (stage: Stage) => void
   /** Runs `action` as a named step, which the plan and the report show. */
   step: <T>(title: string, action: () => Promise<T>) => Promise<T>
+  /**
+   * Records a value for a check of your own, which reads it with `observations(history, name)`. `source` is a shell
+   * command, which runs as root on the node and must exit 0, or a function. A dry run calls neither.
+   */
+  observe: (name: string, node: NodeLike, source: ObservationSource) => Promise<void>
 
   /** The services that may be killed or paused (`onNodes.services`). Empty unless the cluster is a generic one. */
   services: readonly string[]
@@ -102,6 +108,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     expectHealthy: () => driver.expectHealthy(),
     stage: stage => story.stage(stage),
     step: (title, action) => story.step(title, action),
+    observe: (name, node, source) => observe(driver, name, node, source),
     services,
     killService: (node, service) => driver.killService?.(node, service) ?? unavailable('killService'),
     pauseService: (node, service) => driver.pauseService?.(node, service) ?? unavailable('pauseService'),

@@ -1,6 +1,6 @@
 // What a scenario records for a user's check, and how that check reads it and the faults from the history.
 import type { ScenarioView } from '../check.ts'
-import { ended, faultsOf } from '../checks/reading/faults.ts'
+import { ended, faultsOf } from './reading/faults.ts'
 import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
 import type { Story } from '../story.ts'
 
