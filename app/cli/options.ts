@@ -15,8 +15,8 @@ export function buildName(text: string): string {
 }
 
 /** Throws ExitError 2 for an unknown check. */
-export function requireChecks(names: string[]): void {
-  const known = knownChecks.map(({ name }) => name)
+export function requireChecks(names: string[], custom: { name: string }[] = []): void {
+  const known = [...knownChecks, ...custom].map(({ name }) => name)
   const unknownName = names.find(name => !known.includes(name))
   if (unknownName !== undefined)
     throw new ExitError(exitCodes.usage, `unknown check ${unknownName}; available checks: ${known.join(', ')}`)

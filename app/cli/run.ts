@@ -148,7 +148,6 @@ export async function resolveArguments<T extends Choosing>(
 }> {
   const defects = asked.defect.map(readDefect)
   const options = { ...asked, target: asked.target ?? (await ownTwin(typed, defects)) }
-  requireChecks(options.without)
   const usual = openTarget(options.target, options.variant)
   if (defects.length > 0 && usual.real)
     throw new ExitError(
@@ -160,6 +159,10 @@ export async function resolveArguments<T extends Choosing>(
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
   await requireBounds(Object.keys(usual.described.bounds), usual.system)
   const all = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
+  requireChecks(
+    options.without,
+    all.flatMap(({ customChecks = [] }) => customChecks),
+  )
   return { options, usual, names, defects, all }
 }
 
