@@ -1,5 +1,5 @@
-// Two faults of your own. Each is four shell commands that run as root on a node.
-import { defineFault, quote } from 'haywire/faults'
+// A fault of your own: four shell commands that run as root on a node.
+import { defineFault } from 'haywire/faults'
 
 const site = '/etc/nginx/sites-available/default'
 
@@ -11,19 +11,5 @@ export const errorPage = defineFault({
     prove: 'curl -si http://127.0.0.1/ | grep "^HTTP/1.1 503"',
     undo: `sed -i 's/return 503/return 200/' ${site} && nginx -s reload`,
     proveUndone: 'curl -sf http://127.0.0.1/',
-  },
-})
-
-export const hideFile = defineFault({
-  name: 'hide-file',
-  description: 'A file is missing, as after a failed deployment.',
-  commands(path: string) {
-    const [file, hidden] = [quote(path), quote(`${path}.hidden`)]
-    return {
-      inject: `mv ${file} ${hidden}`,
-      prove: `test ! -e ${file}`,
-      undo: `if test -e ${hidden}; then mv ${hidden} ${file}; fi`,
-      proveUndone: `test -e ${file} && test ! -e ${hidden}`,
-    }
   },
 })

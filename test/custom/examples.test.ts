@@ -6,7 +6,7 @@ import { ownScenario, requireSound } from '../../app/catalogue/own-scenario.ts'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { openTarget } from '../../app/targets/open-target.ts'
 import { sameConfiguration } from '../../examples/checks.ts'
-import { hideFile } from '../../examples/faults.ts'
+import { hideFile } from '../../examples/hide-file.ts'
 import { customKind } from '../../harness/faults/custom.ts'
 import { viewOf } from '../checks/literal.ts'
 import { inject, noSandbox, sandbox } from '../faults/sandbox.ts'
@@ -74,7 +74,7 @@ test('the examples import only entry points and each other', () => {
 
 test('all TypeScript in the manual is a part of an example', () => {
   const page = readFileSync('docs/writing-scenarios.md', 'utf8')
-  const blocks = Array.from(page.matchAll(/^```ts\n(.*?)^```/gms), ([, code = '']) => code)
+  const blocks = Array.from(page.matchAll(/^```ts[^\n]*\n(.*?)^```/gms), ([, code = '']) => code)
   expect(blocks).not.toEqual([])
   expect(blocks.filter(code => !sources.some(({ text }) => text.includes(code)))).toEqual([])
 })
