@@ -1,86 +1,87 @@
-// A target says where a cluster is and how it is reached; a scenario never knows whether it is a twin or a real one.
+// A target says where a cluster is and how to reach it. Its fields are stored in run folders, so some keep older names
+// than the keys of a target file.
 import type { Bounds } from './history.ts'
 
-/** `env:NAME` or `file:/absolute/path`: secrets are never in the file itself. */
+/** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
 
 export interface SshAccess {
   host: string
   port: number
   user: string
-  /** the host key as in known_hosts: `ssh-ed25519 AAAA…`; a node that shows another is refused */
+  /** the host key as in known_hosts: `ssh-ed25519 AAAA…`; a node with a different key is refused */
   hostKey: string
   privateKey?: SecretRef
-  /** of the private key */
+  /** the private key's passphrase */
   passphrase?: SecretRef
-  /** keys of the SSH agent that SSH_AUTH_SOCK names; it has to live as long as the run */
+  /** use the SSH agent at SSH_AUTH_SOCK, which must keep running until the run ends */
   agent?: true
   password?: SecretRef
 }
 
-/** A root shell: root's own login, or with `sudo` that of a user who may become root without a password. */
+/** A root shell: a login as root, or, with `sudo`, as a user who has passwordless sudo. */
 export interface RootAccess extends SshAccess {
   sudo?: true
 }
 
 export interface TargetNode {
   name: string
-  /** by network: `public`, `heartbeat` */
+  /** by network name, such as `public` or `heartbeat` */
   addresses: Record<string, string>
   /** the product's console */
   ssh: SshAccess
-  /** command that enters the console from the login shell, absent where the login is the console; and its prompt */
+  /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
   console: { entry?: string; prompt: string }
-  /** a root shell; without one, faults that need it are skipped with that reason */
+  /** a root shell; without one, scenarios that need it are skipped */
   root?: RootAccess
 }
 
-/** One of `harness/access/power/`, and what it has to know. */
+/** A driver from `harness/access/power/`, with its settings. */
 export interface PowerDriver {
   driver: string
   [setting: string]: unknown
 }
 
-/** What a node is plugged into, by commands of the user's own; each is run with HAYWIRE_NODE and HAYWIRE_NETWORK set. */
+/** The user's commands that control a node's switch port. Each gets HAYWIRE_NODE and HAYWIRE_NETWORK. */
 export interface NetworkDriver {
   driver: 'commands'
   /** prints `up` or `cut` */
   status: string
   cut: string
   mend: string
-  /** in which they are run */
+  /** their working directory */
   folder?: string
 }
 
-/** A command of the user's own for one node: run there, by root where there is a root shell, or on this host. */
+/** A user's command for one node. A string runs on the node, as root if possible; `here` runs on this host. */
 export type OwnCommand = string | { here: string; folder: string }
 
-/** How nodes get another version of what they run, one at a time. */
+/** The user's commands for a rolling upgrade. */
 export interface OwnUpgrade {
-  /** ends with 0 when the node has the new version */
+  /** installs the new version, and exits 0 when it is done */
   command: OwnCommand
-  /** prints what runs there */
+  /** prints the node's version */
   version: OwnCommand
-  /** ends with 0 when it has its former version again */
+  /** restores the previous version, and exits 0 when it is done */
   back?: OwnCommand
-  /** there is no way back, and nodes may keep the new version */
+  /** there is no rollback, so the nodes keep the new version */
   forGood?: true
 }
 
-/** What the product itself installs, by a page or command of its own. */
+/** An upgrade package that the product installs through its own web UI or CLI. */
 export interface SoftwarePackage {
-  /** where the product takes it from: mostly its path on this host */
+  /** where the product gets it; usually a path on this host */
   file: string
   version: string
 }
 
-/** A service's own wall clock. Each is run by the root shell of the node that the service is on. */
+/** Commands that skew one service's wall clock. Each runs as root on the service's node. */
 export interface ServiceClock {
-  /** with HAYWIRE_OFFSET_S, as `+600` or `-600`: how far it is to be off */
+  /** shifts the clock by HAYWIRE_OFFSET_S seconds, such as `+600` or `-600` */
   set: string
-  /** also where it was never set */
+  /** resets the clock; must also work if it was never shifted */
   unset: string
-  /** prints what the service itself says of the time, in seconds since 1970; nothing while it does not run */
+  /** prints the service's own time in seconds since 1970, or nothing if the service is not running */
   show: string
 }
 
@@ -91,62 +92,62 @@ export interface Hazard {
   why: string
 }
 
-/** What every cluster has; a system's own part stands beside it, in `harness/systems/<system>/target.ts`. */
+/** The fields that every target has. Each system adds its own in `harness/systems/<system>/target.ts`. */
 export interface Target {
   name: string
   system: string
-  /** true for a twin that we built and may break at will; a real cluster asks for `--yes NAME` */
+  /** true for a twin, which Haywire may break freely; a real cluster needs `--yes NAME` */
   twin: boolean
   nodes: TargetNode[]
-  /** how much of it may be broken at the same time; absent: whatever a scenario breaks */
+  /** `blastRadius`: how much may be broken at once; unrestricted if absent */
   mayLose?: 'one node' | 'the service'
-  /** a machine on the clients' network, with python3 and raw sockets: the second place to watch from */
+  /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
   power?: PowerDriver
-  /** nodes that the file's `power` does not name, where it is left out for that */
+  /** the nodes that the file's `power` does not cover; if there are any, `power` is dropped */
   unswitched?: string[]
-  /** cuts the nodes' networks where that cannot be done on the nodes themselves */
+  /** partitions the network from outside, if the nodes' own firewalls cannot */
   network?: NetworkDriver
   /**
-   * each node's file system under the product's data, where that may be filled and broken: one apart from the node's
-   * root. `path` is a folder on it that `user` may write to
+   * the data file system that Haywire may fill and break; it must not be the root file system. `path` is a directory
+   * on it that `user` can write to
    */
   databaseDisk?: { path: string; user: string; /** a larger one is not filled */ largestGiB: number }
-  /** by service, which of them can be given a wrong time of day: those of a twin */
+  /** the services whose clocks can be skewed, by name */
   clocks?: Record<string, ServiceClock>
   upgrade?: OwnUpgrade | SoftwarePackage
   capabilities: {
-    /** without it networks are cut by iptables, where there is that */
+    /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */
     nft: boolean
     iptables: boolean
-    /** may we run a recorder on the nodes while a run lasts? */
+    /** Haywire may run a flight recorder on the nodes */
     recorder: boolean
-    /** may we ask the nodes' databases? */
+    /** Haywire may query the nodes' databases */
     sql: boolean
   }
-  /** found when a run begins: some node has none that runs what is sent to it */
+  /** detected when a run starts: a node has no usable Python */
   python?: false
-  /** some node has no systemd that can limit what its services take */
+  /** a node has no systemd that can limit the resources of its services */
   quotas?: false
-  /** whether each node has memory of its own, and not that of its host, as a container has */
+  /** whether each node has its own memory; a container shares that of its host */
   ownMemory?: boolean
-  /** found when a run begins: the kernel of every node can make its links slow and lossy */
+  /** detected when a run starts: every node's kernel can add latency and packet loss */
   netem?: true
-  /** found when a run begins: scenarios with these faults are skipped */
+  /** detected when a run starts: scenarios with these faults are skipped */
   hazards?: Hazard[]
   bounds: Bounds
-  /** what this cluster calls things, where it does not use the product's usual words, by the keys of its system's words */
+  /** `labels`: the texts that differ on this cluster from the product's documentation */
   words?: Record<string, string>
-  /** what cannot be read of it while it is healthy, by the name of the reading, with why: nothing is judged by that */
+  /** `notChecked`: the readings that fail even on the healthy cluster, each with the reason; no check uses them */
   unwatched?: Record<string, string>
   /**
-   * absent: no workload. Names begin with the prefix. `remove`: what it made is deleted at the end of each scenario;
-   * `keep`: it stays (a twin is thrown away)
+   * allows Haywire to write test data, whose names start with `prefix`. `remove` deletes the data after each
+   * scenario; `keep` leaves it
    */
   workload?: { prefix: string; perSecond: number; cleanUp: 'keep' | 'remove' }
 }
 
-/** The address by which people know a node: on the public network where it has that, else on the first of its own. */
+/** A node's main address: the one on the public network, or else its first. */
 export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
   return addresses.public ?? Object.values(addresses)[0] ?? ''
 }

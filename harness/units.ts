@@ -26,7 +26,7 @@ export function unitsFor(unit: Unit): string[] {
 
 /** `'1min 30s'` is 90000 ms. Undefined if the text is not an amount with a unit of that kind. */
 export function parseAmount(text: string, unit: Unit): number | undefined {
-  const compact = text.toLowerCase().replaceAll(/(?<!\d)\s+|\s+(?!\d)/g, '')
+  const compact = text.toLowerCase().replaceAll(/(?<![\d\s])\s+|\s+(?![\d\s])/g, '')
   if (!/^(?:\d+(?:\.\d+)?[a-z/]+)+$/.test(compact)) return undefined
   let total = 0
   for (const [, number, typed = ''] of compact.matchAll(/([\d.]+)([a-z/]+)/g)) {

@@ -1,5 +1,4 @@
-// Clusters in containers that are described by a folder: those that come with Haywire, by their names, and any other by its
-// path.
+// Loads a cluster folder, which describes a cluster in containers: an example cluster by name, any other by path.
 import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { clusterTwin } from '../../containers/described/twin.ts'
@@ -11,21 +10,21 @@ import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
 import { readTargetText } from './target-file.ts'
 
-/** Undefined where that is neither the name of one nor the path of such a folder. Throws ExitError 2 where it is wrong. */
+/** Undefined if there is no such cluster or folder. Throws ExitError 2 if the folder is invalid. */
 export function clusterIn(nameOrPath: string): Twin | undefined {
   const folder = exampleClusters.includes(nameOrPath) ? join(clustersFolder, nameOrPath) : resolve(nameOrPath)
   const file = join(folder, 'target.yaml')
   if (!existsSync(file)) return undefined
   if (!existsSync(join(folder, 'Dockerfile')))
-    throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile, which says what is installed on its nodes`)
+    throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile; add one that builds its nodes`)
   const target = readTargetText(readLimited(file), file, withLogins)
   if (target.system !== 'described')
-    throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described", as for any cluster`)
+    throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described" in a cluster folder`)
   requireNetworks(target, file)
   return clusterTwin(basename(folder), folder, target as DescribedTarget)
 }
 
-/** The lab logs in with keys of its own, and has its own switch for each node. */
+/** The lab provides the SSH keys and the power driver, so the file needs neither. */
 function withLogins(content: unknown): unknown {
   const { nodes, power: _, ...rest } = (content ?? {}) as { nodes?: unknown; power?: unknown }
   if (!Array.isArray(nodes)) return content

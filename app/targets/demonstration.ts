@@ -4,7 +4,7 @@ import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import type { TwinKind } from './twins.ts'
 
-/** The first in which none of them would be skipped; undefined where there is none, and the usual one is as good. */
+/** The first variant that can run all of the scenarios. Undefined if none can; the default is then as good. */
 export function demonstrationFor(
   twin: Pick<TwinKind, 'demonstrations' | 'described'>,
   scenarios: Pick<Scenario, 'needs'>[],
@@ -15,15 +15,15 @@ export function demonstrationFor(
   })
 }
 
-/** Scenarios that can have one twin, one after the other. */
+/** Scenarios that can run one after another on the same twin. */
 export interface Part {
   demonstration: string | undefined
   scenarios: CatalogueEntry[]
 }
 
 /**
- * By the first demonstration that has what each needs, the usual one first, which also has those that none fits.
- * Whatever takes its twin apart for good ends a part.
+ * Groups scenarios by the first variant that can run them. The default variant comes first, and also gets the
+ * scenarios that no variant can run. A scenario that destroys its twin ends a group.
  */
 export function partsFor(twin: Pick<TwinKind, 'demonstrations' | 'described'>, scenarios: CatalogueEntry[]): Part[] {
   const [usual] = twin.demonstrations

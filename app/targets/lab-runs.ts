@@ -1,4 +1,4 @@
-// The runs that a lab's removal concerns: a live one prevents it, and the journals of dead ones are closed with it.
+// Handles a lab's unfinished runs when it is removed: a live run prevents that, and a dead run's journal is closed.
 import { existsSync } from 'node:fs'
 import { hostKeyOf } from '../../containers/twin-lab.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
@@ -11,8 +11,8 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { labDir } from './twins.ts'
 
 /**
- * The unfinished runs on that lab; ask before it is removed. They are recognized by the lab's own SSH host key, because
- * a real cluster may have the same name, and a target file for the lab may have another.
+ * The unfinished runs on that lab. Call this before removing the lab. Runs are matched by the lab's SSH host key,
+ * because a real cluster may have the same name, and a target file may give the lab another name.
  */
 export function runsOnLab(lab: string): RegisteredRun[] {
   const key = hostKeyOf(labDir(lab))
@@ -29,7 +29,7 @@ export function requireEnded(runs: RegisteredRun[], lab: string): void {
     if (pid !== undefined)
       throw new ExitError(
         exitCodes.unfit,
-        `the lab ${lab} is in use by the run ${run.run} (process ${pid}). Wait for it, or end it with \`haywire stop\`.`,
+        `the lab ${lab} is in use by the run ${run.run} (process ${pid}). Wait for it, or stop it with \`haywire stop\`.`,
       )
   }
 }

@@ -1,4 +1,4 @@
-// A cluster belongs to one run at a time: two runs on one cluster would judge each other's faults.
+// Locks a cluster for one run at a time, because two runs would each see the other's faults as failures.
 import { mkdirSync, openSync, closeSync, readFileSync, rmSync, writeSync } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -16,21 +16,20 @@ interface Holder {
   startTime: string
   user: string
   since: string
-  /** number of its hold, where several machines share the cluster */
+  /** the fencing number of its reservation, if several machines share the cluster */
   epoch?: number
 }
 
 /**
- * What another run on a node sees, wherever it comes from: locked for as long as our SSH session lasts, so that a run
- * that is killed holds nothing.
+ * Runs from every machine see this lock. It lasts as long as the SSH session, so a killed run releases it.
  */
 const lockOnNode = '/run/haywire.lock'
 const heldByOther = 9
-/** Longest that taking it on one node may take, in ms. */
+/** Timeout for locking one node. */
 const takeLimitMs = 20_000
 /**
- * Ends, on the node, whoever holds that lock, and waits until it is free. They are stopped first: one of them would remove the
- * file when another one has ended.
+ * A script that kills the processes that hold the lock on a node, and waits until it is free. It stops them all first,
+ * because one of them would delete the lock file as soon as another exits.
  */
 export const endHolders = (lock: string): string => `for signal in STOP KILL; do
   for file in /proc/[0-9]*/fd/*; do
@@ -40,8 +39,8 @@ done
 flock --wait 10 ${lock} true`
 
 /**
- * Holds the cluster until disposed: by its name on this machine, and on each node that has a root shell. Throws
- * ExitError 3 when another living run holds it.
+ * Locks the cluster until disposed: by name on this machine, and on each node that has a root shell. Throws
+ * ExitError 3 if another live run has the lock.
  */
 export async function holdCluster(
   { target, run, runDir, epoch }: Pick<RunContext, 'target' | 'run' | 'runDir' | 'epoch'>,
@@ -80,7 +79,7 @@ export async function holdCluster(
   return { [Symbol.asyncDispose]: async () => release() }
 }
 
-/** What holds it on the node ends with its standard input: when the session is closed, or breaks. */
+/** The process that holds the lock exits when its standard input closes, that is, when the session ends or breaks. */
 async function holdNode(
   shell: Shell,
   node: string,
@@ -102,10 +101,7 @@ async function holdNode(
   ])
   if (code === undefined) return
   if (code !== heldByOther)
-    throw new ExitError(
-      exitCodes.unfit,
-      `${node} cannot be held for this run: flock on ${lockOnNode} ended with ${code}`,
-    )
+    throw new ExitError(exitCodes.unfit, `${node} cannot be locked for this run: flock on ${lockOnNode} exited ${code}`)
   const { stdout } = await shell.run(`cat ${lockOnNode}`)
   const other = /, epoch (\d+)\s*$/.exec(stdout)?.[1]
   if (isPast(other === undefined ? undefined : Number(other), epoch)) {
@@ -114,18 +110,18 @@ async function holdNode(
   }
   throw new ExitError(
     exitCodes.unfit,
-    `the node ${node} is held by another run: ${stdout.trim()}. Wait for it, or stop it.`,
+    `the node ${node} is locked by another run: ${stdout.trim()}. Wait for it, or stop it.`,
   )
 }
 
-/** Of a run whose hold went on to us: its machine stood still, or cannot be reached, and so its sessions last. */
+/** Whether the other run's reservation has passed to us. If its machine is frozen or cut off, its sessions linger. */
 function isPast(other: number | undefined, own: number | undefined): boolean {
   return other !== undefined && own !== undefined && other < own
 }
 
 /**
- * Throws ExitError 3 when a living run on this machine holds the cluster: to be asked first, for its faults look like a
- * broken network.
+ * Throws ExitError 3 if a live run on this machine has locked the cluster. Call this before connecting, because that
+ * run's faults look like a broken network.
  */
 export function requireFree(cluster: string, epoch?: number): void {
   const other = holderOf(pathOf(cluster))
@@ -133,8 +129,8 @@ export function requireFree(cluster: string, epoch?: number): void {
 }
 
 /**
- * What a run that was killed left of its hold. A real cluster's is taken over by the next run on it; a twin's name
- * never comes again, so its hold goes with it.
+ * Deletes the lock file of a killed run. On a real cluster the next run takes the lock over, but a twin's name is
+ * never reused, so its lock file is deleted with the twin.
  */
 export function dropDeadHold(cluster: string): void {
   const path = pathOf(cluster)
@@ -149,7 +145,7 @@ function pathOf(cluster: string): string {
 function heldBy({ run, user, since, pid }: Holder, cluster: string): ExitError {
   return new ExitError(
     exitCodes.unfit,
-    `the cluster ${cluster} is held by another run: ${run}, of ${user} since ${since} (pid ${pid}). Wait for it, or stop it.`,
+    `the cluster ${cluster} is locked by another run: ${run}, of ${user} since ${since} (pid ${pid}). Wait for it, or stop it.`,
   )
 }
 

@@ -1,5 +1,4 @@
-// What of a target works, seen without changing anything: logins, root, power, pages, the client, commands, and the
-// cluster's health.
+// Tests each part of a target without injecting a fault: logins, root, power, web UI, client, commands and health.
 import { textOf } from '../../harness/error-text.ts'
 import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser.ts'
@@ -13,15 +12,15 @@ import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, lookAsRoot } from './root-look.ts'
 
-/** One thing that the target file promises. */
+/** The result of testing one thing that the target file configures. */
 export interface Finding {
-  /** one of these, or the key of a command in the file: `upgrade.version` */
+  /** one of these, or the path of a key in the target, such as `upgrade.version` */
   what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | `${string}.${string}`
   node?: string
   works: boolean
   /** what was seen, or why it does not work */
   told: string
-  /** what a root shell found of what Haywire can make use of */
+  /** the tools on the node that Haywire can use */
   programs?: string[]
   /** faults that a root shell found to be unsafe on the node */
   hazards?: Hazard[]
@@ -29,10 +28,10 @@ export interface Finding {
 
 type Seen = string | (Pick<Required<Finding>, 'programs'> & Pick<Finding, 'hazards'>)
 
-/** Longest that one of them may take, in ms; all are looked at at the same time, and the cluster's health then. */
+/** Timeout for each test. They run in parallel; the health check comes last. */
 const limitMs = 25_000
 
-/** `found` is called for each as soon as it is known. */
+/** Calls `found` with each result as soon as it is known. */
 export async function lookAt(
   target: Target,
   { found, signal }: { found(finding: Finding): void; signal: AbortSignal },
@@ -73,7 +72,7 @@ export async function lookAt(
       ...(page ? [look({ what: 'pages' }, signal => page(target, browser, signal))] : []),
       ...(target.client ? [look({ what: 'client' }, signal => lookAtClient(access, signal))] : []),
     ])
-    // It would only say again what one of them has said.
+    // The remaining tests would only repeat that failure.
     if (!findings.every(({ works }) => works)) return findings
     const { upgrade, nodes } = target
     const ofCommands = await Promise.all([
@@ -91,14 +90,14 @@ export async function lookAt(
   }
 }
 
-/** A browser that does not start listens to nobody. */
+/** A browser that hangs while it starts ignores the abort signal. */
 function abortOf(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true })
   })
 }
 
-/** For people, with what to look at. */
+/** The error's message, with advice if there is any. */
 export function whyNot(error: unknown): string {
   if (error instanceof AccessError) return `${error.message}. ${advice[error.kind]}`
   return textOf(error)
@@ -120,7 +119,7 @@ async function lookAtRoot(target: Target, access: Access, node: string, signal: 
   return { programs: found, ...(hazards.length > 0 ? { hazards } : {}) }
 }
 
-/** Root works, and has not all that the target file counts on. */
+/** The root shell works, but the node lacks a tool that the target file relies on. */
 class Lacking extends Error {
   readonly programs: string[]
 
@@ -134,13 +133,13 @@ const rawSocket = `import socket, sys
 if sys.version_info < (3, 6): sys.exit("it is older than 3.6")
 socket.socket(socket.AF_PACKET, socket.SOCK_RAW)`
 
-/** Its watchers need Python 3.6 and raw sockets; packets are kept where there is tcpdump. */
+/** The client's probes need Python 3.6 and raw sockets. Packets are captured if it has tcpdump. */
 async function lookAtClient(access: Access, signal: AbortSignal): Promise<Seen> {
   const shell = access.client()
-  if (!shell) throw new Error('the target has none')
+  if (!shell) throw new Error('the target has no client')
   const found = await lookAsRoot(shell, signal)
   const { code, stderr } = await shell.run(`python3 -c '${rawSocket}'`, { signal })
-  if (code !== 0) throw new Error(`it gives no raw sockets to Python 3: ${stderr.trim().split('\n').at(-1)}`)
+  if (code !== 0) throw new Error(`Python 3 cannot open a raw socket: ${stderr.trim().split('\n').at(-1)}`)
   return { programs: found }
 }
 

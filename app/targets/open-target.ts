@@ -1,4 +1,4 @@
-// Where a cluster comes from: a twin that is started here, or a real one that is there already.
+// Opens a target: starts a twin on this machine, or connects to a real cluster.
 import { joinEngine } from '../../harness/engine/share.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Target } from '../../harness/target.ts'
@@ -16,9 +16,9 @@ export interface UpOptions {
   defects: Defect[]
   say(text: string): void
   signal: AbortSignal
-  /** the twin may stay when this process has ended */
+  /** keep the twin after this process exits */
   keep?: boolean
-  /** capabilities: a twin has those of its extras that are among them */
+  /** the capabilities that the run needs; a twin starts only the extras among them */
   wanted?: readonly string[]
 }
 
@@ -28,23 +28,23 @@ export interface UpTarget {
 }
 
 export interface OpenTarget {
-  /** as it was asked for */
+  /** as given on the command line */
   name: string
   system: string
   /** the target file's content; absent for a twin */
   real?: Target
-  /** the target as far as it is known before it is up: a twin's addresses are chosen when it starts */
+  /** what is known before the target is up; a twin gets its addresses when it starts */
   described: Target
-  /** Throws ExitError 3 when the cluster cannot be reached, or the twin cannot be made. */
+  /** Throws ExitError 3 if the cluster is unreachable or the twin cannot be started. */
   up(options: UpOptions): Promise<UpTarget>
 }
 
-/** A twin of that system, in the demonstration that the scenarios need. */
+/** The twin of that system, in the variant that the scenarios need. */
 export function openTwin(system: string, scenarios: Pick<Scenario, 'needs'>[]): OpenTarget {
   return openTarget(`${system}-twin`, demonstrationFor(twinOf(system), scenarios))
 }
 
-/** The name of a twin, in that one of its demonstrations, or the path of a cluster's folder or of a target file. */
+/** `name` is the name of a twin, or the path of a cluster folder or target file. */
 export function openTarget(name: string, demonstration?: string): OpenTarget {
   const twin = findTwin(name)
   if (twin)
@@ -56,7 +56,7 @@ export function openTarget(name: string, demonstration?: string): OpenTarget {
     }
   const real = withWholePower(readTargetFile(name))
   if (demonstration !== undefined)
-    throw new ExitError(exitCodes.usage, '--variant is for twins; a real cluster is what it is')
+    throw new ExitError(exitCodes.usage, '--variant applies only to twins, not to a target file')
   return {
     name,
     system: real.system,

@@ -1,5 +1,4 @@
-// A real cluster is looked at before anything is done to it: every node by SSH, with the host key that the target file
-// names, and what switches it.
+// Verifies before a run that every node of a real cluster is reachable by SSH, and that its power driver works.
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
@@ -7,25 +6,25 @@ import type { Hazard, Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { lookAsRoot, onEach, withPrograms } from './root-look.ts'
 
-/** Longest that one login may take, in ms. */
+/** Timeout for one login. */
 const loginLimitMs = 20_000
 
-/** What to look at, by the kind of an AccessError. */
+/** What the user should check, for each kind of AccessError. */
 export const advice: Record<AccessError['kind'], string> = {
-  unreachable: 'Is the address right, is the node on, and may this machine reach it?',
-  'refused-login': 'Are user and password (or key) in the target file right?',
+  unreachable: 'Check the address, that the node is on, and that no firewall blocks this machine.',
+  'refused-login': 'Check the user and the password or key in the target file.',
   'changed-host-key':
-    'If the node was installed anew, put its new key into the target file; if not, somebody is in between.',
-  timeout: 'It accepts connections but does not answer: look at its console.',
-  broken: 'The connection broke; look at the node and at the network.',
-  'host-changed': 'A network interface of this host came or went; try again.',
-  missing: 'Is everything there that the target file refers to?',
-  question: 'Log in there by hand, answer it, and try again.',
+    'If the node was reinstalled, put its new key in the target file. If not, the connection may be intercepted.',
+  timeout: 'It accepts connections but does not answer: check its console.',
+  broken: 'The connection broke; check the node and the network.',
+  'host-changed': 'A network interface of this host was added or removed; try again.',
+  missing: 'Check that everything the target file refers to exists.',
+  question: 'Log in manually, answer the prompt, and try again.',
 }
 
 /**
- * Throws ExitError 3 that says which node cannot be reached, or switched where the `power` is needed, and why. Gives the
- * target with what only its nodes could tell.
+ * Returns the target with what was detected on its nodes. Throws ExitError 3 if a node is unreachable, or if `power`
+ * is needed and cannot be controlled.
  */
 export async function requireReachable(
   target: Target,
@@ -49,10 +48,10 @@ export async function requireReachable(
   }
 }
 
-/** For people, where root does not get in. */
-export const withoutRoot = '\nWithout `root` in the target file, what needs it is skipped'
+/** Appended to the error if the root login fails. */
+export const withoutRoot = '\nWithout `root` in the target file, Haywire skips the scenarios that need it'
 
-/** A wrong password of a BMC is better known before the first fault than at it. */
+/** Finds a wrong BMC password before the first fault needs it. */
 async function requirePower(access: Access, node: string, signal: AbortSignal): Promise<void> {
   let wrong = 'cannot be read'
   try {
@@ -64,7 +63,7 @@ async function requirePower(access: Access, node: string, signal: AbortSignal): 
     if (!(cause instanceof AccessError)) throw cause
     throw new ExitError(
       exitCodes.unfit,
-      `the power of ${node} ${wrong} (${cause.kind}): ${cause.message.trimEnd()}\nWithout \`power\` in the target file, what needs it is skipped`,
+      `the power of ${node} ${wrong} (${cause.kind}): ${cause.message.trimEnd()}\nWithout \`power\` in the target file, Haywire skips the scenarios that need it`,
       { cause },
     )
   }

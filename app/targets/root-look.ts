@@ -1,17 +1,17 @@
-// What a root shell finds on a machine of what Haywire can make use of. Nothing is changed.
+// Detects which tools Haywire can use on a machine, through a root shell and without changing anything.
 import { AccessError, type Shell } from '../../harness/access.ts'
 import { ownsMemory } from '../../harness/faults/less-memory.ts'
 import { hasQuotas } from '../../harness/faults/less-processor.ts'
 import { hasPython } from '../../harness/python.ts'
 import type { Target } from '../../harness/target.ts'
 
-/** Longest that it may take, in ms. */
+/** Timeout for the detection. */
 const limitMs = 15_000
 
-/** The Linux whose network cards nft can cut in both directions. */
+/** The first Linux version on which nft can block an interface in both directions. */
 const nftFrom = '5.16'
 
-/** Among the programs, though they are none: few machines lack them. */
+/** Features that are listed with the programs but not printed, because few machines lack them. */
 const usual = { ownMemory: 'own-memory', quotas: 'quotas' }
 
 const survey = `id -u
@@ -22,21 +22,21 @@ ${ownsMemory} && echo ${usual.ownMemory}
 ${hasQuotas} && echo ${usual.quotas}
 for program in iptables tcpdump; do command -v "$program" >/dev/null && echo "$program"; done; :`
 
-/** Programs that can be made use of. Rejects where it is no shell, or not root's. */
+/** The usable programs. Rejects if the login does not give a root shell. */
 export async function lookAsRoot(shell: Shell, signal: AbortSignal): Promise<string[]> {
   const { stdout } = await shell.run(survey, { signal, timeoutMs: limitMs })
   const [user = '', ...programs] = stdout.trim().split('\n')
   if (user === '0') return programs
   throw new AccessError(
     'refused-login',
-    /^\d+$/.test(user) ? `it is the shell of user ${user}, not of root` : 'it is no shell',
+    /^\d+$/.test(user) ? `the shell runs as user ${user}, not as root` : 'the login does not give a shell',
   )
 }
 
-/** What the target file counts on and the node has not; undefined where it has all. */
+/** Names the tools that the target file relies on and the node lacks. Undefined if it has them all. */
 export function lackingOnNode({ capabilities }: Pick<Target, 'capabilities'>, programs: string[]): string | undefined {
   const needed = [
-    { capability: 'recorder', program: 'python', called: 'Python from 2.7 on' },
+    { capability: 'recorder', program: 'python', called: 'Python 2.7 or newer' },
     { capability: 'nft', program: 'nft', called: `nft on Linux ${nftFrom} or newer` },
     { capability: 'iptables', program: 'iptables', called: 'iptables' },
   ] as const
@@ -46,13 +46,13 @@ export function lackingOnNode({ capabilities }: Pick<Target, 'capabilities'>, pr
   return lacking.length === 0 ? undefined : `root works, but there is no ${lacking.join(' and no ')}`
 }
 
-/** Those that every node has; undefined where nobody looked at any. */
+/** The programs that every node has. Undefined if no node was inspected. */
 export function onEach(found: string[][]): string[] | undefined {
   const [first, ...others] = found
   return first?.filter(program => others.every(programs => programs.includes(program)))
 }
 
-/** The target as its nodes can bear it: what they have not is not counted on. */
+/** The target without the capabilities that its nodes lack. */
 export function withPrograms(target: Target, programs: string[] | undefined): Target {
   if (!programs) return target
   const { nft, iptables } = target.capabilities

@@ -1,4 +1,4 @@
-// The twins that can be started here, by the names that `--target` takes.
+// Starts and removes twins (simulated clusters in containers), by the names that `--target` takes.
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { allTwins } from '../../containers/index.ts'
@@ -25,13 +25,13 @@ interface TwinUpOptions {
   defects: Defect[]
   say(text: string): void
   signal: AbortSignal
-  /** of the lab; a new one by default, so that twins stand beside each other */
+  /** the lab's name; by default a new one, so that several twins can run at once */
   name?: string
-  /** it may stay when this process has ended */
+  /** keep the twin after this process exits */
   keep?: boolean
-  /** one of the twin's; the first by default */
+  /** the variant; by default the first */
   demonstration?: string | undefined
-  /** capabilities: of its extras it has those that are among them (default: none); and what is to switch its nodes */
+  /** the capabilities that select its extras (default: none) and its power driver */
   wanted?: readonly string[]
 }
 
@@ -41,29 +41,29 @@ interface UpTwin {
 }
 
 export interface TwinKind extends Pick<Twin, 'name' | 'system' | 'extras' | 'uses' | 'describe'> {
-  /** their names, the usual one first */
+  /** the names of its variants, the default first */
   demonstrations: readonly string[]
-  /** by what its nodes can be switched, the usual one first */
+  /** its power drivers, the default first */
   powers: readonly string[]
   /**
-   * What is known of the target before it is up: addresses are chosen when it starts. Throws ExitError 2 where the twin
-   * has no such demonstration.
+   * What is known before the twin is up; it gets its addresses when it starts. Throws ExitError 2 if the twin has no
+   * such variant.
    */
   described(demonstration?: string): Target
   up(options: TwinUpOptions): Promise<UpTwin>
-  /** Builds what it is started from, as far as that is not there. */
+  /** Builds its image, unless that exists. */
   prepare(engine: Engine, say: (text: string) => void): Promise<unknown>
 }
 
-/** Those of products. */
+/** The twins of the three products. */
 export const twins: Readonly<Record<string, TwinKind>> = Object.fromEntries(
   allTwins.map(twin => [twin.name, kindOf(twin)]),
 )
 
-/** What can be started here by its name; a folder can by its path. */
+/** Everything that can be started by name. Other cluster folders are started by path. */
 export const startable: readonly string[] = [...Object.keys(twins), ...exampleClusters]
 
-/** Undefined where there is none of that name, and no cluster's folder at that path. Throws ExitError 2 where that is wrong. */
+/** Undefined if there is no such twin or cluster folder. Throws ExitError 2 if the folder is invalid. */
 export function findTwin(nameOrPath: string): TwinKind | undefined {
   const twin = twins[nameOrPath]
   if (twin) return twin
@@ -71,24 +71,24 @@ export function findTwin(nameOrPath: string): TwinKind | undefined {
   return cluster && kindOf(cluster)
 }
 
-/** Throws ExitError 2 where there is none. */
+/** Throws ExitError 2 if there is none. */
 export function knownTwin(nameOrPath: string): TwinKind {
   const twin = findTwin(nameOrPath)
   if (!twin)
     throw new ExitError(
       exitCodes.usage,
-      `there is no twin called ${JSON.stringify(nameOrPath)}, and no folder of a cluster with a target.yaml; there are: ${startable.join(', ')}`,
+      `there is no twin called ${JSON.stringify(nameOrPath)}, and no cluster folder with a target.yaml; available: ${startable.join(', ')}`,
     )
   return twin
 }
 
-/** The twin of a system; throws ExitError 2 where there is none. */
+/** The twin of a system; throws ExitError 2 if there is none. */
 export function twinOf(system: string): TwinKind {
   const found = Object.values(twins).find(twin => twin.system === system)
   if (!found)
     throw new ExitError(
       exitCodes.usage,
-      `there is no twin of ${JSON.stringify(system)}; there are some of: ${Object.values(twins)
+      `there is no twin of ${JSON.stringify(system)}; systems with a twin: ${Object.values(twins)
         .map(twin => twin.system)
         .join(', ')}`,
     )
@@ -96,8 +96,8 @@ export function twinOf(system: string): TwinKind {
 }
 
 /**
- * Whose twin is meant where none is named: that of the only system which is asked for, else the first. Throws ExitError
- * 2 where several are.
+ * The system whose twin is used if no target is named: the one that was asked for, or by default the first. Throws
+ * ExitError 2 if several were asked for.
  */
 export function systemMeant(asked: string[], option: string): string {
   const [first = allTwins[0]?.system ?? '', ...more] = new Set(asked)
@@ -108,11 +108,13 @@ export function systemMeant(asked: string[], option: string): string {
   )
 }
 
+const leftoverAdvice = 'Run `haywire heal` to remove its leftovers; the next run also does that.'
+
 export function labDir(name: string): string {
   return join(stateDir(), 'labs', name)
 }
 
-/** Not of the time: two that start beside each other may do so in the same millisecond. */
+/** Random, not a timestamp: two twins may start in the same millisecond. */
 function newName(twin: Twin): string {
   return `${shortName(twin)}-${randomBytes(4).toString('hex')}`
 }
@@ -137,7 +139,7 @@ function demonstrationOf(twin: Twin, name = firstDemonstration(twin)): string {
   if (name in twin.demonstrations) return name
   throw new ExitError(
     exitCodes.usage,
-    `there is no demonstration ${JSON.stringify(name)}; there are: ${Object.keys(twin.demonstrations).join(', ')}`,
+    `there is no variant ${JSON.stringify(name)}; there are: ${Object.keys(twin.demonstrations).join(', ')}`,
   )
 }
 
@@ -148,7 +150,7 @@ async function up(
   const engine = await openEngine(say)
   joinEngine()
   for (const lab of await abandonedLabs())
-    say(`removed what an earlier run left: ${(await removeLab(lab, { say })).join(', ')}`)
+    say(`removed the leftovers of an earlier run: ${(await removeLab(lab, { say })).join(', ')}`)
   const image = await ensureTwinImage(engine, twin, say)
   const options = {
     name,
@@ -165,29 +167,29 @@ async function up(
   try {
     const { target, kept } = await upTwin(engine, twin, options)
     const took = ((performance.now() - started) / 1000).toFixed(1)
-    say(`the twin ${name} is up after ${took} s${kept ? '' : ', formed from nothing'}`)
+    say(`the twin ${name} is up after ${took} s${kept ? '' : ', built from scratch'}`)
     return { target, down: () => down(engine, options) }
   } catch (error) {
     if (error instanceof DidNotForm) throw new ExitError(exitCodes.unfit, error.message, { cause: error })
     if (await isGone(engine, error)) {
       throw new ExitError(
         exitCodes.unfit,
-        `the container engine at ${engine.socket} ended while the twin ${name} was started. What is left of the twin is removed by haywire heal, or by the next run`,
+        `the container engine at ${engine.socket} stopped while the twin ${name} was starting. ${leftoverAdvice}`,
         { cause: error },
       )
     }
-    // What the engine itself refuses: no disk, no memory, a capability that this machine lacks.
+    // The engine itself refused: no disk space, no memory, or a capability that this machine lacks.
     if (typeof (error as { statusCode?: unknown }).statusCode === 'number')
       throw new ExitError(
         exitCodes.unfit,
-        `the container engine at ${engine.socket} could not make the twin ${name}: ${(error as Error).message}`,
+        `the container engine at ${engine.socket} could not create the twin ${name}: ${(error as Error).message}`,
         { cause: error },
       )
     throw error
   }
 }
 
-/** Throws ExitError 5 where the engine ended before. */
+/** Throws ExitError 5 if the engine has stopped. */
 async function down(engine: Engine, options: Parameters<typeof downTwin>[1]): Promise<void> {
   try {
     await downTwin(engine, options)
@@ -196,13 +198,13 @@ async function down(engine: Engine, options: Parameters<typeof downTwin>[1]): Pr
     if (!(await isGone(engine, error))) throw error
     throw new ExitError(
       exitCodes.unhealed,
-      `the container engine at ${engine.socket} ended before the twin ${options.name} was removed. What is left of it is removed by haywire heal, or by the next run`,
+      `the container engine at ${engine.socket} stopped before the twin ${options.name} was removed. ${leftoverAdvice}`,
       { cause: error },
     )
   }
 }
 
-/** Whether it was the engine's end that this error told of, rather than something that it refused. */
+/** Whether the error means that the engine has stopped, rather than that it refused a request. */
 async function isGone(engine: Engine, error: unknown): Promise<boolean> {
   return (
     ['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ENOENT'].includes(String((error as NodeJS.ErrnoException).code)) &&
@@ -213,12 +215,12 @@ async function isGone(engine: Engine, error: unknown): Promise<boolean> {
   )
 }
 
-/** What this process could not heal on a twin is gone with the twin. */
+/** Faults that this process could not heal are gone with the twin. */
 function forgetRuns(lab: string): void {
   for (const run of registeredRuns()) if (run.target === lab && run.harness.pid === process.pid) unregisterRun(run)
 }
 
-/** The mains switch of a lab's node, and of what hangs on it too: its BMC. Throws ExitError 2 where there is none. */
+/** Switches the mains power of a lab's node, including its BMC. Throws ExitError 2 if there is no such node. */
 export async function powerOf(lab: string, node: string): Promise<Pick<Power, 'status' | 'on' | 'off'>> {
   const engine = await findEngine()
   const machines = (await engine?.containers({ [labels.lab]: lab })) ?? []
@@ -226,14 +228,14 @@ export async function powerOf(lab: string, node: string): Promise<Pick<Power, 's
     throw new ExitError(
       exitCodes.usage,
       machines.length === 0
-        ? `no lab is called ${lab}; \`haywire lab status\` shows those there are`
+        ? `no lab is called ${lab}; \`haywire lab status\` lists the labs`
         : `the lab ${lab} has no node ${node}; there are: ${machines.map(({ name }) => name.slice(lab.length + 1)).join(', ')}`,
     )
   const fed = machines.filter(({ labels: { [labels.mains]: mains } }) => mains === node).map(({ name }) => name)
   return together([`${lab}-${node}`, ...fed].map(name => enginePower(dockerContainers(engine.socket), name)))
 }
 
-/** As the first of them says. */
+/** Switches all machines together. The status is that of the first. */
 function together(machines: Power[]): Pick<Power, 'status' | 'on' | 'off'> {
   const all = (to: 'on' | 'off') => async (signal: AbortSignal) => {
     await Promise.all(machines.map(machine => machine[to](signal)))
@@ -241,7 +243,7 @@ function together(machines: Power[]): Pick<Power, 'status' | 'on' | 'off'> {
   return { status: async signal => (await machines[0]?.status(signal)) ?? 'off', on: all('on'), off: all('off') }
 }
 
-/** Removes a lab whole: containers, networks, keys. Returns what was removed. */
+/** Removes a lab's containers, networks and keys. Returns what was removed. */
 export async function removeLab(
   name: string,
   { say, asked = false }: { say(text: string): void; asked?: boolean },
@@ -252,11 +254,10 @@ export async function removeLab(
 }
 
 /**
- * Names of labs whose owner has ended without removing them. One that still has something to be healed is not among
- * them.
+ * The labs whose process exited without removing them, except those that still have faults to heal.
  */
 export async function abandonedLabs(): Promise<string[]> {
-  // Where no engine can carry twins, there are none.
+  // Without a usable container engine there are no twins.
   const engine = await findEngine().catch((error: unknown) => {
     if (error instanceof EngineUnfit) return undefined
     throw error
@@ -271,7 +272,7 @@ export async function abandonedLabs(): Promise<string[]> {
   return [...new Set(abandoned.flatMap(part => part.labels[labels.lab] ?? []))].filter(lab => !unhealed.includes(lab))
 }
 
-/** The labs there are, and whether their containers run. */
+/** The existing labs, and whether their containers are running. */
 export async function labsUp(): Promise<{ name: string; containers: { name: string; running: boolean }[] }[]> {
   const containers = (await (await findEngine())?.containers({})) ?? []
   const byLab = Map.groupBy(

@@ -25,10 +25,10 @@ export interface Setup<T extends Target = Target> {
   looks?(target: T): CommandLook<T>[]
 }
 
-interface CommandLook<T extends Target> {
+export interface CommandLook<T extends Target> {
   /** its place in a target file: `onNodes.services` */
   key: `${string}.${string}`
-  /** Changes nothing. Rejects where it does not work. */
+  /** Writes no data. Rejects if it does not work. */
   see(access: Access<T>, signal: AbortSignal): Promise<string>
 }
 

@@ -1,4 +1,5 @@
-// What target files of every system have in common, as schemas; each system adds its own part.
+// The schema of the keys that all target files share. It uses the stored field names: the file reader translates the
+// current names and units to them, so messages must name the current keys.
 import { z } from 'zod'
 import { networkSchema } from '../access/ports.ts'
 import { machineOf, powerSchema } from '../access/power/index.ts'
@@ -16,12 +17,13 @@ export const name = z.string().regex(/^[a-zA-Z0-9][a-zA-Z0-9._-]*$/, 'must be a 
 
 export const hostKey = z
   .string()
-  // A whole line of known_hosts has the host's name in front.
+  // A line copied from known_hosts starts with the host name.
   .overwrite(text => text.trim().replace(/^\S+\s+(?=(?:ssh|ecdsa|sk)-\S+\s)/, ''))
   .regex(/^(ssh-|ecdsa-|sk-)\S+\s+[A-Za-z0-9+/=]+/, 'must be a host key as in known_hosts: ssh-ed25519 AAAA…')
   .refine(text => /^(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d+)\s/.test(text), {
     error: ({ input }) =>
-      `a host key of the type ${String(input).split(/\s/)[0]} cannot be checked: give another of the node's; ssh-keyscan HOST shows them`,
+      `host keys of type ${String(input).split(/\s/)[0]} are not supported: ` +
+      "use another of the node's keys, which `ssh-keyscan HOST` lists",
   })
 
 export const ssh = z
@@ -49,8 +51,8 @@ export const serviceClock = z.strictObject({
 })
 
 /**
- * The nodes of a cluster: how many it may have, the prompt of their console where the file does not say it, and the
- * network on which each has to have an address.
+ * The schema of `nodes`, given how many the cluster may have, the default console prompt, and the network on which
+ * each node needs an address.
  */
 export function nodes({
   count,
@@ -65,7 +67,7 @@ export function nodes({
     name,
     addresses: z
       .record(z.string().toLowerCase(), address)
-      .refine(addresses => network in addresses, `needs at least the address on the network "${network}"`),
+      .refine(addresses => network in addresses, `needs an address on the network "${network}"`),
     ssh,
     console: z
       .strictObject({ entry: z.string().min(1).optional(), prompt: z.string().min(1).default(prompt) })
@@ -97,7 +99,7 @@ export function nodes({
 
 type Node = Pick<TargetNode, 'name' | 'addresses' | 'ssh' | 'console' | 'root'>
 
-/** Those that have the same key, each with the first that has it: mostly a line that was copied and not changed. */
+/** Each duplicate, with the first item that has the same key. The usual cause is a line copied and not edited. */
 function alike<T>(all: readonly T[], keyOf: (one: T) => string | undefined): [T, T, string][] {
   const firsts = new Map<string, T>()
   return all.flatMap((one): [T, T, string][] => {
@@ -126,8 +128,8 @@ function loginsOf({ name, ssh, root, console: { entry } }: Node, index: number) 
 }
 
 /**
- * To which machine a login leads. At a node's own address that is the node; elsewhere it may be a jump host, which
- * tells by the user, the key or the command which node is meant.
+ * Identifies the machine that a login reaches. A node's own address identifies that node. Any other address may be a
+ * jump host, which picks the node by user, key or command.
  */
 function doorOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], known: ReadonlySet<string>): string {
   const { host, port, hostKey: _, ...who } = ssh
@@ -135,7 +137,7 @@ function doorOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], known:
 }
 
 const ownCommand = z.union([z.string().min(1), z.strictObject({ here: z.string().min(1), folder })], {
-  error: 'must be a command for the node, or `{ local: … }` with one for this host',
+  error: 'must be a command for the node, or `{ local: … }` for a command that runs on this host',
 })
 
 const upgrade = z
@@ -178,17 +180,17 @@ const common = {
       sql: z.boolean().default(false),
     })
     .prefault({}),
-  // Which bounds there are, the scenarios know.
+  // The scenarios define which limits exist.
   bounds: z
     .record(z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'), z.number().nonnegative().max(longestMs, tooLong))
     .default({}),
-  // Which there are, the system knows.
+  // The system defines which labels and readings exist.
   words: z.record(z.string(), z.string().min(1)).optional(),
   unwatched: z.record(z.string(), z.string()).optional(),
   workload: z
     .strictObject({
       prefix: name,
-      // Clients wait by timers, which end at once what is longer than 24 days.
+      // Clients wait with timers, which fire at once if they are set to more than 24 days.
       perSecond: z.number().min(0.00002, 'must be at least 0.00002, which is two a day').max(100),
       cleanUp: z.enum(['remove', 'keep']),
     })
@@ -196,8 +198,8 @@ const common = {
 }
 
 /**
- * A whole target file; unknown keys are errors. `roams` is the path of the address that is on whichever node holds the
- * service, empty where there is none; `own` is what the system adds.
+ * The schema of a whole target file; unknown keys are errors. `roams` is the path of the virtual IP address, or empty
+ * if there is none. `own` holds the keys that the system adds.
  */
 export function targetSchema<T extends Target>(roams: string[], own: z.core.$ZodLooseShape): z.ZodType<T> {
   return z.strictObject({ ...common, ...own }).superRefine((parsed, context) => {
@@ -209,7 +211,7 @@ export function targetSchema<T extends Target>(roams: string[], own: z.core.$Zod
       context.addIssue({
         code: 'custom',
         path: roams,
-        message: `${roaming as string} is the address of ${owner.name}; wanted is the one that moves from node to node`,
+        message: `${roaming as string} is the address of ${owner.name}; expected the virtual IP that moves between nodes`,
       })
     if (!power) return
     for (const [first, second, machine] of alike(nodes, ({ name }) => machineOf(power, name)))
@@ -220,7 +222,7 @@ export function targetSchema<T extends Target>(roams: string[], own: z.core.$Zod
           Object.keys(power).find(key => Object.hasOwn(Object(power[key]), second.name)) ?? '',
           second.name,
         ],
-        message: `${first.name} and ${second.name} have the same ${machine}: to switch one would switch the other`,
+        message: `${first.name} and ${second.name} have the same ${machine}, so powering off one would power off the other`,
       })
   }) as unknown as z.ZodType<T>
 }

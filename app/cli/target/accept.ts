@@ -1,5 +1,4 @@
-// What `haywire target check` found to be otherwise on this cluster, and how its file would say so: under which other name
-// something is read, or that it is not watched.
+// Turns the differences that `haywire target check` found into `labels` and `notChecked` entries of the target file.
 import { writeFileSync } from 'node:fs'
 import { isMap } from 'yaml'
 import { unwatchedBy, type ReadingFound } from '../../scenario/readings.ts'
@@ -11,8 +10,8 @@ import type { Target } from '../../../harness/target.ts'
 export type Accepted = Required<Pick<Target, 'words' | 'unwatched'>>
 
 /**
- * Other names are tried before they are proposed: `read` reads the target again, as it would be with them. What they do
- * not help is not watched.
+ * Tries each new label before proposing it: `read` repeats the readings with the new labels. Readings that still fail
+ * are proposed for `notChecked`.
  */
 export async function proposalsFor(
   target: Target,
@@ -24,7 +23,7 @@ export async function proposalsFor(
   const names = new Set(renamed.map(({ reading }) => reading))
   const anew = names.size > 0 ? await read({ ...target, words: { ...target.words, ...words } }, names) : []
   const unwatched = unwatchedBy([...findings.filter(({ reading }) => !names.has(reading)), ...anew])
-  // A name that does not help is no better than the old one.
+  // Drop the labels that did not help.
   const useless = renamed
     .filter(({ reading }) => unwatched[reading] !== undefined)
     .flatMap(({ instead = {} }) => Object.keys(instead))

@@ -1,4 +1,4 @@
-// What is known of a target file that is being made: from flags, from a person, or from what is usual.
+// Collects the content of a new target file from flags, prompts and defaults.
 import { targetAliases } from '../../aliases.ts'
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -8,11 +8,11 @@ import type { Asker } from './ask.ts'
 type Content = Record<string, unknown>
 
 export class Answers {
-  /** of the file, as far as it is known */
+  /** the file's content so far, with the current names of keys */
   readonly content: Content = {}
-  /** flags without which a script cannot go on */
+  /** the flags that a non-interactive run still needs */
   readonly missing: string[] = []
-  /** to be set before each run */
+  /** the environment variables to set before each run */
   readonly variables = new Set<string>()
   readonly asker: Asker | undefined
   readonly #given: Map<string, string>
@@ -52,7 +52,7 @@ export class Answers {
     return usual ?? ''
   }
 
-  /** Where it is to be found. What is typed is for this process alone. */
+  /** Returns a reference to the secret. A typed secret stays in this process's environment. */
   async secret(question: string, key: string, { anew = false } = {}): Promise<`env:${string}`> {
     const variable = `${String(this.content.name)}_${key}`.toUpperCase().replaceAll(/\W+/g, '_')
     this.variables.add(variable)
@@ -63,12 +63,12 @@ export class Answers {
     return `env:${variable}`
   }
 
-  /** Throws ExitError 2 that names the flags without which a script cannot go on. */
+  /** Throws ExitError 2 that names the the flags that a non-interactive run still needs. */
   requireAll(): void {
     if (this.missing.length > 0)
       throw new ExitError(
         exitCodes.usage,
-        `nobody is there to be asked, so this has to be said:\n${this.missing.map(flag => `  ${flag}`).join('\n')}`,
+        `prompts are off (--yes, or no terminal), so these are required:\n${this.missing.map(flag => `  ${flag}`).join('\n')}`,
       )
   }
 }

@@ -1,12 +1,12 @@
-// Questions to a person at a terminal: with their usual answers, and passwords unseen.
+// Prompts at a terminal, with default answers and hidden passwords.
 import { createInterface } from 'node:readline/promises'
 import { Writable, type Readable } from 'node:stream'
 import { ExitError, exitCodes } from '../../exit.ts'
 
 export interface Asker extends Disposable {
-  /** Enter takes the usual answer; without one something has to be typed. */
+  /** Enter accepts the default. Without a default, an answer is required. */
   ask(question: string, usual?: string): Promise<string>
-  /** Nothing of it is shown. */
+  /** The answer is not echoed. */
   secret(question: string): Promise<string>
   confirm(question: string): Promise<boolean>
 }
@@ -29,7 +29,7 @@ export function askAt(input: Readable, output: NodeJS.WritableStream): Asker {
     try {
       return (await terminal.question(question, { signal: over.signal })).trim()
     } catch (cause) {
-      throw new ExitError(exitCodes.interrupted, 'broken off; no file was written', { cause })
+      throw new ExitError(exitCodes.interrupted, 'cancelled; no file was written', { cause })
     }
   }
 

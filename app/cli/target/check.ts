@@ -1,5 +1,4 @@
-// `haywire target check`: what of a target file works, whether the healthy cluster shows what scenarios read, which of them
-// can run, and what each missing thing would add.
+// `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
 import { Command } from 'commander'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { count } from '../../../reports/say.ts'
@@ -20,13 +19,13 @@ import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './
 
 export function checkCommand(): Command {
   return new Command('check')
-    .description('what of it works, which scenarios can run, and what each missing thing would add; changes nothing')
+    .description('test a target file against its cluster and list the scenarios that can run; injects no faults')
     .argument('<file>', 'the target file')
-    .option('--accept', 'write into the file what is called otherwise there, and what cannot be watched')
-    .option('--json', 'machine-readable, on stdout')
+    .option('--accept', 'add the `labels` and `notChecked` entries that this cluster needs to the file')
+    .option('--json', 'print the result as JSON')
     .addHelpText(
       'after',
-      '\nExit codes: 0 all that the file promises works, 2 the file is wrong, 3 something does not work.',
+      '\nExit codes: 0 everything in the file works, 2 the file is invalid, 3 something does not work.',
     )
     .action(check)
 }
@@ -48,19 +47,19 @@ async function check(
   if (proposals.length > 0) {
     if (accept) writeAccepted(file, accepted)
     print(
-      `\n${accept ? `written into ${file}` : `runs do not watch what differs; \`--accept\` writes into ${file}`}:\n${proposals.map(line => `  ${line}`).join('\n')}`,
+      `\n${accept ? `added to ${file}` : `runs will not check what differs; \`--accept\` adds this to ${file}`}:\n${proposals.map(line => `  ${line}`).join('\n')}`,
     )
   }
-  // Only the file's own words help a run.
+  // A run uses only the labels that are in the file.
   const { words, unwatched } = accept ? accepted : { words: {}, unwatched: unwatchedBy(readings) }
   const scenarios = await chooseFor([], { system: target.system, real: target.name }, {})
   const broken = findings.filter(({ works }) => !works)
-  // Where root only lacks a program, a run does without it.
+  // If the root shell works and only a program is missing, a run can do without that program.
   const first = broken
     .filter(({ what, programs }) => what === 'console' || what === 'pages' || (what === 'root' && !programs))
     .map(called)
   const unreached = broken.flatMap(({ what, node }) => (what === 'console' ? [node] : []))
-  // What else such a node has may work once its console does.
+  // The node's other parts may work once its console does.
   const working = withoutBroken(
     withWholePower({
       ...target,
@@ -79,13 +78,13 @@ async function check(
   if (broken.length > 0)
     throw new ExitError(
       exitCodes.unfit,
-      `${broken.length === 1 ? 'one thing' : `${broken.length} things`} that ${file} counts on ${broken.length === 1 ? 'does' : 'do'} not work: ${broken.map(called).join(', ')}`,
+      `${count(broken.length, 'test')} of ${file} failed: ${broken.map(called).join(', ')}`,
     )
 }
 
 const nothingRead = { readings: [], accepted: { words: {}, unwatched: {} } }
 
-/** Of the healthy cluster, all that scenarios will read. */
+/** Takes every reading that scenarios use, on the healthy cluster. */
 async function readInPeace(
   target: Target,
   print: (line: string) => void,
@@ -128,19 +127,19 @@ export function describeFinding(finding: Finding): string {
   return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${[finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')}`
 }
 
-/** That root found on each node; undefined where it did not look. */
+/** The programs that every node has. Undefined if no root shell works. */
 function programsOn(findings: Finding[]): string[] | undefined {
   return onEach(findings.flatMap(({ what, programs }) => (what === 'root' && programs ? [programs] : [])))
 }
 
-/** No run begins without every console, and none finds the cluster healthy without its pages. */
+/** No run can start without every console, and the health check needs the web UI. */
 function reachNow({ runs, skipped, promises }: Reach, broken: string[]): Reach {
   if (broken.length === 0) return { runs, skipped, promises }
-  const why = `this has to work first: ${broken.join(', ')}`
+  const why = `fix this first: ${broken.join(', ')}`
   return { runs: [], skipped: [...runs.map(id => ({ id, why })), ...skipped], promises: [] }
 }
 
-/** As a run could use it now. */
+/** The target without the parts that do not work. */
 function withoutBroken(target: Target, findings: Finding[]): Target {
   const broken = (what: Finding['what']): boolean => findings.some(finding => !finding.works && finding.what === what)
   const { power, client, upgrade, ...rest } = target
@@ -156,12 +155,12 @@ function withoutBroken(target: Target, findings: Finding[]): Target {
   )
 }
 
-/** `broken`: without which nothing runs. */
+/** `broken`: the parts without which no scenario can run. */
 function describeReach({ runs, skipped }: Reach, wouldAdd: Addition[], broken: string[]): string {
   const [first, ...more] = wouldAdd.map(({ things, scenarios, promises }) => {
     const added = [
       ...(scenarios.length > 0 ? [count(scenarios.length, 'scenario')] : []),
-      ...(promises.length > 0 ? [`the promise${promises.length === 1 ? '' : 's'} ${promises.join(', ')}`] : []),
+      ...(promises.length > 0 ? [`the check${promises.length === 1 ? '' : 's'} ${promises.join(', ')}`] : []),
     ]
     return `${things.join(' and ')} would add ${added.join(' and ')}`
   })
@@ -170,7 +169,7 @@ function describeReach({ runs, skipped }: Reach, wouldAdd: Addition[], broken: s
   return [
     broken.length === 0
       ? `${runs.length} of ${scenarios} can run${list}`
-      : `none of ${scenarios} can run before this works: ${broken.join(', ')}\nthen ${runs.length} can${list}`,
+      : `none of ${scenarios} can run until this is fixed: ${broken.join(', ')}\nthen ${runs.length} can${list}`,
     ...(first === undefined ? [] : [first]),
     ...more.map(line => `then ${line}`),
   ].join('\n')

@@ -1,4 +1,4 @@
-// How somebody logs in, as a flag or a person says it, for a target file.
+// Turns a login method from a flag or a prompt into the SSH keys of a target file.
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
@@ -10,10 +10,10 @@ import type { Answers } from './answers.ts'
 
 export type Login = Pick<SshAccess, 'password' | 'privateKey' | 'passphrase' | 'agent'>
 
-/** Asks until the answer is a way to log in: many type the password itself, or a path with a slip in it. */
+/** Asks until the answer is a login method: people often type the password itself, or mistype the path. */
 export async function askHow(user: string, answers: Answers, say: (line: string) => void): Promise<string> {
   for (;;) {
-    const question = `How ${user} logs in: password, agent, or the path of a private key`
+    const question = `Login method for ${user}: password, agent, or the path of a private key`
     const how = await answers.text(question, '--login', 'password')
     const trouble = whyNoLogin(how)
     if (trouble === undefined) return how
@@ -21,7 +21,7 @@ export async function askHow(user: string, answers: Answers, say: (line: string)
   }
 }
 
-/** `key` names the variable of a password that is typed. Throws ExitError 2 where the flag names no private key. */
+/** `key` names the variable for a typed password. Throws ExitError 2 if `how` is not a usable private key. */
 export async function loginOf(
   how: string,
   { user, key, answers }: { user: string; key: string; answers: Answers },
@@ -33,23 +33,23 @@ export async function loginOf(
     return { password: how as SecretRef }
   }
   const trouble = whyNoLogin(how)
-  if (trouble !== undefined) throw new ExitError(exitCodes.usage, `how ${user} logs in: ${trouble}`)
+  if (trouble !== undefined) throw new ExitError(exitCodes.usage, `login method for ${user}: ${trouble}`)
   const privateKey = placeOf(how)
   if (!needsPassphrase(privateKey)) return { privateKey }
   const question = `Passphrase of ${how}`
   let passphrase = await answers.secret(question, `${key}_passphrase`)
   while (answers.asker && hasAnotherPassphrase({ privateKey, passphrase }))
-    passphrase = await answers.secret(`That is not it. ${question}`, `${key}_passphrase`, { anew: true })
+    passphrase = await answers.secret(`Wrong passphrase. ${question}`, `${key}_passphrase`, { anew: true })
   return { privateKey, passphrase }
 }
 
-/** It never repeats a text that is no file's name: that may be a password. */
+/** Never echoes text that is not a file name, because it may be a password. */
 function whyNoLogin(how: string): string | undefined {
   if (how === 'agent' || how === 'password' || /^(?:env|file):/.test(how)) return undefined
   const privateKey = placeOf(how)
   const path = privateKey.slice('file:'.length)
   if (!existsSync(path) || statSync(path).isDirectory())
-    return 'there is no such file. A password is asked for after the answer "password", and is not shown then'
+    return 'no such file. To use a password, answer "password"; you then type it at a hidden prompt'
   try {
     if (!needsPassphrase(privateKey)) privateKeyOf('no login', { privateKey })
     return undefined

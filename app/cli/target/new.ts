@@ -1,4 +1,4 @@
-// `haywire target new`: asks what it needs, looks at the cluster, and writes a target file without a secret in it.
+// `haywire target new`: asks questions, inspects the cluster, and writes a target file that contains no secrets.
 import { existsSync, writeFileSync } from 'node:fs'
 import { basename, extname, resolve } from 'node:path'
 import { Command } from 'commander'
@@ -31,21 +31,21 @@ interface NewOptions extends NodeOptions {
 
 export function newCommand(): Command {
   return new Command('new')
-    .description('write a target file for a cluster that is there: asks what it needs, and looks at the cluster')
-    .argument('[file]', 'to write (default: NAME.yaml)')
+    .description('write a target file for an existing cluster, by asking questions and inspecting the cluster')
+    .argument('[file]', 'the file to write (default: NAME.yaml)')
     .option('--system <system>', Object.keys(systems).join(', '))
-    .option('--name <name>', 'of the cluster, which `run --yes` takes')
-    .option('--node <name=address>', 'a node (repeatable); NAME=ADDRESS:PORT,NETWORK=ADDRESS says it all', collect, [])
-    .option('--user <user>', 'as whom its administrator logs in')
-    .option('--login <how>', 'env:VARIABLE with a password, the path of a private key, or agent')
-    .option('--root <how>', 'the same for root; sudo, or none')
-    .option('--console <command>', 'that enters the console from the login shell')
+    .option('--name <name>', 'the name of the cluster, as `run --yes` takes it')
+    .option('--node <name=address>', 'a node (repeatable); full form: NAME=ADDRESS:PORT,NETWORK=ADDRESS', collect, [])
+    .option('--user <user>', 'the SSH user')
+    .option('--login <how>', 'the SSH login: env:VARIABLE with a password, the path of a private key, or agent')
+    .option('--root <how>', 'the root login: as for --login, or sudo, or none')
+    .option('--console <command>', 'the command that enters the console from the login shell')
     .option('--host-key <name=key>', "a node's host key, as in known_hosts (repeatable)", collect, [])
     .option('--set <key=value>', 'any other key of the file (repeatable): --set power.driver=ipmi', collect, [])
-    .option('--workload', 'clients may create things while a scenario runs; they are deleted after it')
-    .option('--yes', 'ask nothing: take what is usual, and the host keys given by --host-key')
-    .option('--overwrite', 'also where the file is there already')
-    .addHelpText('after', `\nKeys of each system for --set:\n${ownKeys()}\ndocs/target-file.md has the others.`)
+    .option('--workload', 'let Haywire write test data during each scenario, and delete it afterwards')
+    .option('--yes', 'do not prompt: use the defaults, and the host keys from --host-key')
+    .option('--overwrite', 'replace the file if it exists')
+    .addHelpText('after', `\nKeys of each system for --set:\n${ownKeys()}\nSee docs/target-file.md for all keys.`)
     .action(async (file: string | undefined, options: NewOptions) => {
       using asker = process.stdin.isTTY && !options.yes ? askAt(process.stdin, process.stderr) : undefined
       await newTarget(file, options, asker, line => void process.stderr.write(`${line}\n`))
@@ -58,7 +58,7 @@ function ownKeys(): string {
     .join('\n')
 }
 
-/** Throws ExitError 2 where nobody can be asked and something is missing, 3 where the cluster cannot be reached. */
+/** Throws ExitError 2 if a flag is missing and prompts are off, or 3 if the cluster is unreachable. */
 export async function newTarget(
   file: string | undefined,
   options: NewOptions,
@@ -68,7 +68,7 @@ export async function newTarget(
   const answers = new Answers(options.set, asker)
   const system = await askSystem(answers, options.system)
   const usual = file === undefined ? `my-${system.name}` : basename(file, extname(file))
-  const name = options.name ?? (await answers.text('Its name, which each run asks for', '--name', usual))
+  const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
   const path = file ?? `${name}.yaml`
   await requireRoom(path, options, asker)
   for (const [key, value] of Object.entries({ name, system: system.name, blastRadius: 'single-node' }))
@@ -80,7 +80,7 @@ export async function newTarget(
       await tryOut(question, answers, say)
     }
   }
-  // A script is told at once all that it has to say.
+  // Without prompts, report all missing flags at once.
   if (!asker) await askOwn()
   const told = await meetNodes(system, answers, options, say)
   if (asker) await askOwn(told)
@@ -94,7 +94,9 @@ export async function newTarget(
   if (
     options.workload ??
     (mayAsk &&
-      (await asker.confirm(`May clients make ${thing}s named hw-… while a scenario runs? They are deleted after it.`)))
+      (await asker.confirm(
+        `May Haywire create ${thing}s named hw-… during each scenario? It deletes them afterwards.`,
+      )))
   )
     answers.set('workload', workload)
   answers.requireAll()
@@ -103,10 +105,10 @@ export async function newTarget(
   const content = { name, system: system.name, blastRadius: 'single-node', nodes, ...rest }
   const yaml = stringify(content, { lineWidth: 0 })
   const variables = new Set([...answers.variables, ...yaml.matchAll(/: env:(\w+)$/gm).map(([, name]) => name)])
-  const secrets = variables.size === 0 ? '' : ` Secrets are in the environment: ${[...variables].join(' ')}`
+  const secrets = variables.size === 0 ? '' : ` Set these environment variables: ${[...variables].join(' ')}`
   const text = `# Each key is explained in docs/target-file.md.${secrets}\n${yaml}`
   const target = readTargetText(Buffer.from(text), path)
-  say('\nAll of it, looked at without changing anything:')
+  say('\nTesting the new target file:')
   await lookAt(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })
   writeFileSync(path, text)
   say(
@@ -134,16 +136,16 @@ async function askLimit(answers: Answers, say: (line: string) => void): Promise<
 
 async function askSystem(answers: Answers, asked: string | undefined): Promise<System> {
   const names = Object.keys(systems)
-  const name = asked ?? (await answers.text(`What is it (${names.join(', ')})`, `--system ${names.join('|')}`))
+  const name = asked ?? (await answers.text(`System (${names.join(', ')})`, `--system ${names.join('|')}`))
   if (answers.missing.length > 0) answers.missing.push('--node NAME=ADDRESS, for each node')
   answers.requireAll()
   const system = systems[name.toLowerCase()]
   if (system) return system
-  throw new ExitError(exitCodes.usage, `no system is called ${JSON.stringify(name)}; there are: ${names.join(', ')}`)
+  throw new ExitError(exitCodes.usage, `unknown system ${JSON.stringify(name)}; valid systems: ${names.join(', ')}`)
 }
 
-/** A file that somebody has is not written over unasked. */
+/** An existing file is only replaced with permission. */
 async function requireRoom(path: string, { overwrite }: NewOptions, asker: Asker | undefined): Promise<void> {
-  if (overwrite || !existsSync(path) || (await asker?.confirm(`${path} is there already. Write over it?`))) return
-  throw new ExitError(exitCodes.usage, `${path} is there already: name another file, or say so with --overwrite`)
+  if (overwrite || !existsSync(path) || (await asker?.confirm(`${path} already exists. Overwrite it?`))) return
+  throw new ExitError(exitCodes.usage, `${path} already exists: choose another file, or pass --overwrite`)
 }

@@ -1,4 +1,4 @@
-// Gets to know the nodes of a cluster: the host key of each, who it is, and which others its console knows.
+// Discovers the nodes of a cluster: each node's host key, name and role, and the peers that its console lists.
 import { lookup } from 'node:dns/promises'
 import { AccessError } from '../../../harness/access.ts'
 import { fingerprintOf, shownHostKey } from '../../../harness/access/host-key.ts'
@@ -13,7 +13,7 @@ import { limited } from '../../../harness/time/limit.ts'
 import type { Answers } from './answers.ts'
 import { askHow, loginOf } from './login.ts'
 
-/** Longest that one node may take to say who it is, in ms. */
+/** Timeout for identifying one node. */
 const limitMs = 30_000
 
 export interface NodeOptions {
@@ -30,7 +30,7 @@ interface Draft extends Acquaintance {
   port: number
 }
 
-/** Puts them into the answers; returns what their consoles tell of the system's own part, by key. */
+/** Adds the nodes to the answers. Returns the values that their consoles show for the system's own keys. */
 export async function meetNodes(
   system: System,
   answers: Answers,
@@ -41,7 +41,7 @@ export async function meetNodes(
   const hostKeys = new Map(options.hostKey.map(hostKeyOf))
   const drafts = options.node.map(draftOf)
   if (drafts.length === 0) drafts.push(placeOf(await answers.text('Address of a node', '--node NAME=ADDRESS')))
-  const user = options.user ?? (await answers.text('Who logs in there', '--user', usualUser))
+  const user = options.user ?? (await answers.text('SSH user', '--user', usualUser))
   const how = options.login ?? (await askHow(user, answers, say))
   const login = await loginOf(how, { user, key: 'password', answers })
   answers.requireAll()
@@ -64,7 +64,7 @@ export async function meetNodes(
         return true
       },
     })
-    // Machines that were copied may all have one host name.
+    // Cloned machines may all have the same host name.
     const isTaken = drafts.some(({ name }) => name !== undefined && name === introduction.name)
     draft.name ??=
       (isTaken ? undefined : introduction.name) ?? (await answers.text(`Name of the node at ${host}`, '--node'))
@@ -96,22 +96,22 @@ export async function meetNodes(
   return told
 }
 
-/** One that a console knows, or whichever else there is. */
+/** Asks for the address of a peer that a console listed, or of any further node. */
 async function askOther({ asker }: Answers, other?: Acquaintance, network = ''): Promise<Draft[]> {
   if (!asker) return []
   const typed = other
     ? await asker.ask(`Address of ${other.name ?? 'another node'}`, other.addresses[network])
-    : await asker.ask('Address of another node, or nothing', '')
+    : await asker.ask('Address of another node (Enter if there is none)', '')
   return typed === '' ? [] : [{ ...placeOf(typed), ...other, addresses: { ...other?.addresses } }]
 }
 
-/** A script has compared them before. */
+/** Without prompts, the user must verify each host key beforehand and pass it as a flag. */
 async function requireHostKeys(drafts: Draft[], given: Map<string, string>, answers: Answers): Promise<void> {
   for (const { name = '', host, port } of drafts) {
     if (given.has(name)) continue
     const shown = await shownHostKey({ host, port }).catch(unfit)
     answers.missing.push(
-      `--host-key "${name}=${shown}", once you have compared ${fingerprintOf(shown)} with the node's`,
+      `--host-key "${name}=${shown}", after you have verified that ${fingerprintOf(shown)} is the node's key`,
     )
   }
   answers.requireAll()
@@ -119,14 +119,15 @@ async function requireHostKeys(drafts: Draft[], given: Map<string, string>, answ
 
 async function confirmedHostKey({ host, port }: Draft, { asker }: Answers): Promise<string> {
   const shown = await shownHostKey({ host, port }).catch(unfit)
-  if (await asker?.confirm(`${host} shows the host key ${fingerprintOf(shown)}. Is it the node's?`)) return shown
+  if (await asker?.confirm(`${host} shows the host key ${fingerprintOf(shown)}. Is that the node's key?`)) return shown
   throw new ExitError(
     exitCodes.unfit,
-    `the host key of ${host} is not trusted, so nobody logs in. On the node, ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub shows it`,
+    `the host key of ${host} is not trusted, so Haywire did not log in. ` +
+      `To see the key, run this on the node: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`,
   )
 }
 
-/** By the first way into a console of this product. `passwordAnew` asks for another one, where somebody is there. */
+/** Tries each way into the product's console. `passwordAnew` prompts for another password, if prompts are on. */
 async function introduced(
   system: System,
   { name, host, addresses }: Draft,
@@ -164,7 +165,8 @@ async function introduced(
   }
   throw new ExitError(
     exitCodes.unfit,
-    `${called} lets ${ssh.user} in, but shows no console of ${system.name}: ${whyNot(trouble)}\nWhere a command enters it, name that with --console`,
+    `${ssh.user} can log in to ${called}, but gets no ${system.name} console: ${whyNot(trouble)}\n` +
+      'If a command opens the console, pass it with --console',
     { cause: trouble },
   )
 }

@@ -1,4 +1,4 @@
-// What switches the machines, asked as each driver's schema has it.
+// Prompts for a power driver, and for the settings that its schema requires.
 import { z } from 'zod'
 import { powerSchema } from '../../../harness/access/power/index.ts'
 import type { TargetNode } from '../../../harness/target.ts'
@@ -6,13 +6,13 @@ import type { Answers } from './answers.ts'
 
 type JsonSchema = z.core.JSONSchema.BaseSchema
 
-/** Those of real machines. */
+/** The drivers for real machines. */
 const drivers = ['ipmi', 'redfish', 'libvirt', 'commands']
 
-/** A script says it all with --set. */
+/** Without prompts, the settings come from --set. */
 export async function askPower(answers: Answers): Promise<void> {
   if (!answers.asker || answers.get('power') !== undefined) return
-  const driver = await answers.asker.ask(`What switches the machines (${drivers.join(', ')}), or nothing`, '')
+  const driver = await answers.asker.ask(`Power driver (${drivers.join(', ')}; Enter to skip)`, '')
   const schema = (z.toJSONSchema(powerSchema, { io: 'input' }).oneOf as JsonSchema[]).find(
     ({ properties }) => (properties?.driver as JsonSchema | undefined)?.const === driver,
   )

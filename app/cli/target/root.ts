@@ -1,4 +1,4 @@
-// Whether there is a root shell on the nodes, by the first way that works on all of them, and what it finds there.
+// Finds a way to get a root shell that works on all nodes, and detects their capabilities.
 import { ExitError, exitCodes } from '../../exit.ts'
 import { whyNot } from '../../targets/look.ts'
 import { describePrograms, lookAsRoot } from '../../targets/root-look.ts'
@@ -8,12 +8,12 @@ import { limited } from '../../../harness/time/limit.ts'
 import type { Answers } from './answers.ts'
 import { loginOf } from './login.ts'
 
-/** Longest that trying one way on all nodes may take, in ms. */
+/** Timeout for trying one way on all nodes. */
 const limitMs = 20_000
 
 type Way = Omit<RootAccess, 'host' | 'port' | 'hostKey'>
 
-/** `asked`: as the flag has it. Throws ExitError 3 where that does not work. */
+/** `asked` is the value of --root. Throws ExitError 3 if that way does not work. */
 export async function findRoot(
   answers: Answers,
   asked: string | undefined,
@@ -37,7 +37,7 @@ export async function findRoot(
       if (asked !== undefined) throw new ExitError(exitCodes.unfit, whyNot(error), { cause: error })
     }
   }
-  say('There is no root shell: what needs one is skipped.')
+  say('No root shell was found. Scenarios that need one will be skipped.')
 }
 
 async function* waysToRoot(answers: Answers, asked: string | undefined): AsyncGenerator<Way> {
@@ -50,7 +50,7 @@ async function* waysToRoot(answers: Answers, asked: string | undefined): AsyncGe
   yield { ...login, sudo: true }
   if (asked !== undefined) return
   if (login.password === undefined) yield { ...login, user: 'root' }
-  if (await answers.asker?.confirm('May root log in there by password?'))
+  if (await answers.asker?.confirm('Can root log in with a password?'))
     yield { user: 'root', ...(await loginOf('password', root)) }
 }
 
@@ -71,7 +71,7 @@ async function foundOn(answers: Answers, nodes: TargetNode[]): Promise<Map<strin
   }
 }
 
-/** Of what every node has; what a flag says stays. */
+/** Enables the capabilities that every node has, unless a flag has set them. */
 function countOn(answers: Answers, found: string[][]): void {
   const has = (program: string): boolean => found.every(programs => programs.includes(program))
   const abilities = { nft: has('nft'), iptables: has('iptables'), recorder: has('python'), sql: false }

@@ -1,5 +1,4 @@
-// Pages whose certificate this machine does not believe: a person says whether it is right, and it is kept beside the
-// target file.
+// Asks whether to trust the unknown CA of a web UI, and saves its certificate next to the target file.
 import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { strangeIssuerOf, type Issuer } from '../../../harness/access/certificate.ts'
@@ -7,7 +6,7 @@ import type { System } from '../../../harness/systems/system.ts'
 import type { Target } from '../../../harness/target.ts'
 import type { Answers } from './answers.ts'
 
-/** `path`: of the target file, without its ending. */
+/** `path` is that of the target file, without its extension. */
 export async function trustPages(
   { setup: { certificates } }: System,
   answers: Answers,
@@ -22,9 +21,11 @@ export async function trustPages(
       return undefined
     })
     if (!issuer || issuers.has(issuer.fingerprint)) continue
-    const who = `${url} is vouched for by ${issuer.name}, whom this machine does not know (SHA-256 ${issuer.fingerprint})`
+    const who =
+      `${url} has a certificate from ${issuer.name}, which this machine does not trust ` +
+      `(SHA-256 ${issuer.fingerprint})`
     if (!answers.asker) answers.missing.push(`--set ${certificates.key}=file:/path/of/its/certificate; ${who}`)
-    else if (await answers.asker.confirm(`${who}. Is that right?`)) issuers.set(issuer.fingerprint, issuer)
+    else if (await answers.asker.confirm(`${who}. Trust it?`)) issuers.set(issuer.fingerprint, issuer)
   }
   if (issuers.size === 0) return
   const file = resolve(`${path}-ca.pem`)

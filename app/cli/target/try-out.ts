@@ -1,4 +1,4 @@
-// Shows what the cluster says to an answer as soon as it is given, and takes another one where that is not right.
+// Tests each answer against the cluster as soon as it is given, and asks again if it does not work.
 import { textOf } from '../../../harness/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { Question } from '../../../harness/systems/setup.ts'
@@ -6,22 +6,22 @@ import { limited } from '../../../harness/time/limit.ts'
 import { readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 
-/** Longest that the cluster may take to answer, in ms. */
+/** Timeout for testing one answer. */
 const limitMs = 30_000
 
-/** Only where somebody is there: a script is told in the end, by a look at all of it. */
+/** Does nothing without prompts: the whole file is tested at the end. */
 export async function tryOut(
   { key, asks, tried }: Question,
   answers: Answers,
   say: (line: string) => void,
 ): Promise<void> {
   const { asker } = answers
-  // What a flag has given may be more than a text: it is not asked for again.
+  // A flag may have set a whole map, which cannot be asked for again.
   for (let answer = answers.get(key); asker && tried && typeof answer === 'string';) {
     try {
       return say(`  ${await ask()}`)
     } catch (error) {
-      say(`  not as it should be: ${textOf(error)}`)
+      say(`  that did not work: ${textOf(error)}`)
     }
     const other = await asker.ask(`${asks}; Enter keeps it`, answer)
     if (other === answer) return

@@ -6,7 +6,7 @@ import { longestMs, tooLong } from '../../duration.ts'
 import { eachNode, type DescribedEndpoint } from './endpoint.ts'
 import { command, pattern } from './field-schemas.ts'
 
-const mustBeUrl = 'must be a URL of http or https, or tcp://HOST:PORT, or udp://HOST:PORT'
+const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, or udp://HOST:PORT'
 
 const needsEndpoint = 'needs at least one endpoint: `web: http://192.0.2.10/`'
 
@@ -62,7 +62,7 @@ type Mistake = [path: string[], message: string]
 /** Endpoints by name. A URL alone is short for `{ url: … }`. */
 export const endpointsSchema = z
   .record(
-    z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint is named with small letters, digits and dashes'),
+    z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint name may have only lowercase letters, digits and dashes'),
     z.preprocess(
       written => (typeof written === 'string' ? { url: written } : written),
       keys

@@ -1,4 +1,4 @@
-// The kinds of text that several parts of a described cluster's target file share.
+// The kinds of text that several parts of a generic cluster's target file share.
 import { z } from 'zod'
 
 export const command = z.string().min(1, 'must be a command')

@@ -65,7 +65,7 @@ export class Records implements Writer {
     // The nodes are compared with the same list, which is read once.
     let listed: Promise<StoredRecord[]> | undefined
     const ofClients = (prefix: string, signal: AbortSignal): Promise<StoredRecord[]> =>
-      (listed ??= askAgain(() => this.#contents(readContent, prefix, signal), signal))
+      (listed ??= askAgain(() => this.#contents(prefix, signal), signal))
     const command = this.#readOnNodes
     const nodes =
       access === undefined || command === undefined
@@ -130,14 +130,17 @@ export class Records implements Writer {
     return printed.split(/\s+/).filter(name => name.startsWith(prefix))
   }
 
+  /** The records with this prefix, as `readContent` prints them. */
+  async printedContents(prefix: string, signal: AbortSignal): Promise<StoredRecord[]> {
+    return recordsIn(await this.#printed('readContent', this.#commands.readContent ?? '', prefix, signal), prefix)
+  }
+
   /** An empty list counts only if `read` works, and lists none of the workload's records either. */
-  async #contents(command: string, prefix: string, signal: AbortSignal): Promise<StoredRecord[]> {
-    const print = async (): Promise<StoredRecord[]> =>
-      recordsIn(await this.#printed('readContent', command, prefix, signal), prefix)
-    const records = await print()
+  async #contents(prefix: string, signal: AbortSignal): Promise<StoredRecord[]> {
+    const records = await this.printedContents(prefix, signal)
     if (records.length > 0) return records
     await this.#list(prefix, signal)
-    const again = await print()
+    const again = await this.printedContents(prefix, signal)
     if (again.length === 0) throw new Error('`readContent` printed no record, although `read` does')
     return again
   }
@@ -169,7 +172,7 @@ async function askAgain<T>(list: () => Promise<T>, signal: AbortSignal): Promise
   }
 }
 
-async function contentsOn(
+export async function contentsOn(
   node: string,
   command: string,
   { access, prefix, signal }: { access: Access; prefix: string; signal: AbortSignal },

@@ -1,8 +1,8 @@
-// What a first evening with any cluster takes: a command for each thing that Haywire has to know, tried as it is typed.
+// The questions of `haywire target new` for a generic cluster, and the tests that `haywire target check` runs on it.
 import type { Access } from '../../access.ts'
 import { caveatsOf } from '../../endpoint-caveats.ts'
-import { messageOf } from '../../error-text.ts'
 import type { Question, Setup } from '../setup.ts'
+import { commandTests } from './command-tests.ts'
 import { closedDoors } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
 import { askNode, askNodes, withFailures, type NodeWord } from './on-nodes.ts'
@@ -11,61 +11,61 @@ import { lookAtServices } from './services-look.ts'
 import type { DescribedTarget } from './target.ts'
 
 const nothing = (): string => ''
-/** A record that is written and removed while a target file is made. One of an earlier try may still be there. */
+/** The test record that `target new` writes and removes. Its name is unique: an earlier one may still exist. */
 const triedName = `haywire-tried-${Date.now().toString(36)}`
 
 const asks: Question<DescribedTarget>[] = [
   {
     key: 'endpoints.service.url',
-    asks: 'Where clients connect: a URL of http or https, tcp://HOST:PORT, or udp://HOST:53',
+    asks: 'Endpoint that clients connect to: an http or https URL, tcp://HOST:PORT, or udp://HOST:53',
     unless: ['endpoints'],
     tried: ({ target }) => served(target),
   },
   {
     key: 'endpoints.service.expect',
     after: 'endpoints.service.url',
-    asks: 'Text that every good answer contains, and an error page does not; or nothing',
+    asks: 'Text that every good answer contains and an error page does not (optional)',
     usual: nothing,
     tried: ({ target }) => served(target),
   },
   {
     key: 'onNodes.isPrimary',
-    asks: 'Command for each node that ends with 0 where the service is, and with 1 elsewhere; or nothing',
+    asks: 'Node command that exits 0 on the primary and 1 on other nodes (optional)',
     usual: nothing,
     tried: (access, signal) =>
-      saidBy(access, 'holds', { right: 'one node alone', isRight: all => all.filter(Boolean).length === 1 }, signal),
+      saidBy(access, 'holds', { right: 'exactly one node', isRight: all => all.filter(Boolean).length === 1 }, signal),
   },
   {
     key: 'onNodes.healthCheck',
-    asks: 'Command for each node that ends with 0 where nothing is missing; or nothing',
+    asks: 'Health check: node command that exits 0 if the node and the cluster are healthy (optional)',
     usual: nothing,
     tried: (access, signal) =>
       saidBy(access, 'whole', { right: 'every node', isRight: all => all.every(Boolean) }, signal),
   },
   {
     key: 'onNodes.services',
-    asks: 'Units of systemd, or names of processes, that may be killed and made to hang; or nothing',
+    asks: 'Systemd units or process names that Haywire may kill or freeze (optional)',
     usual: nothing,
     tried: lookAtServices,
   },
   {
     key: 'onNodes.stop',
-    asks: 'Command that stops a node in good order (not tried now); or nothing',
+    asks: 'Node command that stops its services gracefully (optional; not run now)',
     usual: nothing,
   },
-  { key: 'onNodes.start', asks: 'Command that starts a node again (not tried now); or nothing', usual: nothing },
+  { key: 'onNodes.start', asks: 'Node command that starts its services again (optional; not run now)', usual: nothing },
   {
     key: 'clientCommands.setup',
-    asks: 'Command of this host before the first record, as to make a table; or nothing',
+    asks: 'Client command to run before the first write, for example to create a table (optional)',
     usual: nothing,
     async tried({ target }, signal) {
       await new Records(target).logIn(signal)
-      return 'it ended with 0'
+      return 'it exited 0'
     },
   },
   {
     key: 'clientCommands.write',
-    asks: 'Command of this host that writes a record called $HAYWIRE_NAME (one is written now); or nothing',
+    asks: 'Client command that writes a record named $HAYWIRE_NAME (optional; one is written now)',
     usual: nothing,
     async tried({ target }) {
       const answer = await new Records(target).create(triedName)
@@ -76,13 +76,13 @@ const asks: Question<DescribedTarget>[] = [
   {
     key: 'clientCommands.refused',
     after: 'clientCommands.write',
-    asks: 'Pattern for what it prints where it fails and has surely written nothing: READONLY|refused; or nothing',
+    asks: 'Pattern for its output when a write is definitely rejected, such as READONLY|refused (optional)',
     usual: nothing,
   },
   {
     key: 'clientCommands.read',
     after: 'clientCommands.write',
-    asks: 'Command of this host that prints the names of all records that begin with $HAYWIRE_PREFIX; or nothing',
+    asks: 'Client command that prints the names of all records that start with $HAYWIRE_PREFIX (optional)',
     usual: nothing,
     async tried({ target }, signal) {
       const names = await new Records(target).names(triedName, signal)
@@ -93,7 +93,7 @@ const asks: Question<DescribedTarget>[] = [
   {
     key: 'clientCommands.remove',
     after: 'clientCommands.read',
-    asks: 'Command of this host that removes all that begin with $HAYWIRE_PREFIX, or the one called $HAYWIRE_NAME; or nothing',
+    asks: 'Client command that removes the records that start with $HAYWIRE_PREFIX, or just $HAYWIRE_NAME (optional)',
     usual: nothing,
     async tried({ target }, signal) {
       const { left, why } = await new Records(target).remove(triedName, signal)
@@ -108,18 +108,18 @@ export const setup: Setup<DescribedTarget> = {
   entries: [undefined],
   networks: ['public'],
   asks,
-  looks: ({ doors, onNodes, onThisHost }) => [
-    ...Object.entries(doors).map(([name, endpoint]) => ({
+  looks: described => [
+    ...Object.entries(described.doors).map(([name, endpoint]) => ({
       key: `endpoints.${name}` as const,
       see: ({ target }: Access<DescribedTarget>) => served({ ...target, doors: { [name]: endpoint } }),
     })),
-    ...(onNodes.services ? [{ key: 'onNodes.services', see: lookAtServices } as const] : []),
-    ...(onThisHost.read === undefined ? [] : [{ key: 'onThisHost.read', see: readEnds } as const]),
+    ...(described.onNodes.services ? [{ key: 'onNodes.services', see: lookAtServices } as const] : []),
+    ...commandTests(described),
   ],
   async introduce(access, node, signal) {
     const { stdout } = await access.console(node).run('uname -n', { signal })
     const name = stdout.trim().split('.')[0]
-    // While the first node is being met nothing else is known of the cluster.
+    // While `target new` discovers the nodes, the rest of the target does not exist yet.
     const { holds, whole } = access.target.onNodes ?? {}
     const word = (holds ?? whole) === undefined ? {} : await askNode(access, node, signal)
     return { role: sayWord(word), ...(name ? { name } : {}), others: [] }
@@ -134,26 +134,15 @@ async function served(target: DescribedTarget): Promise<string> {
   return ['it answers', ...caveats].join('; ')
 }
 
-/** Before the first run there may be nothing to list, and `once` has not made it. */
-async function readEnds({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  try {
-    await new Records(target).names(triedName, signal)
-    return 'it ends with 0'
-  } catch (error) {
-    if (target.onThisHost.once === undefined) throw error
-    return `not known before \`once\` has run, which changes the cluster; ${messageOf(error)}`
-  }
-}
-
 function sayWord({ holds, whole }: NodeWord): string {
   const says = [
-    ...(holds === undefined ? [] : [holds ? 'holds the service' : 'does not hold the service']),
-    ...(whole === false ? ['finds something missing'] : []),
+    ...(holds === undefined ? [] : [holds ? 'primary' : 'not primary']),
+    ...(whole === false ? ['unhealthy'] : []),
   ]
-  return says.join(', ') || 'lets in'
+  return says.join(', ') || 'login works'
 }
 
-/** What each node answers to that command; rejects where all of them together cannot be right. */
+/** Each node's answer to that command. Rejects if the answers together cannot be right. */
 async function saidBy(
   access: Access<DescribedTarget>,
   command: keyof NodeWord,
@@ -161,7 +150,7 @@ async function saidBy(
     right,
     isRight,
   }: {
-    /** who has to say yes */
+    /** which nodes must say yes */
     right: string
     isRight(answers: NodeWord[keyof NodeWord][]): boolean
   },
@@ -170,7 +159,7 @@ async function saidBy(
   const words = await askNodes(access, signal)
   const said = words.map(([node, { [command]: answer }]) => `${node} ${sayAnswer(answer)}`).join(', ')
   if (!isRight(words.map(([, word]) => word[command])))
-    throw new Error(withFailures(`${said}; ${right} has to say yes`, words))
+    throw new Error(withFailures(`${said}; ${right} must say yes`, words))
   return said
 }
 

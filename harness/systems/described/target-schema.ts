@@ -1,4 +1,4 @@
-// What a target file of any cluster holds: only the endpoints have to be there.
+// The schema of a generic cluster's target file. Of its own keys, only `endpoints` is required.
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, nodes, targetSchema } from '../target-schema.ts'
@@ -10,14 +10,11 @@ const services = z
   .array(
     z
       .string()
-      .regex(
-        /^(?:[\w@:.-]+|(?:\/[\w@:.+-]+)+)$/,
-        'must be the name of a systemd unit or of processes, or the path of a program',
-      ),
+      .regex(/^(?:[\w@:.-]+|(?:\/[\w@:.+-]+)+)$/, 'must be a systemd unit, a process name, or the path of a program'),
   )
   .min(1, 'needs at least one name')
 
-/** Keys of `clientCommands`, each with the key without which it would do nothing. */
+/** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
   ['readContent', 'read'],
   ['longestContent', 'readContent'],
@@ -33,7 +30,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
     count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
     prompt: '$',
   }).transform(all =>
-    // A login of root's is a root shell.
+    // A login as root is also a root shell.
     all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),
   ),
   doors: endpointsSchema,
@@ -53,7 +50,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
           files: z.array(absolutePath).default([]),
           badNews: pattern,
         })
-        .refine(({ units, files }) => units.length + files.length > 0, 'needs `units` of systemd, or `files`')
+        .refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`')
         .optional(),
     })
     .prefault({}),
@@ -80,18 +77,20 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
   if (remove !== undefined && read === undefined && removesOne(remove))
     wrong(
       ['onThisHost', 'remove'],
-      'removes one record after the other, and nothing lists them: give `clientCommands.read`, or remove all by HAYWIRE_PREFIX',
+      'removes one record at a time, but no command lists the records: ' +
+        'add `clientCommands.read`, or remove them all by HAYWIRE_PREFIX',
     )
   for (const [key, needed] of dependentKeys)
     if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
       wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
   if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
     wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
-  if (workload && write === undefined) wrong(['workload'], 'nothing writes records: `clientCommands.write` is missing')
+  if (workload && write === undefined)
+    wrong(['workload'], 'needs `clientCommands.write`, a command that writes a record')
   else if (workload?.cleanUp === 'remove' && remove === undefined)
     wrong(
       ['workload', 'cleanUp'],
-      'nothing removes records: give `clientCommands.remove`, or write `cleanUp: keep`, and they stay',
+      'needs `clientCommands.remove`; or set `cleanUp: keep` to leave the records in place',
     )
 })
 

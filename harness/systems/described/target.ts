@@ -1,32 +1,32 @@
-// What a target of any cluster says of it: where clients come in, and the commands that tell, write and read.
+// The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
 import type { Target } from '../../target.ts'
 import type { DescribedEndpoint, NetworkEndpoint } from './endpoint.ts'
 
 export interface DescribedTarget extends Target {
-  /** the endpoints by name; a target file may call this key `endpoints` */
+  /** `endpoints`, by name */
   doors: Record<string, DescribedEndpoint>
-  /** run on each node, by root where there is a root shell; with HAYWIRE_NODE and HAYWIRE_ADDRESS, the node's own */
+  /** commands that run on each node, as root if possible, with the node's HAYWIRE_NODE and HAYWIRE_ADDRESS */
   onNodes: {
-    /** ends with 0 on the node that holds the service */
+    /** `isPrimary`: exits 0 on the primary */
     holds?: string
-    /** ends with 0 where the node finds nothing missing */
+    /** `healthCheck`: exits 0 if the node and the cluster are healthy */
     whole?: string
-    /** the node's part of the cluster in good order */
+    /** stops the node's cluster services gracefully */
     stop?: string
     start?: string
-    /** systemd units or names of processes that may be killed and made to hang */
+    /** systemd units or process names that Haywire may kill or freeze */
     services?: string[]
     logs?: DescribedLogs
-    /** as `onThisHost.readContent`, from the node's own copy */
+    /** like `clientCommands.readContent`, but from the node's own copy */
     readContent?: string
   }
-  /** run on this host, as clients do; with HAYWIRE_NAME, a record's, and HAYWIRE_PREFIX, with which all names begin */
+  /** `clientCommands`: they run on this host. HAYWIRE_NAME names a record; all names start with HAYWIRE_PREFIX */
   onThisHost: {
-    /** before the first record of each scenario */
+    /** `setup`: runs before the first write of each scenario */
     once?: string
-    /** ends with 0 when the record is acknowledged */
+    /** writes a record, and exits 0 once it is acknowledged */
     write?: string
-    /** a pattern: where `write` fails and prints that, nothing was written */
+    /** a pattern: if `write` fails and prints this, nothing was written */
     refused?: string
     /** prints the names of all records that begin with the prefix */
     read?: string
@@ -41,11 +41,11 @@ export interface DescribedTarget extends Target {
     logOut?: string
     /** a pattern: if `useLogin` fails and prints this, the login has ended cleanly */
     loginEnded?: string
-    /** removes them, or with HAYWIRE_NAME in it one after the other */
+    /** removes all records with the prefix, or one at a time if it uses HAYWIRE_NAME */
     remove?: string
     folder: string
   }
-  /** what not every cluster promises, by the names of the checks */
+  /** `guarantees`: the ids of the optional checks that this cluster should pass */
   promises: OwnPromise[]
 }
 
@@ -57,7 +57,7 @@ export type DescribedDoor = NetworkEndpoint
 export interface DescribedLogs {
   units: string[]
   files: string[]
-  /** a pattern: a line with that is bad news */
+  /** `failOn`: a log line that matches this pattern fails the run */
   badNews: string
 }
 
@@ -71,7 +71,7 @@ export const ownPromises = [
 ] as const
 export type OwnPromise = (typeof ownPromises)[number]
 
-/** A command that removes the record of that name alone. */
+/** Whether the command removes one record at a time. */
 export function removesOne(remove: string): boolean {
   return /\bHAYWIRE_NAME\b/.test(remove)
 }

@@ -1,4 +1,4 @@
-// What a target file of Cisco Expressway holds.
+// The schema of a Cisco Expressway target file.
 import { z } from 'zod'
 import { name, nodes, secretRef, targetSchema } from '../target-schema.ts'
 import { unfitReasons, type ExpresswayTarget } from './target.ts'
@@ -9,7 +9,7 @@ const serverCertificate = z.strictObject({ certificate: secretRef, privateKey: s
 
 export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
   system: z.literal('expressway'),
-  // What the console ends each answer with.
+  // The console ends each answer with `OK`.
   nodes: nodes({ count: { min: 1, max: 6, else: 'an Expressway cluster has one to six peers' }, prompt: 'OK' }),
   web: z.strictObject({
     port: z.int().min(1).max(65535).default(443),
@@ -23,7 +23,7 @@ export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
       domain,
       prefix: name.default('hw'),
       port: z.int().min(1).max(65535).optional(),
-      // Each is switched on by itself; UDP is off from X8.9.2 on.
+      // Each transport is enabled separately. UDP is disabled by default since X8.9.2.
       transport: z.enum(['tcp', 'tls', 'udp']).default('tcp'),
       network: z.string().toLowerCase().default('public'),
       username: z.string().min(1).optional(),

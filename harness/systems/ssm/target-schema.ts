@@ -1,4 +1,4 @@
-// What a target file of SSM On-Prem holds.
+// The schema of an SSM On-Prem target file.
 import { z } from 'zod'
 import { absolutePath, address, name, nodes, secretRef, serviceClock, ssh, targetSchema } from '../target-schema.ts'
 import type { SsmTarget } from './target.ts'
@@ -36,6 +36,6 @@ export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
       client: z.strictObject({ id: secretRef, secret: secretRef }).optional(),
     })
     .optional(),
-  // As scenarios name the services: the web application, and what decides who is active.
+  // The services as scenarios name them: the web application, and the daemon that decides which server is active.
   clocks: z.strictObject({ 'ssm-web': serviceClock, 'ssm-guard': serviceClock }).optional(),
 })

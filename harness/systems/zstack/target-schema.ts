@@ -1,4 +1,4 @@
-// What a target file of ZStack's management-node HA holds.
+// The schema of a target file for ZStack's management-node HA.
 import { z } from 'zod'
 import { absolutePath, address, nodes, secretRef, ssh, targetSchema } from '../target-schema.ts'
 import type { ZstackTarget } from './target.ts'

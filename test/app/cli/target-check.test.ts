@@ -52,7 +52,7 @@ test('what works and what does not, by machines and by people', async () => {
     })
   await expect(targetCommand().parseAsync(['check', file, '--json'], { from: 'user' })).rejects.toMatchObject({
     code: 3,
-    message: `3 things that ${file} counts on do not work: root of primary-node, console of secondary-node, pages`,
+    message: `3 tests of ${file} failed: root of primary-node, console of secondary-node, pages`,
   })
   const { target, works, findings, runs, skipped, wouldAdd } = JSON.parse(printed.stdout)
   expect({ target, works }).toEqual({ target: 'lab-7', works: false })
@@ -63,7 +63,7 @@ test('what works and what does not, by machines and by people', async () => {
       'console',
       'secondary-node',
       false,
-      'admin@secondary-node cannot be reached at 127.0.0.3: connect ECONNREFUSED 127.0.0.3. Is the address right, is the node on, and may this machine reach it?',
+      'admin@secondary-node cannot be reached at 127.0.0.3: connect ECONNREFUSED 127.0.0.3. Check the address, that the node is on, and that no firewall blocks this machine.',
     ],
     ['power', 'primary-node', true, 'is on'],
     ['power', 'secondary-node', true, 'is on'],
@@ -71,18 +71,18 @@ test('what works and what does not, by machines and by people', async () => {
       'root',
       'primary-node',
       false,
-      'root@primary-node cannot be reached at 127.0.0.2: connect ECONNREFUSED 127.0.0.2. Is the address right, is the node on, and may this machine reach it?\nWithout `root` in the target file, what needs it is skipped',
+      'root@primary-node cannot be reached at 127.0.0.2: connect ECONNREFUSED 127.0.0.2. Check the address, that the node is on, and that no firewall blocks this machine.\nWithout `root` in the target file, Haywire skips the scenarios that need it',
     ],
   ])
   // A run is refused by every login that fails.
   expect(runs).toEqual([])
   expect(skipped).toContainEqual({
     id: 'ssm/power-loss-of-the-active',
-    why: 'this has to work first: root of primary-node, console of secondary-node, pages',
+    why: 'fix this first: root of primary-node, console of secondary-node, pages',
   })
   expect(skipped.map(({ id }) => id)).toContain('ssm/isolation-of-the-active')
   expect(printed.stderr).toMatch(
-    /^none of \d+ scenarios can run before this works: root of primary-node, console of secondary-node, pages\nthen \d+ can: .*ssm\/power-loss-of-the-active/m,
+    /^none of \d+ scenarios can run until this is fixed: root of primary-node, console of secondary-node, pages\nthen \d+ can: .*ssm\/power-loss-of-the-active/m,
   )
   expect(wouldAdd[0].things).toEqual(['a root shell'])
   expect(printed.stderr).toContain(`then ${wouldAdd[1].things[0]} would add `)
@@ -241,6 +241,6 @@ test('a shell is looked at for what Haywire makes use of', async () => {
     'root works, but there is no nft on Linux 5.16 or newer (capabilities.nft)',
   )
   expect(lackingOnNode({ capabilities: { ...capabilities, nft: false } }, found)).toBeUndefined()
-  await expect(look('1000\n')).rejects.toThrow('it is the shell of user 1000, not of root')
-  await expect(look('Welcome to the console\n')).rejects.toThrow('it is no shell')
+  await expect(look('1000\n')).rejects.toThrow('the shell runs as user 1000, not as root')
+  await expect(look('Welcome to the console\n')).rejects.toThrow('the login does not give a shell')
 })

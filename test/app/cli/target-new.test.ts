@@ -59,11 +59,11 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
   const { active, standby } = pair
   const url = `https://127.0.0.1:${web.port}`
   const { left, asker } = person([
-    ['What is it (ssm, zstack, expressway, described)', 'SSM'],
-    ['Its name'],
+    ['System (ssm, zstack, expressway, described)', 'SSM'],
+    ['Cluster name'],
     ['Address of a node', `127.0.0.2:${active.to.port}`],
-    ['Who logs in there'],
-    ['How admin logs in'],
+    ['SSH user'],
+    ['Login method for admin'],
     ['Password of admin', 'wrong'],
     [`127.0.0.2 shows the host key ${fingerprintOf(active.to.hostKey)}`, true],
     ['Password of admin', 'right'],
@@ -74,14 +74,14 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     ['URL of the web GUI', url],
     ['User of the web GUI'],
     ['Password of the web GUI', 'hush'],
-    [`${url} is vouched for by`, true],
-    ['What switches the machines', 'libvirt'],
+    [`${url} has a certificate from`, true],
+    ['Power driver', 'libvirt'],
     ['power.uri', 'test:///default'],
     ['power.domains.primary-node', 'vm-1'],
     ['power.domains.secondary-node', 'vm-2'],
     ['Longest acceptable outage', 'a minute'],
     ['Longest acceptable outage', '1min'],
-    ['May clients make accounts', false],
+    ['May Haywire create accounts', false],
   ])
   const { said, text } = await made('lab-7.yaml', { root: 'none' }, asker)
   expect(left).toEqual([])
@@ -97,7 +97,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
       password: env:LAB_7_PASSWORD
 `
   expect(text)
-    .toBe(`# Each key is explained in docs/target-file.md. Secrets are in the environment: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
+    .toBe(`# Each key is explained in docs/target-file.md. Set these environment variables: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
 name: lab-7
 system: ssm
 blastRadius: single-node
@@ -142,10 +142,10 @@ test('a password or a wrong path in the place of a way to log in is not repeated
   )
   const { left, asker } = person([
     ['Address of a node', '127.0.0.1:1'],
-    ['Who logs in there', 'root'],
-    ['How root logs in', 'sesame'],
-    ['How root logs in', join(folder, 'id.pub')],
-    ['How root logs in', 'agent'],
+    ['SSH user', 'root'],
+    ['Login method for root', 'sesame'],
+    ['Login method for root', join(folder, 'id.pub')],
+    ['Login method for root', 'agent'],
   ])
   const said = []
   const options = { ...nothing, system: 'zstack', name: 'lab-7' }
@@ -154,7 +154,7 @@ test('a password or a wrong path in the place of a way to log in is not repeated
   )
   expect(left).toEqual([])
   expect(said).toEqual([
-    'there is no such file. A password is asked for after the answer "password", and is not shown then',
+    'no such file. To use a password, answer "password"; you then type it at a hidden prompt',
     `no login: the private key at file:${folder}/id.pub cannot be used: it is the public one; the private one has the same name without .pub`,
   ])
   await expect(
@@ -174,7 +174,7 @@ test('who mistypes the passphrase of a key is asked again', async () => {
   vi.stubEnv('LAB_7_PASSWORD_PASSPHRASE', undefined)
   const { left, asker } = person([
     [`Passphrase of ${key}`, 'simsim'],
-    [`That is not it. Passphrase of ${key}`, 'sesame'],
+    [`Wrong passphrase. Passphrase of ${key}`, 'sesame'],
   ])
   const answers = new Answers([], asker)
   answers.set('name', 'lab-7')
@@ -187,7 +187,7 @@ test('who mistypes the passphrase of a key is asked again', async () => {
 
 test('a script says it all by flags; what it has not said is named, and host keys are for people to compare', async () => {
   const missing = (...flags) =>
-    `nobody is there to be asked, so this has to be said:\n${flags.map(flag => `  ${flag}`).join('\n')}`
+    `prompts are off (--yes, or no terminal), so these are required:\n${flags.map(flag => `  ${flag}`).join('\n')}`
   await expect(made('lab-7.yaml', {})).rejects.toThrow(
     missing('--system ssm|zstack|expressway|described', '--node NAME=ADDRESS, for each node'),
   )
@@ -213,7 +213,7 @@ test('a script says it all by flags; what it has not said is named, and host key
     root: 'none',
   }
   const compare = (name, { hostKey }) =>
-    `--host-key "${name}=${hostKey}", once you have compared ${fingerprintOf(hostKey)} with the node's`
+    `--host-key "${name}=${hostKey}", after you have verified that ${fingerprintOf(hostKey)} is the node's key`
   await expect(made('lab-7.yaml', options)).rejects.toThrow(
     missing(compare('primary-node', active.to), compare('secondary-node', standby.to)),
   )
@@ -223,14 +223,14 @@ test('a script says it all by flags; what it has not said is named, and host key
   expect(text).toMatch(/^workload:\n {2}prefix: hw\n {2}perSecond: 5\n {2}cleanUp: remove$/m)
 
   await expect(made('lab-7.yaml', { ...options, hostKey })).rejects.toThrow(
-    /lab-7\.yaml is there already: name another file, or say so with --overwrite$/,
+    /lab-7\.yaml already exists: choose another file, or pass --overwrite$/,
   )
   expect((await made('lab-7.yaml', { ...options, hostKey, overwrite: true })).text).not.toMatch(/workload/)
 })
 
 test.each([
   ['another host key than the given one', { hostKey: ['a=ssh-ed25519 AAAA'] }, /no host key of the type ssh-ed25519/],
-  ['a console of another product', {}, /a lets admin in, but shows no console of zstack: .*\n.* with --console$/],
+  ['a console of another product', {}, /admin can log in to a, but gets no zstack console: .*\n.* with --console$/],
 ])('%s: nothing is written', async (_, more, message) => {
   await using pair = await startPair()
   vi.stubEnv('LAB_7_PASSWORD', 'right')
@@ -267,13 +267,13 @@ test('at a terminal a password is not shown, and Ctrl-C ends the questions', asy
   expect(shown).not.toContain('sesame')
   await expect(type('\u0003', asker.ask('Who'))).rejects.toMatchObject({
     code: 130,
-    message: 'broken off; no file was written',
+    message: 'cancelled; no file was written',
   })
 })
 
 test('a file that somebody has stays as it is until they say otherwise', async () => {
   writeFileSync(join(folder, 'lab-7.yaml'), 'mine')
-  const { asker } = person([[`${folder}/lab-7.yaml is there already`, false]])
+  const { asker } = person([[`${folder}/lab-7.yaml already exists`, false]])
   await expect(made('lab-7.yaml', { system: 'ssm', name: 'lab-7' }, asker)).rejects.toMatchObject({ code: 2 })
   expect(readFileSync(join(folder, 'lab-7.yaml'), 'utf8')).toBe('mine')
 })

@@ -93,7 +93,9 @@ test('a cluster that another run holds is refused with who holds it; one whose h
     await using _held = await hold('first')
     await expect(hold('second')).rejects.toMatchObject({
       code: 3,
-      message: expect.stringMatching(/^the cluster memory is held by another run: first, of .* \(pid \d+\)/) as string,
+      message: expect.stringMatching(
+        /^the cluster memory is locked by another run: first, of .* \(pid \d+\)/,
+      ) as string,
     })
   }
   await using _again = await hold('third')

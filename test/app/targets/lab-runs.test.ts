@@ -42,7 +42,7 @@ test('lab down is refused while a run uses the lab', async () => {
   runOn('tonight', labUp(), identityOf(process.pid)!)
   await expect(labCommand().parseAsync(['down', lab], { from: 'user' })).rejects.toMatchObject({
     code: 3,
-    message: `the lab ${lab} is in use by the run tonight (process ${process.pid}). Wait for it, or end it with \`haywire stop\`.`,
+    message: `the lab ${lab} is in use by the run tonight (process ${process.pid}). Wait for it, or stop it with \`haywire stop\`.`,
   })
 })
 

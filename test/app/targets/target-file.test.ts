@@ -152,7 +152,7 @@ test.each([
     'a host key on a security key',
     'ssh-ed25519 BBBB',
     'sk-ssh-ed25519@openssh.com BBBB',
-    /line 10: nodes\.1\.ssh\.hostKey: a host key of the type sk-ssh-ed25519@openssh\.com cannot be checked: give another of the node's; ssh-keyscan HOST shows them/,
+    /line 10: nodes\.1\.ssh\.hostKey: host keys of type sk-ssh-ed25519@openssh\.com are not supported: use another of the node's keys/,
   ],
   ['the same name twice', 'secondary-node', 'primary-node', /line 3: nodes: two nodes have the same name/],
   [
@@ -195,7 +195,9 @@ test('a file that is not there: the twins are named', () => {
   expect(() => readTargetFile('clusters/redis')).toThrow(
     'clusters/redis is a folder, not a target file. Run `haywire lab up',
   )
-  expect(() => readTargetFile('/nowhere/lab.yaml')).toThrow(/no target is called \/nowhere\/lab\.yaml.*twins: ssm-twin/)
+  expect(() => readTargetFile('/nowhere/lab.yaml')).toThrow(
+    /\/nowhere\/lab\.yaml is neither a file nor a built-in target\. Twins: ssm-twin/,
+  )
   expect(() => readTargetFile('/proc')).toThrow(ExitError)
 })
 

@@ -56,14 +56,14 @@ test.each([
   [
     'a BMC',
     { power: ipmi({ host: '192.0.2.11' }, { host: '192.0.2.12' }, { host: '192.0.2.12' }) },
-    'power.bmcs.nfs-3: nfs-2 and nfs-3 have the same BMC 192.0.2.12: to switch one would switch the other',
+    'power.bmcs.nfs-3: nfs-2 and nfs-3 have the same BMC 192.0.2.12, so powering off one would power off the other',
   ],
   [
     'a system of a chassis',
     {
       power: redfish({ url: chassis, system: '1' }, { url: chassis, system: '2' }, { url: `${chassis}/`, system: '1' }),
     },
-    `power.bmcs.nfs-3: nfs-1 and nfs-3 have the same BMC ${chassis}, system 1: to switch one would switch the other`,
+    `power.bmcs.nfs-3: nfs-1 and nfs-3 have the same BMC ${chassis}, system 1, so powering off one would power off the other`,
   ],
   [
     'a domain',
@@ -74,12 +74,12 @@ test.each([
         domains: bmcs('a', 'b', { domain: 'a', uri: 'qemu:///system' }),
       },
     },
-    'power.domains.nfs-3: nfs-1 and nfs-3 have the same domain a at qemu:///system: to switch one would switch the other',
+    'power.domains.nfs-3: nfs-1 and nfs-3 have the same domain a at qemu:///system, so powering off one would power off the other',
   ],
   [
     'the address of a node for that of the service',
     { managementVm: { ...managementVm, address: '192.0.2.2' } },
-    'managementVm.address: 192.0.2.2 is the address of nfs-2; wanted is the one that moves from node to node',
+    'managementVm.address: 192.0.2.2 is the address of nfs-2; expected the virtual IP that moves between nodes',
   ],
 ])('%s', (_, part, message) => {
   expect(() => read(part)).toThrow(

@@ -37,22 +37,10 @@ test('what the cluster says is shown, and a right answer stays', async () => {
 })
 
 test('a wrong one is asked for again, until it is right or kept', async () => {
-  const wrong = '  not as it should be: n1 no, n2 no'
+  const wrong = '  that did not work: n1 no, n2 no'
   const again = 'Who holds it; Enter keeps it [wrong]'
   expect(await tried('wrong', 'right')).toEqual({ asked: [again], said: [wrong, '  n1 yes, n2 no'], kept: 'right' })
   expect(await tried('wrong')).toEqual({ asked: [again], said: [wrong], kept: 'wrong' })
-})
-
-test('a list that cannot be read is told, unless what makes it has not run yet', async () => {
-  const read = (commands: object) => {
-    const target = { ...pair, onThisHost: { folder: '/', ...commands } }
-    const look = described.setup.looks?.(target).find(({ key }) => key === 'onThisHost.read')
-    return look?.see({ target } as never, new AbortController().signal)
-  }
-  expect(read({})).toBeUndefined()
-  expect(await read({ read: 'true' })).toBe('it ends with 0')
-  await expect(read({ read: 'echo no table >&2; false' })).rejects.toThrow(/`read` failed.*no table/s)
-  expect(await read({ read: 'false', once: 'false' })).toMatch(/^not known before `once` has run/)
 })
 
 test.each([

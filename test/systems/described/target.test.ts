@@ -50,16 +50,16 @@ test('reports say where clients come in', () => {
 })
 
 test.each([
-  ['doors: { web: 192.0.2.10 }', 'must be a URL of http or https, or tcp://HOST:PORT'],
+  ['doors: { web: 192.0.2.10 }', 'must be an http or https URL, tcp://HOST:PORT'],
   ['doors: {}', 'needs at least one endpoint'],
-  [`${bare[0]}\nworkload: { prefix: hw, perSecond: 5, cleanUp: keep }`, 'nothing writes records'],
+  [`${bare[0]}\nworkload: { prefix: hw, perSecond: 5, cleanUp: keep }`, 'needs `clientCommands.write`'],
   [
     `${bare[0]}\nonThisHost: { write: w }\nworkload: { prefix: hw, perSecond: 5, cleanUp: remove }`,
-    'nothing removes records',
+    'needs `clientCommands.remove`',
   ],
   [`${bare[0]}\nonThisHost: { write: w, refused: "(" }`, 'must be a regular expression'],
   [`${bare[0]}\nonNodes: { services: [a/b] }`, 'or the path of a program'],
-  [`${bare[0]}\nonThisHost: { write: w, remove: rm $HAYWIRE_NAME }`, 'nothing lists them'],
+  [`${bare[0]}\nonThisHost: { write: w, remove: rm $HAYWIRE_NAME }`, 'no command lists the records'],
   [`${bare[0]}\nupgrade: { command: u, version: v }`, 'needs `rollback`, a command that restores the previous version'],
   [`${bare[0]}\nupgrade: { command: { there: u }, version: v, back: b }`, 'must be a command for the node'],
 ])('%s is refused', (lines, why) => {
