@@ -3,7 +3,7 @@
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
-import { listed, message } from '../message.ts'
+import { listed, message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
 import { packets, survey, type Plan } from './cut/survey.ts'
@@ -51,6 +51,7 @@ export function impairLinks(
   const where = networks
     ? message('fault.one-network', 'the network {network}', { network: listed(networks) })
     : message('fault.every-network', 'every network')
+  const values = { impairment: nested(sayImpairment(impairment)), node, networks: nested(where) }
   return {
     kind: 'impair-links',
     node: nameOf(node),
@@ -59,7 +60,12 @@ export function impairLinks(
       ...(networks ? { networks: networks.map(network => network.toLowerCase()) } : {}),
       ...(whom ? { peers: whom } : {}),
     },
-    title: `${sayImpairment(impairment)} for what ${nameOf(node)} sends${whom ? ` to ${whom.join(' and ')}` : ''} on ${where}`,
+    title: whom
+      ? message('fault.impair-links-to-peers', '{impairment} for what {node} sends to {peers} on {networks}', {
+          ...values,
+          peers: listed(whom),
+        })
+      : message('fault.impair-links', '{impairment} for what {node} sends on {networks}', values),
   }
 }
 
@@ -202,9 +208,19 @@ function inTime(answers: number[], { delayMs = 0 }: Impairment): { satisfied: bo
 
 function sayImpairment({ delayMs, jitterMs, lossPercent, reorderPercent, kbitPerSecond }: Impairment): string {
   return [
-    ...(delayMs === undefined ? [] : [`${delayMs}${jitterMs === undefined ? '' : ` ± ${jitterMs}`} ms of delay`]),
-    ...(lossPercent === undefined ? [] : [`${lossPercent} % lost`]),
-    ...(reorderPercent === undefined ? [] : [`${reorderPercent} % out of order`]),
-    ...(kbitPerSecond === undefined ? [] : [`no more than ${kbitPerSecond} kbit/s`]),
+    ...(delayMs === undefined
+      ? []
+      : [
+          message('fault.latency', '{ms} ms of delay', {
+            ms: jitterMs === undefined ? delayMs : `${delayMs} ± ${jitterMs}`,
+          }),
+        ]),
+    ...(lossPercent === undefined ? [] : [message('fault.packet-loss', '{percent} % lost', { percent: lossPercent })]),
+    ...(reorderPercent === undefined
+      ? []
+      : [message('fault.reordering', '{percent} % out of order', { percent: reorderPercent })]),
+    ...(kbitPerSecond === undefined
+      ? []
+      : [message('fault.bandwidth', 'no more than {rate} kbit/s', { rate: kbitPerSecond })]),
   ].join(', ')
 }

@@ -79,7 +79,13 @@ export async function expectToCarry(
   const [first] = nodes
   if (!sip || !first) return
   await story.expect(
-    message('step.capacity-of-cluster', 'how many {calls} all peers take together', { calls: nested(kind) }),
+    message('step.capacity-of-cluster', 'how many {calls} all peers take together', {
+      calls: nested(
+        kind === 'audio calls'
+          ? message('step.audio-calls', 'audio calls')
+          : message('step.video-calls', 'video calls'),
+      ),
+    }),
     {
       check: 'console-as-documented',
       // Nobody else could call meanwhile.

@@ -287,7 +287,7 @@ export class Ssm {
     promised: Partially<HaStatus>,
     wait: Promised = {},
   ): Promise<HaStatus | undefined> {
-    return this.story.expect(`ha_status on ${node}`, {
+    return this.story.expect(commandOn('ha_status', node), {
       check: 'console-as-documented',
       expected: say(promised),
       every: '500ms',

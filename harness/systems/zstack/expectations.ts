@@ -8,6 +8,7 @@ import { message } from '../../message.ts'
 import type { Story } from '../../story.ts'
 import { expectAcknowledged, type Promised } from '../expectations.ts'
 import type { Load, Parts } from '../system.ts'
+import { commandOn } from '../titles.ts'
 import { ApiError, type ZstackApi } from './api.ts'
 import { patienceWith, type Patience } from './bounds.ts'
 import { askConsole, type ZshaWord } from './console.ts'
@@ -82,7 +83,7 @@ export class Zstack {
 
   /** `zsha status` on that node says so. */
   async expectStatus(node: ClusterNode, promised: Partially<ZshaWord>, wait: Promised = {}): Promise<void> {
-    await this.story.expect(`zsha status on ${node}`, {
+    await this.story.expect(commandOn('zsha status', node), {
       check: 'console-as-documented',
       expected: say(promised),
       every: '500ms',

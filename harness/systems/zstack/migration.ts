@@ -4,6 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { sayMs } from '../../duration.ts'
 import { message, nested } from '../../message.ts'
 import type { Look } from '../../time/eventually.ts'
+import { commandOn } from '../titles.ts'
 import { addressedAs, nodeAt } from './console.ts'
 import type { Zstack } from './expectations.ts'
 import { migrate } from './faults/migrate.ts'
@@ -30,7 +31,7 @@ export async function moveVm(
   const lease = await cluster.inject(migrate(from, { to, by, on }))
   const tookMs = performance.now() - began
   await lease.heal()
-  await story.expect(`zsha migrate on ${on}`, {
+  await story.expect(commandOn('zsha migrate', on), {
     check: 'console-as-documented',
     expected: `from ${from} to ${to}, 100 %${cluster.target.twin ? `, within ${sayMs(twinMovesMs)}` : ''}`,
     rows,

@@ -4,6 +4,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
+import { commandOn } from '../../titles.ts'
 import { SsmConsole } from '../console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 
@@ -21,7 +22,7 @@ type HaStop = Record<string, never>
 
 /** Stops HA on a server with `ha_cluster_stop`. Healing starts it again. */
 export function haStop(node: NodeLike): Fault<HaStop> {
-  return { kind: 'ha-stop', node: nameOf(node), parameters: {}, title: `ha_cluster_stop on ${nameOf(node)}` }
+  return { kind: 'ha-stop', node: nameOf(node), parameters: {}, title: commandOn('ha_cluster_stop', node) }
 }
 
 export const haStopKind: FaultKind<HaStop> = {

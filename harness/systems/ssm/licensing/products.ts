@@ -173,7 +173,7 @@ export class Products extends Synchronizations {
     promised: Partially<ProductLicensing>,
     wait: Promised = {},
   ): Promise<ProductLicensing | undefined> {
-    return this.parts.story.expect(`show license all on ${product.name}`, {
+    return this.parts.story.expect(commandOn('show license all', product.name), {
       check,
       expected: say(promised),
       ...wait,
