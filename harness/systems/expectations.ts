@@ -73,7 +73,7 @@ export async function expectWritten(
     rows,
     look: async signal => {
       await workload.acknowledgedOnce(signal)
-      return { value: true, satisfied: true, observed: 'acknowledged' }
+      return { value: true, satisfied: true, observed: message('reason.acknowledged', 'acknowledged') }
     },
   })
 }

@@ -6,3 +6,8 @@ import { message, nested } from '../message.ts'
 export function commandOn(command: string, node: NodeLike): string {
   return message('step.command-on-node', '{command} on {node}', { command: nested(command), node })
 }
+
+/** A page keeps the product's name for it in every language. */
+export function pageTitle(page: string): string {
+  return message('step.product-page', '{page}', { page })
+}

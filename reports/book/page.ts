@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { html, Markup } from '../html/markup.ts'
 import { icons } from '../html/words.ts'
 import { oneLine } from '../redact.ts'
-import { firstSentence } from '../say.ts'
 import { fact, list, scenarioLabel, type Book, type Words } from './book.ts'
 import { entryCriteria, leftBehind, purpose, system } from './cluster.ts'
 import { cover, decisionWords, signatures } from './front.ts'
@@ -81,10 +80,7 @@ ${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
 ${fact(t('fault'), t('it-counts-only-once-something-independent'))}
 ${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
 ${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
-${[...kinds].map(([kind, what]) => {
-  const first = firstSentence(what)
-  return fact(kind, [first, what.slice(first.length + 1)].map(translate).join(' '))
-})}
+${[...kinds].map(([kind, what]) => fact(kind, translate(what)))}
 </dl>`
 }
 

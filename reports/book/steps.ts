@@ -52,12 +52,13 @@ ${
 }
 
 /** Shortens what was observed, and keeps how long the wait took. */
-function seenInPass({ observed = '' }: StepReport, expected: string, { t, translate, messageOf }: Words): string {
+function seenInPass({ observed = '' }: StepReport, expected: string, words: Words): string {
+  const { t, translate, translateReason, messageOf } = words
   const shortened = (text: string): string => shortSeen(expected, readable(text), t('as-expected'))
   const { id, values: { seen, number } = {} } = messageOf(observed, 'reason') ?? {}
   if (id !== 'reason.observed-after' || typeof seen !== 'object') return shortened(observed)
   const short = shortened(seen.text)
-  return translate(observedAfter(short === seen.text ? seen : { text: short }, Number(number)))
+  return short === seen.text ? translateReason(observed) : translate(observedAfter({ text: short }, Number(number)))
 }
 
 function readable(observed: string): string {

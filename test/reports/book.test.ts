@@ -274,3 +274,22 @@ test('the words to translate are those that the book has', () => {
 })
 
 const styles: Style[] = ['active', 'standby', 'down', 'good', 'warning', 'bad']
+
+test('a report in French translates by id, whatever the English of the run was', async () => {
+  const folder = made(join(temporaryFolder(), 'a'), 'pass')
+  const path = join(folder, 'history.jsonl')
+  const reworded = readFileSync(path, 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map(line => JSON.parse(line) as HistoryEvent)
+    .map(event => {
+      if (event.type !== 'fault' || event.phase !== 'requested') return event
+      const detail = 'pull the plug of db-7'
+      return { ...event, detail, messages: [{ id: 'fault.power-off', text: detail, values: { node: 'db-7' } }] }
+    })
+  writeFileSync(path, reworded.map(event => `${JSON.stringify(event)}\n`).join(''))
+  const about: Asked = { ...asked(), language: 'fr' }
+  const { html } = writtenBook(await bookOf(new Map([['a', folder]]), about, glossary), about)
+  expect(html).toContain('1. couper l’alimentation de db-7')
+  expect(html).toContain('Procès-verbal de recette')
+})

@@ -224,7 +224,7 @@ export class Expressway {
           ? message('step.has-no-alarm-of-cluster', "{node} has no alarm of the cluster's", { node })
           : message('step.has-alarms', '{node} has the alarms {alarms}', { node, alarms: wanted }),
       check: 'alarms-as-documented',
-      expected: wanted || 'none',
+      expected: wanted || message('state.none', 'none'),
       within: this.patience.whole,
       ...promised,
       surfaces: chosen(surfaces, by),
@@ -232,7 +232,10 @@ export class Expressway {
         // One that is asked for counts, whatever it is about.
         const own = seen.filter(alarm => alarms.includes(alarm) || clusterAlarms([alarm]).length > 0)
         const counted = own.filter(alarm => alarms.includes(alarm) || !besides.includes(alarm))
-        return { satisfied: counted.join(' and ') === wanted, observed: own.join(' and ') || 'none' }
+        return {
+          satisfied: counted.join(' and ') === wanted,
+          observed: own.join(' and ') || message('state.none', 'none'),
+        }
       },
     })
   }

@@ -3,7 +3,7 @@
 import { NoPage, type Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
-import { commandOn } from '../titles.ts'
+import { commandOn, pageTitle } from '../titles.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { Duration } from '../../duration.ts'
 import { say, shows, type Partially } from '../../matching.ts'
@@ -594,7 +594,7 @@ export class Ssm {
 
   /** The panel System Health of the admin workspace. */
   async expectSystemHealth(promised: Partially<SystemHealth>, wait: Promised = {}): Promise<void> {
-    await this.story.expect('System Health', {
+    await this.story.expect(pageTitle('System Health'), {
       check: 'gui-as-documented',
       expected: say(promised),
       every: '500ms',
@@ -609,7 +609,7 @@ export class Ssm {
     await this.story.expect(
       on
         ? message('step.its-own-address', '{page} of {node} on its own address', { page: 'Network', node: on })
-        : 'Network',
+        : pageTitle('Network'),
       {
         check: 'gui-as-documented',
         needs: ['network-page'],

@@ -3,6 +3,7 @@
 import { say, shows, type Partially } from '../../matching.ts'
 import { message } from '../../message.ts'
 import type { Promised } from '../expectations.ts'
+import { pageTitle } from '../titles.ts'
 import type { SsmGui } from './gui.ts'
 import { Products } from './licensing/products.ts'
 import { check, usageOf } from './licensing/shown.ts'
@@ -27,7 +28,7 @@ export class Licensing extends Products {
     { tabs, ...wait }: Promised & { tabs?: string[] } = {},
   ): Promise<Instance[] | undefined> {
     return this.expectOnPage(
-      'Smart Licensing, Product Instances',
+      pageTitle('Smart Licensing, Product Instances'),
       async signal => {
         const instances = await this.instances(account, signal)
         const offered = tabs ? await this.parts.gui.read(smartLicensing, readTabs, signal) : []
@@ -62,7 +63,7 @@ export class Licensing extends Products {
         }
       })
     await this.expectOnPage(
-      'Smart Licensing, Licenses',
+      pageTitle('Smart Licensing, Licenses'),
       async signal => shows(await this.licences(account, signal), promised),
       say(promised),
       wait,

@@ -3,6 +3,7 @@ import { NoPage } from '../../../access/tab.ts'
 import { say, shows, type Partially } from '../../../matching.ts'
 import { message } from '../../../message.ts'
 import type { Promised } from '../../expectations.ts'
+import { pageTitle } from '../../titles.ts'
 import { readSecurityPage, security, setHostCommonName, type SecurityPage } from '../pages/security.ts'
 import { check, LicensingShown } from './shown.ts'
 
@@ -39,7 +40,7 @@ export class Certificates extends LicensingShown {
 
   async expectCertificate(promised: Partially<SecurityPage>, wait: Promised = {}): Promise<void> {
     await this.expectPage(
-      'Security, Certificates',
+      pageTitle('Security, Certificates'),
       security,
       readSecurityPage,
       page => shows(page, promised),

@@ -3,6 +3,7 @@ import { quote } from '../../../access.ts'
 import { say, shows, unlike, type Partially } from '../../../matching.ts'
 import { message } from '../../../message.ts'
 import type { Promised } from '../../expectations.ts'
+import { pageTitle } from '../../titles.ts'
 import {
   readSchedules,
   readSynchronizations,
@@ -64,7 +65,7 @@ export class Synchronizations extends Certificates {
   async expectSchedule(account: string, everyDays: number, first: Date, wait: Promised = {}): Promise<void> {
     const next = Math.floor(first.getTime() / 1000) * 1000 + everyDays * dayMs
     await this.expectPage(
-      'Synchronization, Schedules',
+      pageTitle('Synchronization, Schedules'),
       schedules,
       readSchedules,
       listed => {
@@ -89,7 +90,7 @@ export class Synchronizations extends Certificates {
     { after, withinMinutes, ...wait }: Promised & { after: Date; withinMinutes: number },
   ): Promise<void> {
     await this.expectPage(
-      'Synchronization, Schedules',
+      pageTitle('Synchronization, Schedules'),
       schedules,
       readSchedules,
       listed => {
@@ -116,7 +117,7 @@ export class Synchronizations extends Certificates {
     account: string,
     { after, once = false, ...wait }: Promised & { after?: Synchronized | undefined; once?: boolean } = {},
   ): Promise<Synchronized | undefined> {
-    return this.parts.story.expect('Synchronization', {
+    return this.parts.story.expect(pageTitle('Synchronization'), {
       check,
       expected: `${account}: Synchronization Successful${after ? `, one more than ${after.times}` : ''}, due ${dueDays} days later, and the same time at Cisco Software Central`,
       every: '500ms',
