@@ -42,7 +42,7 @@ const diskMiB = 512
 const endsWithinMs = 360_000
 
 const random = mulberry32(seed)
-const scratch = mkdtempSync(join(tmpdir(), 'haywire-ordeal-'))
+const scratch = mkdtempSync(join(tmpdir(), 'haywire-crash-test-'))
 const scenarios = (await chooseScenarios([], 'ssm'))
   .filter(({ destroys, long }) => !destroys && !long)
   .map(({ id }) => id)
@@ -88,7 +88,7 @@ async function runTrial({
   const disk = join(scratch, `disk-${trial}`)
   mkdirSync(disk)
   // A small tmpfs is quick to fill.
-  await $`mount -t tmpfs -o size=${diskMiB}m haywire-ordeal ${disk}`
+  await $`mount -t tmpfs -o size=${diskMiB}m haywire-crash-test ${disk}`
   try {
     const faults = await struck(start(scenario, { folder: join(disk, 'run'), log: `trial-${trial}` }), {
       trial,

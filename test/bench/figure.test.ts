@@ -8,7 +8,7 @@ const figure = {
   primitive: { name: 'nft alone', samplesMs: [4, 3, 2] },
 }
 
-test('of both the same sample is shown, and the limit is for the ratio of the two', () => {
+test('both sides show the same quantile, and the limit applies to their ratio', () => {
   expect(measured({ ...figure, mostRatio: 4 })).toEqual({
     name: 'cut',
     samples: 3,
@@ -22,7 +22,7 @@ test('of both the same sample is shown, and the limit is for the ratio of the tw
   expect(measured({ ...figure, shown: 1, mostRatio: 4 })).toMatchObject({ ms: 30, primitive: { ms: 4 }, met: false })
 })
 
-test('the table tells figure, value, primitive, ratio and its limit', () => {
+test('the table shows figure, value, baseline, ratio and limit', () => {
   const figures = [
     { ...figure, mostRatio: 4 },
     { ...figure, shown: 0.95, mostRatio: 4 },

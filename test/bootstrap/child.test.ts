@@ -6,10 +6,7 @@ import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 
 const child = JSON.stringify(new URL('../../bootstrap/child.mjs', import.meta.url).href)
 
-/**
- * A parent that hands everything to a child that says its pid, then every SIGINT it gets, and ends as `end` says at
- * SIGTERM.
- */
+/** Starts a parent whose child prints its pid and every SIGINT that it gets, and runs `end` on SIGTERM. */
 function family(end: string): { parent: ChildProcess; lines: AsyncIterator<string> } {
   const body = `process.on('SIGINT', () => console.log('SIGINT')); process.on('SIGTERM', () => { ${end} }); console.log(process.pid); setInterval(() => undefined, 1000)`
   const parent = spawn(
@@ -30,7 +27,7 @@ function family(end: string): { parent: ChildProcess; lines: AsyncIterator<strin
 const ended = (parent: ChildProcess): Promise<[number | null, string | null]> =>
   new Promise(resolve => parent.once('exit', (code, signal) => resolve([code, signal])))
 
-test('Ctrl-C that comes twice, from the terminal and from npm, is one', async () => {
+test('a Ctrl-C that arrives from both the terminal and npm counts once', async () => {
   const { parent, lines } = family('process.exit(7)')
   await lines.next()
   parent.kill('SIGINT')
@@ -42,7 +39,7 @@ test('Ctrl-C that comes twice, from the terminal and from npm, is one', async ()
   expect(await end).toEqual([7, null])
 })
 
-test('a child that ends by a signal ends its parent by the same', async () => {
+test('if a signal kills the child, the parent exits by the same signal', async () => {
   const { parent, lines } = family("process.kill(process.pid, 'SIGKILL')")
   await lines.next()
   const end = ended(parent)

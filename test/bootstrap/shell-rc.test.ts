@@ -1,4 +1,4 @@
-// What a user's shell prints when it starts is in no answer of a local command.
+// Output from the user's shell rc file never appears in the output of a local command.
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,4 @@
-// What the doctor says of the engine that answers, of the base image there, and of its disk.
+// What `haywire doctor` reports about the container engine, the base image and the disk.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Finding } from '../../app/cli/doctor/need.ts'
 import { needs } from '../../app/cli/doctor/needs.ts'
@@ -14,11 +14,11 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-/** With an engine that says that of itself, and has no image. */
+/** Runs the check against an engine that reports this info and has no image. */
 async function check(name: string, info: object): Promise<{ finding: Finding | undefined; host: string }> {
   const socket = await mockEngine(({ path }) => {
     if (path === '/info') return { json: info }
-    // Docker says so of a registry, Podman of every question about one.
+    // Docker gives this answer if the registry is unreachable; Podman always does.
     const why = 'BuildahVersion' in info ? `Path ${path} is not supported` : 'manifest unknown'
     return { status: 404, json: { message: why } }
   })
@@ -59,6 +59,6 @@ test('a Podman that answers is not blamed for a registry that it was not asked t
 test.each([
   ['/var/lib/docker', docker],
   ['/var/lib/containerd', { ...docker, DriverStatus: [['driver-type', 'io.containerd.snapshotter.v1']] }],
-])('the disk is looked at where the images are: %s', async (folder, info) => {
+])('free space is checked where the images are: %s', async (folder, info) => {
   expect((await check('disk', info)).finding?.what).toContain(`free for container images (${folder})`)
 })

@@ -12,7 +12,7 @@ const need = (name: string, finding: Finding, without?: string): Examined => ({
 })
 
 describe('a machine', () => {
-  test('is fit when everything is there', () => {
+  test('is ready if everything is there', () => {
     expect(verdictOf([need('engine', found), need('Java', found, 'no Allure report')])).toEqual({
       fit: true,
       missing: [],
@@ -20,7 +20,7 @@ describe('a machine', () => {
     })
   })
 
-  test('is fit without what can be done without', () => {
+  test('is ready without the optional prerequisites', () => {
     expect(verdictOf([need('engine', found), need('Java', absent, 'no Allure report')])).toEqual({
       fit: true,
       missing: [],
@@ -28,7 +28,7 @@ describe('a machine', () => {
     })
   })
 
-  test('is unfit without the rest', () => {
+  test('is not ready without a required one', () => {
     expect(verdictOf([need('engine', absent), need('Java', absent, 'no Allure report')])).toEqual({
       fit: false,
       missing: ['engine'],
@@ -36,12 +36,12 @@ describe('a machine', () => {
     })
   })
 
-  test('is not unfit for what could not be looked at', () => {
+  test('is still ready if a prerequisite could not be checked', () => {
     expect(verdictOf([need('nftables', { state: 'unknown', what: 'no nft here' })]).fit).toBe(true)
   })
 })
 
-describe('what is missing is said with what mends it', () => {
+describe('a missing prerequisite is printed with its fix', () => {
   test.each([
     ['by root', { root: true, apt: true }, 'apt-get install --no-install-recommends some-package'],
     ['by another user', { root: false, apt: true }, 'sudo apt-get install --no-install-recommends some-package'],
@@ -52,13 +52,13 @@ describe('what is missing is said with what mends it', () => {
     )
   })
 
-  test('and with what goes without it', () => {
+  test('and with what does not work without it', () => {
     expect(describeExamined(need('Java', absent, 'no Allure report'), { root: true, apt: true })).toBe(
       'absent   Java: not installed\n         without it: no Allure report\n         fix: apt-get install --no-install-recommends some-package',
     )
   })
 
-  test('by a verb of our own', () => {
+  test('which can be a haywire command', () => {
     expect(
       describeExamined(need('leftovers', { state: 'missing', what: 'a twin', fix: { verb: ['heal'] } }), {
         root: true,

@@ -11,12 +11,12 @@ test('each row of the page can be tried', () => {
   expect(failures).toHaveLength(page.split('\n').filter(line => line.startsWith('|')).length - 4)
 })
 
-test('a planted defect says of itself what its row says', () => {
+test("a planted defect's description matches its row", () => {
   for (const { scenario, check, defect } of failures)
     if (defect !== undefined) expect(readDefect(defect)).toMatchObject({ breaks: [check], scenarios: [scenario] })
 })
 
-test('every planted defect of a cluster has its row, but for those that only exploring finds', () => {
+test('every planted defect of a cluster has a row, except those that only `explore` finds', () => {
   const rows = failures.flatMap(({ defect }) => defect ?? [])
   expect(rows.toSorted()).toEqual(
     globSync('clusters/*/defects/*')

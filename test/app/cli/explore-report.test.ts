@@ -1,5 +1,4 @@
-// `haywire explore report` says what is new, and takes neither a folder that is missing nor one where nothing was decided for a
-// quiet night.
+// `haywire explore report` shows new failures, and never passes if results are missing or inconclusive.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
@@ -59,7 +58,7 @@ const on = (name: string, more = {}) => ({
   ...more,
 })
 
-test('what one cluster is known for is new on another, and so is a check that never failed there before', async () => {
+test('a failure is new if it is on another cluster, or of a check that never failed there', async () => {
   const nights = exploration('nights', JSON.stringify(on('ssm')))
   const also = [{ check: 'views-agree', why: 'the page said Normal' }]
   const summaryOf = async (record: object) => {
@@ -73,7 +72,7 @@ test('what one cluster is known for is new on another, and so is a check that ne
   ])
 })
 
-test('a machine that saw nothing is no quiet night', async () => {
+test('missing or inconclusive results are not a pass', async () => {
   const quiet = exploration(
     'quiet',
     JSON.stringify(on('ssm', { found: [], tried: [{ ...failed.tried[0], verdict: 'pass' }] })),
@@ -95,7 +94,7 @@ test('a machine that saw nothing is no quiet night', async () => {
   expect(text).toContain(`STOPPED  ${blind}: its process died`)
 })
 
-test('nothing decided: exit 4, also from a file that PowerShell has saved', async () => {
+test('no conclusive result: exit 4, also from a file saved by PowerShell', async () => {
   const saved = Buffer.from(`\uFEFF${JSON.stringify(undecided)}`, 'utf16le')
   expect((await explored(exploration('saved', saved))).code).toBe(4)
 })

@@ -1,5 +1,4 @@
-// `haywire judge` proves from the file alone: verdicts on stdout, the outcome as its exit code, and one clear message
-// where there is no history.
+// `haywire judge` needs only the history: it prints the verdicts, sets the exit code, and explains a missing history.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -112,7 +111,7 @@ test('one is unknown and none fails: exit 4', async () => {
     `)
 })
 
-test('each scenario is judged by what it promised, with its name', async () => {
+test('each scenario is judged by its own checks, and named in the output', async () => {
   const { verdicts, code } = await judge([
     run(),
     frame(0, 'ssm/one', 'begin', ['every-fault-proven-and-healed']),
@@ -131,7 +130,7 @@ test('each scenario is judged by what it promised, with its name', async () => {
   ])
 })
 
-test('a check that was not promised is judged all the same when named, and only that', async () => {
+test('--check runs only the named check, even if the scenario does not list it', async () => {
   const history = [
     run(),
     frame(0, 'ssm/one', 'begin', ['every-fault-proven-and-healed']),
@@ -147,7 +146,7 @@ test('a check that was not promised is judged all the same when named, and only 
   ])
 })
 
-test('a name that is no check: exit 2, with those there are', async () => {
+test('an unknown check: exit 2, with the available checks', async () => {
   const { code, message, stdout } = await judge([run()], '--check', 'all-is-well')
   expect([code, stdout, message.split('\n').slice(0, 2)]).toEqual([
     2,
@@ -215,7 +214,7 @@ test('a history that no check applies to proves nothing: exit 4', async () => {
 
 let files = 0
 
-/** What a person and a script get, without how the JSON is laid out. */
+/** The command's output, without the JSON formatting. */
 function told({ code, message, verdicts }: Awaited<ReturnType<typeof judgeFile>>) {
   return { code, message, verdicts }
 }

@@ -1,8 +1,8 @@
-// `haywire list --system` shows what one product has, in the shape in which all of them are shown.
+// `haywire list --system` lists one product's entries in the same format as the full list.
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { listCommand } from '../../../app/cli/list.ts'
 
-test('scenarios, faults and checks of one system, and what any node can suffer', async () => {
+test("one system's scenarios, faults and checks, plus the generic faults", async () => {
   const all = await listed()
   const one = await listed('--system', 'zstack')
   expect(one.scenarios).toEqual(all.scenarios.filter(({ system }) => system === 'zstack'))
@@ -18,12 +18,12 @@ test('scenarios, faults and checks of one system, and what any node can suffer',
   expect(faults).not.toContain('ha-stop')
 })
 
-test('the acceptance rows of one system', async () => {
+test('the acceptance requirements of one system', async () => {
   const { rows } = await listed('--coverage', '--system', 'zstack')
   expect(new Set(rows.map(({ id }) => id.split('-')[0]))).toEqual(new Set(['ZST']))
 })
 
-test('a system that is not there is refused', async () => {
+test('an unknown system is refused', async () => {
   await expect(listed('--system', 'zstak')).rejects.toThrow(
     'unknown system "zstak"; available systems: ssm, zstack, expressway, described',
   )

@@ -1,4 +1,4 @@
-// What goes wrong in Haywire itself is told as that: exit code 1 is for clusters.
+// An internal error is reported as one, because exit code 1 means that the cluster failed.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -15,7 +15,7 @@ test.each([
     'thrown where nobody waits for it',
     'process.stdout.write = () => { Promise.reject(new Error("oops")); return true }',
   ],
-])('an error %s ends with 4 and its stack', (_, before) => {
+])('an error %s exits 4 and prints its stack', (_, before) => {
   const { status, stderr } = run(before)
   expect(stderr).toMatch(
     /^haywire: internal error\. This is not a failure of the cluster\. Run `haywire heal` to undo any active faults, and please report this:\nError: oops\n {4}at /,

@@ -10,7 +10,7 @@ const main = join(import.meta.dirname, '../../../app/cli/main.ts')
 const stopped = readFileSync(join(import.meta.dirname, '../../systems/ssm/transcripts/stopped-8-202105.txt'))
 
 // Each is a process of its own, which loads the whole command: a second or two on a busy machine.
-test('what is understood is printed as JSON, what is not is not printed', { timeout: 60_000 }, () => {
+test('prints JSON for valid input, and nothing for invalid input', { timeout: 60_000 }, () => {
   const understood = haywire(stopped)
   expect({ ...understood, stdout: JSON.parse(understood.stdout) }).toEqual({
     code: 0,
@@ -36,7 +36,7 @@ test('what is understood is printed as JSON, what is not is not printed', { time
   })
 })
 
-test('an unknown system or command is wrong usage, and says what there is', () => {
+test('an unknown system or command is a usage error that lists the supported ones', () => {
   const known = `  ssm ha_status
   ssm ha_cluster_stop
   ssm ha_cluster_start
@@ -65,13 +65,13 @@ test('an unknown system or command is wrong usage, and says what there is', () =
   )
 })
 
-test('names are understood as people type them', () => {
+test('names ignore letter case and the kind of dash', () => {
   expect(parserOf('Expressway', 'xStatus')).toBe(parserOf('expressway', 'xstatus'))
   expect(parserOf('zstack', 'reset-MNVM-password')).toBe(parserOf('ZStack', 'reset‐mnvm‐password'))
   expect(parserOf('zstack', 'status\u2013conf')).toBe(parserOf('zstack', 'status-conf'))
 })
 
-test('a code page is named by its user where it matters', { timeout: 60_000 }, () => {
+test('asks for --encoding if the encoding affects the result', { timeout: 60_000 }, () => {
   // 错误, and é, as Windows writes them in China and in the West.
   const refusal = Buffer.from('\xb4\xed\xce\xf3:Requested operation is not valid\n', 'latin1')
   expect(JSON.parse(haywire(refusal, 'zstack', 'migrate').stdout)).toEqual({

@@ -1,4 +1,4 @@
-// `haywire report --compare` is a gate where that is asked for, and only there: the exit codes are those of a run.
+// `haywire report --compare` sets a run's exit codes with --gate, and only then.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'

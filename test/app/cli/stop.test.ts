@@ -1,4 +1,4 @@
-// `haywire stop` ends what runs and heals it, whatever state it is in; nothing starts until `haywire resume`.
+// `haywire stop` stops and heals runs in any state, and blocks new ones until `haywire resume`.
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -31,12 +31,12 @@ const first = [
 ]
 const last = 'doomed: stopped; healed: power off primary-node'
 
-test('a run heals and ends, and none starts until that is allowed', async () => {
+test('a run heals and exits, and no new one starts until `resume`', async () => {
   const run = await doomed({ listens: true })
-  // On a busy host it takes its time, and does not hang.
+  // On a busy host the run is slow, but not stuck.
   expect(await stopped(3_600_000)).toEqual({ report: healed, said: [...first, last] })
   expect([run.power(), isAlive(run.guardian), registeredRuns()]).toEqual(['on', false, []])
-  // Nothing listens there: a run that started all the same would reach nobody.
+  // Nothing listens on that port, so a run that started anyway would do no harm.
   const nowhere = join(run.folder, 'nowhere.yaml')
   const node = (name, end) =>
     `{ name: ${name}, addresses: { public: 127.0.0.${end} }, ssh: { host: 127.0.0.${end}, port: 1, user: admin, hostKey: ssh-ed25519 AAAA, password: env:NONE } }`
@@ -53,7 +53,7 @@ test('a run heals and ends, and none starts until that is allowed', async () => 
   expect(haywire('resume')).toEqual({ status: 0, said: 'Runs are allowed again. They had been blocked since TIME.\n' })
 })
 
-test('a run that hangs is ended by force, and its guardian heals', async () => {
+test('a stuck run is killed, and its guardian heals', async () => {
   const run = await doomed()
   expect(await stopped(500)).toEqual({
     report: healed,
@@ -69,7 +69,7 @@ test('a run that hangs is ended by force, and its guardian heals', async () => {
   expect(run.power()).toBe('on')
 })
 
-test('what a dead run has left is healed as well; what cannot be is said', async () => {
+test('the faults of a dead run are healed too, and those that cannot be are reported', async () => {
   const run = await doomed({ on: 'exit 1' })
   await killed(run.guardian)
   run.harness.kill('SIGKILL')

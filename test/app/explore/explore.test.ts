@@ -1,4 +1,4 @@
-// What exploring tries can be done, is kept as a scenario, and is shortened to what a failure needs.
+// Explored sequences can be injected, are saved as scenarios, and are shrunk to the faults that a failure needs.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -46,7 +46,7 @@ test('a node has one fault at a time, and several nodes may have theirs at once'
   ])
 })
 
-test('the next holder is asked for when all is over and the cluster serves, and has its fault alone', () => {
+test('a fault on the next primary waits for the cluster to recover, and overlaps no other', () => {
   const moves = [off(0, 3, 30), cut(1, 3, 3), cut(nextHolder, 3, 12), off(1, 3, 3), off(1, 30, 3)]
   expect(fitted(moves, undefined)).toEqual(moves.toSpliced(3, 1))
   expect(fitted(moves.slice(2, 3), undefined)).toEqual([cut(0, 3, 12)])
@@ -83,7 +83,7 @@ test('every sequence is a scenario that can be run on each system', async () => 
   }
 })
 
-test('a node that is thawed has time to let go, wherever one alone may hold the service', async () => {
+test('a thawed node gets time to give up the primary role, on systems that have one', async () => {
   const file = join(folder, 'frozen.ts')
   writeFileSync(file, scenarioFile([{ does: 'freeze', to: 0, afterS: 3, forS: 30 }], { why: [] }))
   const exclusive = (await ownScenario(file)).filter(({ promises }) =>
@@ -94,7 +94,7 @@ test('a node that is thawed has time to let go, wherever one alone may hold the 
   )
 })
 
-test('services, splits and neighbours are tried where the system says what it promises then', () => {
+test('service faults, splits and noisy neighbours are tried only if the system has guarantees for them', () => {
   const ssm = twins['ssm-twin']?.described()
   if (!ssm) throw new Error('there is no twin of SSM')
   expect(kindsFor(pair).filter(kind => !kindsFor(ssm).includes(kind))).toEqual([
@@ -116,7 +116,7 @@ test('a split takes all nodes: none has another fault meanwhile', () => {
   expect(fitted([off(1, 3, 12), split], undefined)).toEqual([off(1, 3, 12)])
 })
 
-test('what broke first names a failure', () => {
+test('a failure is named after the first check that failed', () => {
   const verdicts = Object.entries({ pages: [400], untimed: [], holders: [70, 58] })
   const history = [
     ...[10_000, 10_020, 50_000, 90_000].map(t => ({ type: 'fault', phase: 'requested', t })),
@@ -130,7 +130,7 @@ test('what broke first names a failure', () => {
   ])
 })
 
-test('a node that does not come back is a failure, and what nobody could decide is none', () => {
+test('a node that does not come back is a failure, and an inconclusive run is not', () => {
   const failures = [{ check: 'holders', verdict: 'unknown', why: 'ended early' }]
   expect(failuresOf({ verdict: 'inconclusive', why: 'ended early', failures })).toEqual([])
   expect(failuresOf({ verdict: 'unhealed', why: 'it stays down', failures })).toEqual([
@@ -165,7 +165,7 @@ test('the last faults before a failure are tried first, and nothing twice', asyn
   expect([shortest.sequence, tried]).toEqual([[cut(0, 3, 3)], [[cut(0, 30, 3)]]])
 })
 
-test('a real cluster suffers only what its nodes turn out to allow', async () => {
+test('a real cluster gets only the faults that its nodes support', async () => {
   const promised = twins['ssm-twin']?.described()
   if (!promised) throw new Error('there is no twin of SSM')
   const { power: _, network: _none, ...rest } = promised
@@ -189,14 +189,14 @@ test('a real cluster suffers only what its nodes turn out to allow', async () =>
   await expect(exploring).rejects.toThrow('supports none of the faults')
 })
 
-test('a cluster that may lose one node is whole before the next one has a fault', () => {
+test('a cluster that may lose only one node is healthy before each fault', () => {
   const steps = (mayLose?: 'one node'): string[] =>
     scenarioFile([off(0, 3, 3), off(1, 12, 3)], { why: [], mayLose }).match(/inject|heal|expectHealthy/g) ?? []
   expect(steps('one node')).toEqual(['inject', 'heal', 'expectHealthy', 'inject', 'heal', 'expectHealthy'])
   expect(steps()).toEqual(['inject', 'heal', 'inject', 'heal', 'expectHealthy'])
 })
 
-test('of a failure the fewest faults and the shortest waits are left', async () => {
+test('a failure shrinks to the fewest faults and the shortest waits', async () => {
   const { described } = twins['zstack-twin'] ?? {}
   if (!described) throw new Error('there is no twin of ZStack')
   const sequence: Sequence = [off(2, 3, 12), cut(1, 30, 30), off(0, 12, 12)]
@@ -216,7 +216,7 @@ test('of a failure the fewest faults and the shortest waits are left', async () 
   )
 })
 
-test('a run that cannot be made ends the shortening, and shows no failure', async () => {
+test('a run that cannot start ends the shrinking, and is not a failure', async () => {
   const sequence: Sequence = [off(0, 3, 3), cut(1, 3, 3)]
   const unfit = new Error('no twin')
   let runs = 0
@@ -234,7 +234,7 @@ test('a run that cannot be made ends the shortening, and shows no failure', asyn
   expect([shortest, runs]).toEqual([{ sequence, tries: 1, isCut: true, stopped: unfit }, 1])
 })
 
-test('a failure is kept where the time is over before it can be shortened', async () => {
+test('a failure is kept if time runs out before it is shrunk', async () => {
   const sequence: Sequence = [off(0, 3, 3), cut(1, 3, 3)]
   const shortest = await shrink({
     sequence,
@@ -265,7 +265,7 @@ test('a run that lasts longer than there is time for is waited for, and counts',
   expect([isOver, shortest]).toMatchObject([true, { sequence: [cut(1, 3, 3)], tries: 1, isCut: true }])
 })
 
-test('a folder keeps to one cluster, and says which and by what build', () => {
+test('a folder belongs to one cluster, and records the cluster and the build', () => {
   const kept = join(folder, 'one-cluster')
   mkdirSync(kept)
   const ssm = { target: { name: 'ssm-twin', system: 'ssm' }, planted: [], build: 'build 7' }
@@ -284,7 +284,7 @@ test('a folder keeps to one cluster, and says which and by what build', () => {
   expect(() => new Exploration(kept, 8).begin({ ...ssm, target: { name: 'zstack-twin', system: 'zstack' } })).toThrow()
 })
 
-test('what was tried is kept, and what nobody could decide was not seen', () => {
+test('every sequence is recorded, and inconclusive ones do not count as tested', () => {
   const kept = join(folder, 'kept')
   mkdirSync(kept)
   const record = new Exploration(kept, 7)
@@ -295,7 +295,7 @@ test('what was tried is kept, and what nobody could decide was not seen', () => 
   expect([...again.seen]).toEqual([['isolation of another during power-off of holder', 1]])
 })
 
-test('what was found before is known, also with more faults around it', () => {
+test('an earlier failure is known, even inside a longer sequence', () => {
   const found = [{ check: 'x', why: '', sequence: [off(0, 3, 3), cut(1, 3, 12)], file: '', shortenedIn: 1 }]
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30)], 'x', found)).toBe(false)

@@ -1,4 +1,4 @@
-// What an exploration tries, and in which order; and what it makes of clusters whose failures a test decides.
+// The order in which an exploration tries sequences, and how it handles scripted failures.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ import { nextHolder, sequences } from '../../../app/explore/sequence.ts'
 import { pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
-/** `breaks` says which checks fail by a sequence; without any, nobody could decide. */
+/** `breaks` returns the checks that a sequence fails; without any, the run is inconclusive. */
 async function explored({ turns, breaks = () => [], possible = kindsFor(pair), known = [], before = [], seed = 3 }) {
   const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
@@ -45,7 +45,7 @@ const isOpening = ({ sequence }) =>
   sequence.every(({ to, forS }, index) => forS === (index % 2 === 0 ? 3 : 30) && to === (index === 0 ? 0 : nextHolder))
 const faultsOf = tried => tried.flatMap(({ sequence }) => sequence.map(({ does }) => does))
 
-test('each fault befalls the holder by itself, short and long, in the order of the seed, before faults meet', async () => {
+test('each fault first hits the primary by itself, short and long, in the order of the seed', async () => {
   const openings = Math.ceil(kindsFor(pair).length / 4)
   const { tried } = await explored({ turns: openings + 1 })
   expect(tried.map(isOpening)).toEqual([...Array(openings).fill(true), false])
@@ -54,12 +54,12 @@ test('each fault befalls the holder by itself, short and long, in the order of t
   expect((await explored({ turns: 1, seed: 4 })).tried[0]).not.toEqual(tried[0])
 })
 
-test('faults that nothing could be decided about have one more try', async () => {
+test('faults with an inconclusive result get one more try', async () => {
   const { tried } = await explored({ turns: 3, possible: ['power-off', 'isolation'], breaks: () => undefined })
   expect(tried.map(isOpening)).toEqual([true, true, false])
 })
 
-test('a sequence that was interrupted is no try', async () => {
+test('an interrupted sequence does not count as a try', async () => {
   const possible = ['power-off', 'isolation']
   const [opening] = (await explored({ turns: 1, possible })).tried
   const interrupted = { ...opening, verdict: 'interrupted' }
@@ -67,7 +67,7 @@ test('a sequence that was interrupted is no try', async () => {
   expect(tried.slice(2).map(isOpening)).toEqual([true, false])
 })
 
-test('a failure hides no other one of the same check, and every other sequence goes around both', async () => {
+test('a failure does not hide another of the same check, and every second sequence avoids both', async () => {
   const { tried, found } = await explored({
     turns: 6,
     possible: ['power-off', 'isolation', 'freeze', 'stop'],
@@ -103,7 +103,7 @@ test('a check that is known to fail hides no other one beside it', async () => {
   expect(readFileSync(join(out, first.file), 'utf8')).toMatch(/^\/\/ Found by haywire explore: one failed\./)
 })
 
-test('what leaves a real cluster broken is a finding, and stopped testing it', async () => {
+test('a sequence that leaves a real cluster broken is a finding, and ends the exploration', async () => {
   const out = mkdtempSync(join(tmpdir(), 'haywire-explore-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const record = new Exploration(out, 3)
@@ -129,7 +129,7 @@ test('what leaves a real cluster broken is a finding, and stopped testing it', a
   expect(record.kept.found).toMatchObject([{ check: 'healed', shortenedIn: 0 }])
 })
 
-test('of two promises that broke together each ends with the faults that break it', async () => {
+test('two checks that failed together are each shrunk to their own faults', async () => {
   const { found } = await explored({
     turns: 2,
     possible: ['power-off', 'isolation'],

@@ -1,4 +1,4 @@
-// `haywire fleet` as a person types it: jobs are the words of `haywire run` and `haywire explore`, and a lab is reserved.
+// The `haywire fleet` commands: queuing `run` and `explore` jobs, and reserving labs.
 import { join } from 'node:path'
 import { writeFileSync } from 'node:fs'
 import { stringify } from 'yaml'
@@ -83,7 +83,7 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
     expect(job?.words.slice(2)).toEqual(['--short', '--seed', '7', '--target', 'ssm-twin'])
   })
 
-  test('nights: an exploration for each seed', async () => {
+  test('`add explore` queues one job for each seed', async () => {
     const typed = ['--for', '8h', '--build', '5.4.2']
     expect(await added('explore', 'zstack', ...typed, '--seed', '3', '--seeds', '2')).toEqual([
       { name: 'explore-zstack-twin-3', words: ['explore', ...typed, '--seed', '3', 'zstack'] },
@@ -96,7 +96,7 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
     expect(await added('explore', 'zstack', '--for', '23h')).toHaveLength(1)
   })
 
-  test('a real cluster is named once more, as for a run; its file is the one of the worker that reaches it', async () => {
+  test("a real cluster needs --yes, and the job uses the worker's own target file", async () => {
     const file = labFile('web-pair')
     await expect(fleet('add', 'any/blips', '--target', file)).rejects.toThrow('Confirm with --yes web-pair')
     expect(await added('any/blips', '--target', file, '--yes', 'web-pair', '--seed', '7')).toEqual([

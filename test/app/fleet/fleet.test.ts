@@ -1,4 +1,4 @@
-// Workers die and stand still at any moment, and the database restarts: every job is done once, and no lab has two masters.
+// Workers die or stall and the database restarts, yet every job completes once and no lab ever has two owners.
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
@@ -47,7 +47,7 @@ describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => 
     }
     const workers = new Map(Array.from({ length: 8 }, start).map((worker, n) => [`w${n + 1}`, worker]))
     const done = async (): Promise<number> => (await fleet.jobs()).filter(({ state }) => state === 'completed').length
-    // All labs are in use when their workers stand still, two of these for longer than a hold lasts.
+    // All labs are in use when their workers stall, two of them for longer than a hold lasts.
     let holders: ChildProcess[] = []
     while (holders.length < labs.length)
       holders = (await labStates(fleet.database)).flatMap(({ holder = '' }) => workers.get(holder) ?? [])
@@ -82,14 +82,14 @@ describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => 
     expect(counts.filter((job, index) => counts.indexOf(job) !== index)).toEqual([])
     const acts = told.flatMap(told => (told.does === 'act' ? told : []))
     expect(acts.length).toBeGreaterThan(100)
-    // Who asked after somebody with a later hold had acted must have been refused.
+    // A worker must be refused once another one with a later epoch has acted.
     const late = acts.filter(act =>
       acts.some(other => other.lab === act.lab && other.epoch > act.epoch && other.acted < act.asked),
     )
     expect(late).toEqual([])
   }, 180_000)
 
-  test('a worker that was away does not end a job that another one has since', async () => {
+  test('a stalled worker cannot complete a job that another one has taken over', async () => {
     await using fleet = await Fleet.open({ url: postgres.url, worker: 'w', pollEverySeconds: 1 })
     await fleet.add([{ batch: 'b', name: 'one', words: [] }])
     const first = (await fleet.take(undefined))!
@@ -100,13 +100,13 @@ describe.skipIf(noPostgres)('a fleet (needs PostgreSQL on this machine)', () => 
     expect(await fleet.end(first, { exitCode: 1 })).toBe(false)
     await fleet.putBack(first, 'late')
     expect(await fleet.end(second, { exitCode: 0 })).toBe(true)
-    // As after a connection that broke when the database had done it already.
+    // As if the connection broke after the database had committed.
     expect(await fleet.end(second, { exitCode: 0 })).toBe(true)
     const [job] = (await fleet.jobs()).filter(({ data }) => data.name === 'one')
     expect(job).toMatchObject({ state: 'completed', output: { exitCode: 0, attempt: 1 } })
   })
 
-  test('twice the workers need half the time where jobs wait: all of them are at work at once, until the last', async () => {
+  test('twice the workers need half the time: all stay busy until the last job', async () => {
     await using fleet = await Fleet.open({ url: postgres.url })
     const roundsOf = async (workers: number): Promise<number> => {
       const jobs = Array.from({ length: 16 }, (_, n) => ({ batch: `${workers}`, name: `${n}`, words: [] }))

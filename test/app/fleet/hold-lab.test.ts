@@ -1,5 +1,5 @@
-// A run was cut off with a node switched off. Whoever has the lab next switches it on first, from another machine; the run
-// that was cut off may come back, and does nothing to it any more.
+// A run stalled with a node powered off. The next run, on another machine, powers it on first. If the stalled run comes
+// back, it no longer touches the lab.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openDatabase } from '../../../app/fleet/database.ts'
@@ -19,7 +19,7 @@ import { memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
 import { noPostgres, startPostgres, type Postgres } from './postgres.ts'
 
-describe.skipIf(noPostgres)('a lab that a run was cut off on (needs PostgreSQL on this machine)', () => {
+describe.skipIf(noPostgres)('a lab with a stalled run (needs PostgreSQL on this machine)', () => {
   let postgres: Postgres
   beforeAll(async () => {
     postgres = await startPostgres()
@@ -38,7 +38,7 @@ describe.skipIf(noPostgres)('a lab that a run was cut off on (needs PostgreSQL o
     const hold = { doing: 'any/blips', person: '', rested: true }
     const { epoch = 0 } = (await takeLab(database, target.name, { holder: 'rack-1', ...hold })) ?? {}
     const cutOff = { ...readRunContext(context(files.folder, target)), journalPath: files.journal.path, epoch }
-    // It has switched the node off, and that much is known of it.
+    // The run has powered the node off, and the fleet knows that.
     const owner = identityOf(process.pid)!
     const fault = powerOff('primary-node')
     const deadline = { deadlineNs: '0', deadlineUtc: '' }
@@ -70,7 +70,7 @@ describe.skipIf(noPostgres)('a lab that a run was cut off on (needs PostgreSQL o
   })
 })
 
-test('while the database does not answer nothing is broken, and what was is healed', async () => {
+test('during a database outage no fault is injected, and active faults are healed', async () => {
   const files = runFiles()
   vi.stubEnv('HAYWIRE_FLEET', 'postgresql://127.0.0.1:1/none')
   onTestFinished(() => void vi.unstubAllEnvs())

@@ -1,4 +1,4 @@
-// One run holds a lab, and one that lost it learns so.
+// Only one run holds a lab, and a run that lost it finds out.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../../../app/fleet/database.ts'
 import {
@@ -51,7 +51,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(takes.filter(hold => hold !== undefined)).toEqual([{ lab, epoch: 1 }])
   })
 
-  test('stays with a holder who was away, as long as nobody else wanted it', async () => {
+  test('stays with a stalled holder if no other run asked for it', async () => {
     const lab = await newLab()
     const hold = (await takeLab(db, lab, by('a')))!
     await later(lab, 60)
@@ -59,7 +59,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(await takeLab(db, lab, by('b'))).toBeUndefined()
   })
 
-  test('goes on to the next one when its holder is away, who then neither breaks nor heals it', async () => {
+  test('passes to the next run if its holder stalls, which can then neither inject nor heal', async () => {
     const lab = await newLab()
     const away = (await takeLab(db, lab, by('a')))!
     await later(lab, 60)
@@ -71,7 +71,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(await labStates(db, lab)).toMatchObject([{ holder: 'b', doing: 'a scenario' }])
   })
 
-  test('is healed by a run that was cut off once nobody has it, and by nobody else meanwhile', async () => {
+  test('can be healed by a stalled run once it is free, and by no other run meanwhile', async () => {
     const lab = await newLab()
     const away = (await takeLab(db, lab, by('a')))!
     await later(lab, 60)
@@ -80,7 +80,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(await takeLab(db, lab, by('c'))).toBeUndefined()
   })
 
-  test('is booked: what runs may end, then nothing but runs of that person begins', async () => {
+  test("can be reserved: the current run finishes, then only that person's runs start", async () => {
     const lab = await newLab()
     const running = (await takeLab(db, lab, by('worker')))!
     expect(await reserveLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: false })
@@ -89,7 +89,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(await takeLab(db, lab, by('worker'))).toBeUndefined()
     expect(await reserveLab(db, lab, { person: 'bob', minutes: 60 })).toBeUndefined()
     expect(await reserveLab(db, lab, { person: 'ada', minutes: 60 })).toEqual({ free: true })
-    // Whatever comes late of the run before her has no say.
+    // Late updates from the previous run are ignored.
     expect(await renewHold(db, running)).toBe(false)
     expect(await holdToHeal(db, running, 'somebody')).toEqual({ holder: 'ada' })
 
@@ -103,7 +103,7 @@ describe.skipIf(noPostgres)('a lab (needs PostgreSQL on this machine)', () => {
     expect(await takeLab(db, lab, by('worker'))).toMatchObject({ lab })
   })
 
-  test('that was not fit is left alone for a while', async () => {
+  test('is suspended for a while if it was not ready', async () => {
     const lab = await newLab()
     const hold = (await takeLab(db, lab, by('a')))!
     await restLab(db, hold, { why: 'not fit', minutes: 10 })

@@ -1,5 +1,5 @@
-// A PostgreSQL server of a test's own, by the programs of this machine, or by those of a container's image where `npm test` has
-// one. It listens at a socket in its folder alone.
+// A private PostgreSQL server for a test, from this machine's programs or, under `npm test`, from a container image. It
+// listens only on a socket in its own folder.
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { chownSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -23,7 +23,7 @@ const nobody = 65_534
 
 export interface Postgres extends AsyncDisposable {
   url: string
-  /** Cuts every connection off, as a server does that is updated. */
+  /** Drops all connections, as a server does during an update. */
   restart(): Promise<void>
 }
 
@@ -53,7 +53,7 @@ export async function startPostgres(): Promise<Postgres> {
 }
 
 interface Machine {
-  /** whether the script ended well */
+  /** whether the script succeeded */
   run(script: string): Promise<boolean>
   end(): Promise<void>
 }

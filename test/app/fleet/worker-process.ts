@@ -1,5 +1,5 @@
-// A worker whose jobs only wait, and ask now and then whether their lab is still theirs: `worker-process.ts URL NAME FILE
-// LAB…`. FILE is told what it did. It takes jobs for twins, too.
+// A worker whose jobs only wait and check that they still hold their lab: `worker-process.ts URL NAME FILE LAB…`. It
+// logs its actions to FILE, and also takes jobs for twins.
 import { appendFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Fleet } from '../../../app/fleet/jobs.ts'

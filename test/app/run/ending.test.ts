@@ -1,5 +1,4 @@
-// How a run ends: the gravest outcome is the exit code, a folder is never written over, and a cluster has one run at a
-// time.
+// The most severe outcome is the exit code, a run folder is never overwritten, and a cluster has one run at a time.
 import { mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -35,7 +34,7 @@ test.each<[ScenarioVerdict[], boolean, string, number]>([
   expect(overallOf(results, byName)).toMatchObject({ verdict, exitCode })
 })
 
-test('what ends a run is no test: where nothing else ran, nothing was shown', () => {
+test('a closing scenario is not a test: if nothing else ran, the run is inconclusive', () => {
   const result = (verdict: ScenarioVerdict, more: Partial<ScenarioResult> = {}): ScenarioResult => ({
     id: 'ssm/x',
     title: '',
@@ -56,7 +55,7 @@ test('what ends a run is no test: where nothing else ran, nothing was shown', ()
   })
 })
 
-test('of several exit codes the gravest: 5, 130, 1, 4, then the others', () => {
+test('the most severe exit code wins: 5, 130, 1, 4, then the others', () => {
   expect(gravest([0, 4, 1])).toBe(1)
   expect(gravest([1, 130, 5])).toBe(5)
   expect(gravest([])).toBe(0)
@@ -81,7 +80,7 @@ test('a folder that is not empty is refused, and one that cannot be made', () =>
   expect(() => makeRunFolder({ name: 'ssm', out: join(here, 'notes', 'run') })).toThrow(/cannot create the run folder/)
 })
 
-test('a cluster that another run holds is refused with who holds it; one whose holder died is free', async () => {
+test('a locked cluster is refused, naming the owner; it is free if the owner died', async () => {
   vi.stubEnv('XDG_STATE_HOME', folder())
   onTestFinished(() => {
     vi.unstubAllEnvs()

@@ -20,7 +20,7 @@ import { until } from '../../until-end.ts'
 
 const kinds = { 'power-off': powerOffKind }
 
-test('a harness that hangs past a deadline is healed for, that fault only, and the guardian stays', async () => {
+test('if the harness hangs past a deadline, the guardian heals only that fault and keeps running', async () => {
   const run = await watched()
   await run.leases.inject(powerOff('primary-node'), { for: '0ms' })
   const clock = process.hrtime.bigint
@@ -46,12 +46,12 @@ test('a harness that hangs past a deadline is healed for, that fault only, and t
   ])
 })
 
-test('a pipe that ends while the harness lives is no death', async () => {
+test('a closed pipe does not count as a crash while the harness is alive', async () => {
   const run = await watched()
   await run.leases.inject(powerOff('primary-node'))
   const { ended } = run.guard()
   run.pipe.end()
-  // Two looks of the guardian.
+  // Two polls of the guardian.
   await new Promise(resolve => {
     setTimeout(resolve, 600)
   })
@@ -93,7 +93,7 @@ test('signals to the guardian change nothing; the end of the run ends it', async
   expect(registeredRuns()).toEqual([])
 })
 
-test('a guardian that died is told at the end of the run, which leaves nothing registered', async () => {
+test('a dead guardian is reported at the end of the run, which is then unregistered', async () => {
   const files = runFiles()
   stateHome(files.folder)
   const guardian = await startGuardian(context(files.folder, memoryTarget), guardianProgram)
@@ -142,7 +142,7 @@ test('kill -9 of both: `haywire heal` heals, once', async () => {
   expect((await heal()).said).toEqual(['Nothing to heal: no run left anything behind.'])
 })
 
-test('what cannot be healed is said, with how to undo it by hand, and asked for again next time', async () => {
+test('a fault that cannot be healed is reported with manual steps, and retried next time', async () => {
   const run = await doomed({ on: 'echo "the controller is on fire" >&2; exit 1' })
   await killed(run.guardian)
   run.harness.kill('SIGKILL')
@@ -155,7 +155,7 @@ test('what cannot be healed is said, with how to undo it by hand, and asked for 
   expect(registeredRuns()).toHaveLength(1)
 })
 
-test('what was open on a twin is gone with the twin', async () => {
+test("a twin's faults are gone once the twin is removed", async () => {
   const run = await doomed({ on: 'echo "nothing is there any more" >&2; exit 1' })
   await killed(run.guardian)
   run.harness.kill('SIGKILL')

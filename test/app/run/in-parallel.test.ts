@@ -1,4 +1,4 @@
-// Jobs beside each other: each is done once, and what goes wrong in one lane is neither lost nor goes on in the others.
+// Parallel jobs each run once, and an error in one worker is reported and stops the others.
 import { expect, test } from 'vitest'
 import { inParallel, type Job } from '../../../app/run/in-parallel.ts'
 
@@ -25,7 +25,7 @@ test('every job is done once, at most two at a time', async () => {
   expect(done.filter(said => said.endsWith('1')).length).toBeGreaterThan(0)
 })
 
-test('the other lanes wait until they may begin', async () => {
+test('the other workers wait until they may start', async () => {
   const may = Promise.withResolvers<void>()
   const begun: number[] = []
   const hold = Promise.withResolvers<void>()
@@ -48,7 +48,7 @@ test('the other lanes wait until they may begin', async () => {
   await all
 })
 
-test('lanes that wait for a word of the first end with it', async () => {
+test('workers that wait for the first one are released when it finishes', async () => {
   const begun: string[] = []
   await inParallel(
     [
@@ -63,7 +63,7 @@ test('lanes that wait for a word of the first end with it', async () => {
   expect(begun).toEqual(['first', 'Error: no engine'])
 })
 
-test('what fails ends the others with the job that they are at', async () => {
+test('after a failure the other workers finish their current job and stop', async () => {
   const done: string[] = []
   const [begun, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const all = inParallel(
@@ -86,7 +86,7 @@ test('what fails ends the others with the job that they are at', async () => {
   expect(done).toEqual(['under way'])
 })
 
-test('nothing is begun after an interruption', async () => {
+test('no job starts after an interrupt', async () => {
   const interrupt = new AbortController()
   const done: string[] = []
   await inParallel(
@@ -102,7 +102,7 @@ test('nothing is begun after an interruption', async () => {
   expect(done).toEqual(['first'])
 })
 
-test('it is the first failure that is told, not that of the first lane', async () => {
+test("the earliest error is reported, not the first worker's", async () => {
   const [begun, over] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   await expect(
     inParallel(

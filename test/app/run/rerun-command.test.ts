@@ -1,15 +1,15 @@
-// The command that a report names runs as it stands, whatever is in its words.
+// The rerun command in a report can be pasted into a shell, whatever its arguments contain.
 import { expect, test } from 'vitest'
 import { rerunCommand } from '../../../app/run/rerun-command.ts'
 
-test('what a shell would read otherwise is quoted', () => {
+test('special characters are quoted', () => {
   const options = { target: 'my lab.yaml', yes: 'lab', defect: ['defects/slow'], build: "Ada's", seed: 7 }
   expect(rerunCommand(['any/blips'], options)).toBe(
     `npx haywire run any/blips --target 'my lab.yaml' --yes lab --defect defects/slow --build 'Ada'\\''s' --seed 7`,
   )
 })
 
-test('--short chooses among all scenarios: beside names it says nothing', () => {
+test('--short is omitted if scenarios are named', () => {
   expect(rerunCommand([], { target: 'ssm-twin', short: true })).toBe('npx haywire run --target ssm-twin --short')
   expect(rerunCommand(['ssm/blips'], { target: 'ssm-twin', short: true })).toBe(
     'npx haywire run ssm/blips --target ssm-twin',

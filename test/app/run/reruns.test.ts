@@ -1,5 +1,4 @@
-// What the host spoiled is taken again when it keeps time; nothing else is, and of each scenario the take that counts
-// is concluded.
+// Only scenarios affected by an overloaded host are rerun, and the result uses the attempt that counts for each.
 import { expect, test } from 'vitest'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
@@ -36,7 +35,7 @@ interface Taking extends Partial<RerunOptions> {
   scenarios?: CatalogueEntry[]
 }
 
-/** Runs that end as they are told to, one after the other; what each was asked to run is kept. */
+/** Fake runs with scripted results, which record the scenarios that they were asked to run. */
 async function taken(
   runs: (Ended[] | Error)[],
   { scenarios = chosen('a', 'b', 'c'), ...rerunOptions }: Taking = {},
@@ -64,7 +63,7 @@ async function taken(
   return { asked, said, takes }
 }
 
-test('only what the host spoiled is taken again, until it shows something', async () => {
+test('only scenarios affected by an overloaded host are rerun, until they are conclusive', async () => {
   const { asked, takes } = await taken([
     [
       ['a', 'pass'],
@@ -86,7 +85,7 @@ test('only what the host spoiled is taken again, until it shows something', asyn
     takes: { a: '.', b: 'retakes/2', c: 'retakes/1' },
     accounts: { acknowledged: 30 },
   })
-  // Each scenario's outages are those of the take that counts.
+  // Each scenario's outages come from the attempt that counts.
   expect(concluded.outages.map(({ scenario, ms }) => [scenario, ms])).toEqual([
     ['a', 1],
     ['c', 2],
@@ -94,7 +93,7 @@ test('only what the host spoiled is taken again, until it shows something', asyn
   ])
 })
 
-test('what ran on another twin is concluded with the rest', async () => {
+test('results from another twin are combined with the rest', async () => {
   const { takes } = await taken([[['a', 'pass']]])
   const elsewhere = { result: resultOf([['b', 'fail']], 2), runDir: rerunFolder(takes) }
   expect(conclude([...takes, elsewhere], false)).toMatchObject({
@@ -118,12 +117,12 @@ test.each([
   })
 })
 
-test('a run without retakes is concluded as it is', async () => {
+test('a run without reruns keeps its result', async () => {
   const { takes } = await taken([[['a', 'pass']]])
   expect(conclude(takes, false)).toBe(takes[0].result)
 })
 
-test('a failure, and what is unknown for another reason, stand', async () => {
+test('failures and other inconclusive results are not rerun', async () => {
   const { asked, takes } = await taken([
     [
       ['a', 'fail'],
@@ -136,7 +135,7 @@ test('a failure, and what is unknown for another reason, stand', async () => {
   expect(conclude(takes, false)).toMatchObject({ verdict: 'fail', exitCode: 1 })
 })
 
-test('a retake that fails is a failure, whatever is taken again after it', async () => {
+test('a failed rerun is a failure, whatever is rerun after it', async () => {
   const { takes } = await taken([
     [
       ['a', 'inconclusive', late],
@@ -151,7 +150,7 @@ test('a retake that fails is a failure, whatever is taken again after it', async
   expect(conclude(takes, false)).toMatchObject({ verdict: 'fail', exitCode: 1 })
 })
 
-test('not more often than allowed, and not on a host that never keeps time', async () => {
+test('no more reruns than allowed, and none while the host stays overloaded', async () => {
   const spoiled: Ended[][] = Array.from({ length: 5 }, () => [['a', 'inconclusive', late]])
   const few = await taken(spoiled, { reruns: 2 })
   expect(few.asked).toHaveLength(3)
@@ -162,7 +161,7 @@ test('not more often than allowed, and not on a host that never keeps time', asy
   )
 })
 
-test('not where something is left in force, or the cluster was not handed back', async () => {
+test('no rerun if a fault is still active, or --hand-back failed', async () => {
   const unhealed = await taken([
     [
       ['a', 'inconclusive', late],
@@ -183,7 +182,7 @@ test('not where something is left in force, or the cluster was not handed back',
   expect(kept.asked).toHaveLength(1)
 })
 
-test('a retake that cannot be made, or not even be begun, leaves what there is', async () => {
+test('earlier results are kept if a rerun cannot start', async () => {
   const first: Ended[] = [
     ['a', 'fail'],
     ['b', 'inconclusive', late],
@@ -196,7 +195,7 @@ test('a retake that cannot be made, or not even be begun, leaves what there is',
   await expect(taken([first, new TypeError('a bug')])).rejects.toThrow('a bug')
 })
 
-test('an interrupt ends the wait, and no retake is made', async () => {
+test('an interrupt ends the wait, and prevents the rerun', async () => {
   const interrupt = new AbortController()
   const { asked, said } = await taken([[['a', 'inconclusive', late]]], {
     signal: interrupt.signal,
@@ -210,7 +209,7 @@ test('an interrupt ends the wait, and no retake is made', async () => {
   expect(said).toContain('no rerun: interrupted')
 })
 
-test('what ends a run ends a retake as well', async () => {
+test('a closing scenario also closes a rerun', async () => {
   const scenarios = [...chosen('a', 'b'), { id: 'back', onlyWith: '--hand-back' } as CatalogueEntry]
   const { asked } = await taken(
     [

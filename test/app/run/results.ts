@@ -1,4 +1,4 @@
-// Runs that ended as a test says, without a history.
+// Fake run results, without a history.
 import type { ScenarioResult } from '../../../app/scenario/result.ts'
 import { overall, type Overall } from '../../../reports/verdict/overall.ts'
 

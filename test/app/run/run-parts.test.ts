@@ -1,4 +1,4 @@
-// Scenarios on twins beside each other are one run: each ends once, and what neighbours spoiled is taken again alone.
+// Scenarios on parallel twins form one run, and those affected by the parallel load are rerun one at a time.
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
@@ -29,7 +29,10 @@ const resultOf = (ids: string[], how: (id: string) => Partial<ScenarioResult>): 
   } as unknown as RunResult
 }
 
-/** A whole run whose takes end as `how` says; `done` has what each lane ran, `cleared` when the neighbours were gone. */
+/**
+ * A run whose attempts end as `how` says. `done` lists what each worker ran, `cleared` when the other twins were
+ * removed.
+ */
 async function ran(
   parts: [Part, ...Part[]],
   how: (id: string, nth: number) => Partial<ScenarioResult> | Error,
@@ -86,7 +89,7 @@ test('pieces get shorter, and none has two clusters', () => {
   expect(pieces.flatMap(({ scenarios }) => scenarios.map(({ id }) => id))).toEqual(ids(0, 16))
 })
 
-test('each scenario runs once, in one of the lanes, and all are in one folder', async () => {
+test('each scenario runs once, on one of the workers, and all are in one folder', async () => {
   const { takes, done, out } = await ran([part('a', '1', '2', '3'), part('b', '4')], () => ({}))
   expect(done).toHaveLength(4)
   expect(new Set(done.map(said => said.slice(-6)))).toEqual(new Set(['lane 1', 'lane 2']))
@@ -99,7 +102,7 @@ test('each scenario runs once, in one of the lanes, and all are in one folder', 
   expect(existsSync(join(out, 'retakes/3'))).toBe(true)
 })
 
-test('what neighbours spoiled is taken again alone; what failed stands', async () => {
+test('scenarios affected by parallel load are rerun one at a time; failures stand', async () => {
   const { takes, done } = await ran([part('a', '1', '2'), part('b', '3')], (id, nth) =>
     id === '1' ? { verdict: 'fail' } : nth === 1 ? { verdict: 'inconclusive', spoiled: 'late' } : {},
   )
@@ -109,7 +112,7 @@ test('what neighbours spoiled is taken again alone; what failed stands', async (
   expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`).sort()).toEqual(['1 fail', '2 pass', '3 pass'])
 })
 
-test('a twin that does not come up beside others gets a second chance alone', async () => {
+test('a twin that does not start in parallel is retried by itself', async () => {
   const unfit = new ExitError(exitCodes.unfit, 'it did not form')
   const { takes, done } = await ran([part('a', '1'), part('b', '2')], (id, nth) =>
     id === '2' && nth === 1 ? unfit : {},
@@ -118,14 +121,14 @@ test('a twin that does not come up beside others gets a second chance alone', as
   expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('pass')
 })
 
-test('a twin that came up and was not healthy, on a host that kept time, is not run again', async () => {
+test('a twin that started unhealthy is not rerun if the host was not overloaded', async () => {
   const { takes } = await ran([part('a', '1'), part('b', '2')], (id, nth) =>
     id === '2' && nth === 1 ? { verdict: 'unfit', clusterInDoubt: true } : {},
   )
   expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('unfit')
 })
 
-test.each([1, 2])('what is not healed is never taken for an interruption (%i lanes)', async workers => {
+test.each([1, 2])('an unhealed fault is never reported as an interrupt (%i workers)', async workers => {
   const interrupt = new AbortController()
   const unhealed = new ExitError(exitCodes.unhealed, 'interrupted twice: healing was stopped')
   const how = (id: string): Error | object => {
@@ -148,7 +151,7 @@ test('where the first twin does not come up nothing else is tried', async () => 
   expect(done).toEqual(['a'])
 })
 
-test.each([1, 2])('an interruption before a cluster stands is one, and no error (%i lanes)', async workers => {
+test.each([1, 2])('an interrupt before any cluster is up is not an error (%i workers)', async workers => {
   const interrupt = new AbortController()
   const runPart = async (): Promise<Attempt> => {
     interrupt.abort(new Error('interrupted by SIGINT'))
@@ -163,7 +166,7 @@ test.each([1, 2])('an interruption before a cluster stands is one, and no error 
   )
 })
 
-test('an interruption ends all lanes, and says what was not run', async () => {
+test('an interrupt stops all workers, and lists what did not run', async () => {
   const interrupt = new AbortController()
   const { takes, done } = await ran(
     [part('a', '1', '2', '3', '4')],

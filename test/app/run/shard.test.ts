@@ -1,4 +1,4 @@
-// Several machines share the scenarios, and what they ran becomes one run again: nothing is missing, nothing counts twice.
+// Shards split the scenarios over several machines, and merge into one run with nothing missing or counted twice.
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -69,7 +69,7 @@ test('one run of all parts: the worst verdict, and each scenario’s own report'
   ])
 })
 
-test('what each machine took again is in the merged run, and in its book', async () => {
+test("each machine's reruns are in the merged run and its acceptance report", async () => {
   const parts = ['one', 'two'].map((name, index) => {
     const part = `${index + 1}/2`
     const folder = runOf(name, 'inconclusive', part)
@@ -101,14 +101,14 @@ test('each machine has its own twin of the same cluster; another cluster is refu
   expect(concluded.verdict).toBe('pass')
 })
 
-test('a missing part would let the others pass for the whole', async () => {
+test('a missing shard, a repeated scenario or a different build is refused', async () => {
   const out = join(temporaryFolder(), 'merged')
   await expect(mergeRuns([runOf('one', 'pass', '1/3'), runOf('three', 'pass', '3/3')], { out })).rejects.toThrow(
     'the shard 2/3 is missing',
   )
   const twice = runOf('one', 'pass')
   await expect(mergeRuns([twice, runOf('one', 'fail')], { out })).rejects.toThrow('ssm/one ran in both')
-  await expect(mergeRuns([out], { out })).rejects.toThrow('is not the folder of a run that ended')
+  await expect(mergeRuns([out], { out })).rejects.toThrow('is not the folder of a finished run')
   const other = runOf('two', 'pass')
   const ended = JSON.parse(readFileSync(join(other, 'run.json'), 'utf8'))
   writeFileSync(join(other, 'run.json'), JSON.stringify({ ...ended, versions: { ...ended.versions, build: '8' } }))

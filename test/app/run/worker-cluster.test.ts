@@ -1,4 +1,4 @@
-// A lane keeps its twin for the next run, as long as that needs the same and the last one leaves no doubt.
+// A worker reuses its twin while the runs need the same one and leave it healthy.
 import { expect, test } from 'vitest'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
 import { WorkerCluster } from '../../../app/run/worker-cluster.ts'
@@ -20,7 +20,7 @@ function worker(): { cluster: WorkerCluster; done: string[]; target(name: string
   return { cluster, done, target }
 }
 
-test('it stands until another one is needed, or it is in doubt', async () => {
+test('the twin is kept until a different one is needed, or its health is in doubt', async () => {
   const { cluster, done, target } = worker()
   const [usual, other] = [target('usual'), target('other')]
   await cluster.for({ target: usual, wanted: ['sip'] })
@@ -40,7 +40,7 @@ test('it stands until another one is needed, or it is in doubt', async () => {
   ])
 })
 
-test('a real cluster is never taken for another', async () => {
+test('a real cluster is never replaced', async () => {
   const { cluster, done, target } = worker()
   const real = target('real', { real: {} })
   await cluster.for({ target: real, wanted: [] })
@@ -49,7 +49,7 @@ test('a real cluster is never taken for another', async () => {
   expect(done).toEqual(['real comes up with '])
 })
 
-test('what could not be removed is said, and ends nothing', async () => {
+test('a failed removal is reported, and does not end the run', async () => {
   const { cluster, done, target } = worker()
   const down = (): Promise<void> => Promise.reject(new ExitError(exitCodes.unhealed, 'the engine ended'))
   await cluster.for({ target: target('x', { up: async () => ({ target: {}, down }) }), wanted: [] })
