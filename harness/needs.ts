@@ -124,5 +124,6 @@ const expressway = [
   'version',
 ] as const
 
+/** Something that a scenario, fault or check requires of the target, such as `power` or `root-shell`. */
 export type Need = (typeof knownNeeds)[number]
 export const knownNeeds = [...general, ...generic, ...ssm, ...zstack, ...expressway] as const

@@ -1,12 +1,14 @@
-// The package, made as for users and installed in an empty folder, has every scenario, and loads one that is written
-// there.
+// The package, packed and installed in an empty folder, has every scenario, entry point and released path.
 import { deepEqual } from 'node:assert/strict'
 import { globSync } from 'node:fs'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { $ } from 'zx/core'
+import { entryPoints } from '../app/catalogue/library-paths.ts'
 import { contentOf } from '../harness/engine/engine.ts'
+import { importsOfReleases } from '../test/released/exports.ts'
+import { importFromPackage } from '../test/released/since.ts'
 
 // What they say is shown only if they fail.
 $.quiet = true
@@ -30,10 +32,22 @@ try {
     images.map(image => contentOf(image)),
   )
 
-  const scenario = await readFile('scenarios/ssm/power-loss-of-the-active.ts', 'utf8')
-  const own = scenario.replaceAll('../../harness/', 'haywire/').replace('ssm/power-loss-of-the-active', 'ssm/own')
-  await writeFile(join(folder, 'own.ts'), own)
-  await there`${installed} run ./own.ts --plan`
+  // A shipped scenario, unchanged, and one that imports released paths.
+  await cp('scenarios/ssm/power-loss-of-the-active.ts', join(folder, 'power-loss-of-the-active.ts'))
+  await there`${installed} run ./power-loss-of-the-active.ts --plan`
+  await there`tar -xzf ${resolve('test/released/ca32285/scenarios.tar.gz')}`
+  importFromPackage(folder)
+  await there`${installed} run ./scenarios/ssm/failover-and-failback.ts --plan`
+
+  // Plain Node and TypeScript find every entry point and released path by the package's `exports`, with no hook.
+  const entries = Object.keys(entryPoints).map(name => `import '${name}'\n`)
+  await writeFile(join(folder, 'values.mjs'), entries.join('') + importsOfReleases({ withTypes: false }))
+  await there`${process.execPath} values.mjs`
+  await writeFile(join(folder, 'types.mts'), importsOfReleases({ withTypes: true }))
+  await cp('scenarios/any/loss-of-the-holder.ts', join(folder, 'scenario.mts'))
+  const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'esnext']
+  const nodeTypes = ['--typeRoots', resolve('node_modules/@types'), '--types', 'node']
+  await there`${resolve('node_modules/.bin/tsc')} ${options} ${nodeTypes} types.mts scenario.mts`
 } finally {
   await rm(folder, { recursive: true, force: true })
 }

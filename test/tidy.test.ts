@@ -3,6 +3,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { entryPoints } from '../app/catalogue/library-paths.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const sources = globSync('{app,harness,scenarios,containers,reports}/**/*.ts', { cwd: root }).sort()
@@ -50,10 +51,10 @@ const mayImport: Record<string, string[]> = {
   'harness/checks': ['harness core'],
   'harness/systems': ['harness core', 'harness/access', 'harness/checks', 'harness/faults', 'harness/probes'],
   'harness/api': library,
-  // Only the forwarding of released paths leads here.
-  'harness/compat': library,
+  // Only the forwarding of released paths leads here. Some released code has since moved into the program.
+  'harness/compat': [...library, 'app/run'],
   'harness/custom': ['harness core', 'harness/faults', 'harness/systems'],
-  scenarios: ['harness core', 'harness/faults', 'harness/systems'],
+  scenarios: [],
   containers: ['harness core', 'harness/engine', 'harness/systems'],
   reports: ['harness core'],
   app: ['harness core'],
@@ -84,6 +85,18 @@ describe('arrows', () => {
         .filter(path => partOf(path) !== own && !(mayImport[own] ?? []).includes(partOf(path)))
         .map(path => `${file} → ${path}`)
     })
+    expect(wrong).toEqual([])
+  })
+
+  test('scenarios import only entry points and node, so that each can be copied by itself', () => {
+    const imported = /(?:^import|^(?:import|export|\}).* from|\bimport\() ?'(.*?)'/gm
+    const wrong = sources
+      .filter(file => partOf(file) === 'scenarios')
+      .flatMap(file =>
+        [...readFileSync(join(root, file), 'utf8').matchAll(imported)]
+          .filter(([, name = '']) => !Object.hasOwn(entryPoints, name) && !name.startsWith('node:'))
+          .map(([, name]) => `${file} → ${name}`),
+      )
     expect(wrong).toEqual([])
   })
 

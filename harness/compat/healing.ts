@@ -1,13 +1,12 @@
 // The guardian and the removal of accounts, with the signatures of the first release.
-import { join } from 'node:path'
-import { codeEnding } from '../code-ending.ts'
+import { guardianProgram } from '../../app/run/healing.ts'
 import { startGuardian, type Guardian } from '../leases/guardian.ts'
 import { removeMade, type HealReport, type RunHealing } from '../leases/heal.ts'
 
 export const healLimitMs = 180_000
 
 export function startOwnGuardian(contextPath: string): Promise<Guardian> {
-  return startGuardian(contextPath, join(import.meta.dirname, `../../app/run/guardian-process${codeEnding}`))
+  return startGuardian(contextPath, guardianProgram)
 }
 
 export function removeAccounts(

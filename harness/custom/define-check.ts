@@ -6,6 +6,7 @@ import { textOf } from '../error-text.ts'
 import { knownChecks } from '../systems/checks.ts'
 import { callable, fields, newName, placeOf, text, validate } from './definition.ts'
 
+/** What `defineCheck` takes: the name of a check, its statement, and the function that judges a history. */
 export interface CheckDefinition {
   /** The check's id in histories and reports, such as `page-is-unchanged`. */
   name: string

@@ -13,6 +13,7 @@ import { callable, fields, mustBe, newName, placeOf, text, validate } from './de
 /** What a fault does to its node. The built-in checks use it to decide what the node still has to do. */
 export type FaultEffect = 'degraded' | 'stopped' | 'partitioned' | 'isolated' | 'none'
 
+/** What `defineFault` takes: how to inject a fault, prove that it took effect, and undo it. */
 export interface FaultDefinition<Args extends unknown[] = []> {
   /** The fault's id in histories and reports, such as `stop-nginx`. */
   name: string

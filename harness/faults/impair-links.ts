@@ -22,6 +22,7 @@ const leastOfDelay = 0.4
 
 const impairers: Record<Impairer['name'], Impairer> = { netem, relay }
 
+/** The latency and packet loss that `impairLinks` adds, and the networks and peers that it affects. */
 export interface ImpairOptions {
   /** names of networks; all unless given */
   networks?: string[]

@@ -31,6 +31,7 @@ const countedWithin = '20s'
 /** A command on another node takes some 8 ms to send its packet. */
 const sentWithinMs = 15
 
+/** Which networks, peers and directions `isolate` cuts. By default it cuts all of them. */
 export interface IsolateOptions {
   /** names of networks; all unless given */
   from?: string[]

@@ -6,6 +6,7 @@ import type { Disruption, DisruptionFacts } from '../disruption.ts'
 import type { SystemName } from './index.ts'
 import type { ClusterDriver, ScenarioContext } from './scenario-context.ts'
 
+/** The first argument of `scenario()`: its title, what it needs, and what it does to the cluster. */
 export interface ScenarioOptions {
   /** What the scenario shows, in one sentence. */
   title: string

@@ -4,25 +4,18 @@ import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { catalogue, type CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
-import { demonstrationFor } from '../../../app/targets/demonstration.ts'
 import { printPlan, readable } from '../../../app/catalogue/plan.ts'
 import { recoveryWatchTitle } from '../../../app/catalogue/recovery-watch.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import { scenariosOf } from '../../../harness/check.ts'
 import { systems } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target.ts'
 import { RehearsedStory } from '../../../harness/rehearsal.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { pair } from '../../systems/described/pair.ts'
+import { targetFor } from './target-for.ts'
 
 const ssm = twinOf('ssm').described()
 const scenarios = await catalogue()
-/** Of all that a twin can be, what the scenario needs; a cluster that its owner describes has none. */
-const targetFor = (scenario: CatalogueEntry): Target => {
-  if (scenario.system === pair.system) return pair
-  const twin = twinOf(scenario.system)
-  return twin.described(demonstrationFor(twin, [scenario]))
-}
 
 test.each(scenarios.map(scenario => [scenario.id, scenario] as const))(
   '%s: every fault is healed, and what nothing heals is told',

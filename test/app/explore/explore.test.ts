@@ -70,7 +70,9 @@ test('every sequence is a scenario that can be run on each system', async () => 
       if (sequence.length === 0) continue
       const name = `${system}-${index}`
       const file = join(folder, `${name}.ts`)
-      writeFileSync(file, scenarioFile(sequence, { why: ['A test.'] }))
+      const text = scenarioFile(sequence, { why: ['A test.'] })
+      expect(text).not.toMatch(/ from '(?!haywire(\/faults)?')/)
+      writeFileSync(file, text)
       const scenario = (await ownScenario(file))?.find(each => each.system === system)
       if (!scenario) throw new Error(`${file} is no scenario of ${system}`)
       expect(lackingFor(target, scenario)).toBeUndefined()

@@ -1,0 +1,13 @@
+// A target on which a scenario can be planned without being skipped.
+import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
+import { demonstrationFor } from '../../../app/targets/demonstration.ts'
+import { twinOf } from '../../../app/targets/twins.ts'
+import type { Target } from '../../../harness/target.ts'
+import { pair } from '../../systems/described/pair.ts'
+
+/** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */
+export function targetFor(scenario: CatalogueEntry): Target {
+  if (scenario.system === pair.system) return pair
+  const twin = twinOf(scenario.system)
+  return twin.described(demonstrationFor(twin, [scenario]))
+}

@@ -1,0 +1,70 @@
+// Every library path of every release can still be imported, with all the values and types that it exported.
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, relative, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, expect, test } from 'vitest'
+import { forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
+import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
+import { importsOfReleases, releasedExports } from './exports.ts'
+
+const root = resolve(import.meta.dirname, '../..')
+const folder = mkdtempSync(join(tmpdir(), 'haywire-exports-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+function write(path: string, text: string): string {
+  const file = join(folder, path)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, text)
+  return file
+}
+
+test('every value is there', async () => {
+  const missing: string[] = []
+  for (const [path, { values }] of releasedExports) {
+    const module = await import(`haywire/${path}`)
+    missing.push(...values.filter(name => module[name] === undefined).map(name => `${path}: ${name}`))
+  }
+  expect(missing).toEqual([])
+})
+
+// The compiler reads the whole library for it.
+test('every type is there', { timeout: 300_000 }, () => {
+  const specifierOf = (module: string): string => join(root, 'harness', `${module}.ts`)
+  for (const [path] of releasedExports)
+    write(`forwarding/${path}.ts`, forwardingModule(path, { specifierOf, withTypes: true }))
+  write('package.json', JSON.stringify({ type: 'module' }))
+  const compilerOptions = {
+    typeRoots: [join(root, 'node_modules/@types')],
+    paths: { 'haywire/*': ['./forwarding/*.ts'] },
+  }
+  const files = [write('all.ts', importsOfReleases({ withTypes: true }))]
+  write('tsconfig.json', JSON.stringify({ extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] }))
+  const { status, stdout } = spawnSync(join(root, 'node_modules/.bin/tsc'), ['--project', folder], { encoding: 'utf8' })
+  expect({ status, stdout }).toEqual({ status: 0, stdout: '' })
+})
+
+test('the table forwards only paths that were released', () => {
+  const released = new Set(releasedExports.map(([path]) => path))
+  expect(Object.keys(releasedPaths).filter(path => !released.has(path))).toEqual([])
+})
+
+symlinkSync(join(root, 'harness'), join(folder, 'harness'))
+
+test.each([
+  ['without an extension', 'haywire/faults/ha-stop'],
+  ['with .ts', 'haywire/faults/ha-stop.ts'],
+  ['with .js', 'haywire/faults/ha-stop.js'],
+  ['by a relative path', relative(folder, join(root, 'harness/faults/ha-stop.ts'))],
+  ['through a link to harness/', './harness/faults/ha-stop.ts'],
+])("a user's file gets the running module from a released path %s", async (how, specifier) => {
+  const file = write(`${how.replaceAll(/\W/g, '-')}.ts`, `export { haStop } from '${specifier}'`)
+  expect((await import(pathToFileURL(file).href)).haStop).toBe(haStop)
+})
+
+test("a user's own folder named harness is left alone", async () => {
+  write('own/harness/faults/ha-stop.ts', "export const haStop = 'their own'")
+  const file = write('own/scenario.ts', "export { haStop } from './harness/faults/ha-stop.ts'")
+  expect((await import(pathToFileURL(file).href)).haStop).toBe('their own')
+})

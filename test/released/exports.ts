@@ -1,0 +1,15 @@
+// Every path and export that the library had in ca32285, da75a98 or 143cb9ca.
+import released from './exports.json' with { type: 'json' }
+
+export const releasedExports: [string, { values: string[]; types: string[] }][] = Object.entries(released)
+
+/** The source of a module that imports all of them from `haywire/…`, each under a name of its own. */
+export function importsOfReleases({ withTypes }: { withTypes: boolean }): string {
+  return releasedExports
+    .map(([path, { values, types }], index) => {
+      const names = [...values, ...(withTypes ? types.map(name => `type ${name}`) : [])]
+      const renamed = names.map((name, position) => `${name} as export${index}_${position}`)
+      return `export { ${renamed.join(', ')} } from 'haywire/${path}'\n`
+    })
+    .join('')
+}
