@@ -1,4 +1,4 @@
-// A scenario is a value: what it promises, what it covers, and the body that injects faults and tells what it sees.
+// A scenario as a run gets it: its checks and limits, the requirements it covers, and the body that injects faults.
 import type { Check } from './check.ts'
 import type { Disruption } from './disruption.ts'
 import { milliseconds, type Duration } from './duration.ts'
@@ -17,8 +17,8 @@ export interface Limit {
 
 export interface Bound extends Limit {
   /**
-   * on a real cluster: what a document states, or its vendor's tests. Without it nobody has promised anything, and a time
-   * is measured there and fails nothing but a cluster that never gets there
+   * The limit on a real cluster, from a document or the vendor's tests. Without one, the time is only measured there,
+   * and a cluster fails only if it never recovers.
    */
   real?: Limit
 }
@@ -28,7 +28,7 @@ export function stated(limit: Limit): Bound {
   return { ...limit, real: limit }
 }
 
-/** How long a real cluster may take for what nobody has set a limit to, in ms: then it never gets there. */
+/** How long Haywire waits for a real cluster if no limit is stated, in ms. */
 export const patienceMs = 600_000
 export const nobodyStates = 'no document and no target file states a limit; this is how long Haywire waits'
 
@@ -38,13 +38,13 @@ export const noOutage: Limit = {
   source: 'no outage is allowed; a client sends a lost packet again after 1 s, and once more 2 s later (RFC 6298)',
 }
 
-/** For what keeps two nodes from serving at once: patience would call a lasting split a moment. */
+/** For limits that prevent split brain: the usual wait of ten minutes would let a lasting one pass. */
 export const noMoment: Limit = {
   limit: 60_000,
   source: 'no document and no target file states a limit; two that hold for a minute are split, whatever their timers',
 }
 
-/** How long what needs 50 ms of a processor of this host may wait for it: beyond that nothing is blamed for being late. */
+/** How long 50 ms of work may wait for a CPU of this host. Beyond that, the cluster is not blamed for delays. */
 export const hostCrowded: Bound = {
   limit: 150,
   source: 'a twin crowds the host by itself, and its limits allow for that',
@@ -55,7 +55,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   /** `system/file-name-without-ending` */
   id: string
   system: string
-  /** the promise, as a sentence */
+  /** what it shows, as a sentence */
   title: string
   /** the option of `haywire run` without which it does not run */
   onlyWith?: string
@@ -73,17 +73,17 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   long?: true
   /** the next fault may come before the cluster has recovered from the last one */
   faultsMayOverlap?: true
-  /** acceptance rows */
+  /** the ids of the requirements that it proves */
   covers: string[]
   /** names of the checks that judge it */
   promises: string[]
   /** those of them that a user defined */
   customChecks?: Check[]
-  /** those of them that the product's documents take back for what happens here, with why: the report names them */
+  /** checks that do not apply here according to the product's documents, each with the reason for the report */
   waived?: Record<string, string>
   /** its own limits, by name; a target may override them */
   bounds: Record<string, Bound>
-  /** the body is ended after that long: a scenario that hangs is inconclusive */
+  /** its timeout: a scenario that hangs is inconclusive */
   limit: Duration
   /** It is skipped on a target without these. The workload and recorders run only if it needs or uses them. */
   needs: Need[]
@@ -91,7 +91,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   disruption?: Disruption
   /** lines of the product's logs that only it expects, beside those that the system's list has */
   expectedLines?: ExpectedLine[]
-  /** what it changes on purpose, and leaves so: the cluster may show that otherwise in the end */
+  /** what it changes on purpose and does not change back */
   changes?: MayDiffer[]
   /** capabilities that it makes use of where the target has them */
   uses?: Need[]

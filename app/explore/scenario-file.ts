@@ -50,8 +50,8 @@ function titleOf(sequence: Sequence): string {
 }
 
 /**
- * Every beginning and every end, in the order of time; each waits for the lease that its time is counted from. A node that
- * is back may still be missing in its cluster: one that may lose a single node is whole before the next one suffers.
+ * Each injection and each heal in the order of time; each waits on the lease that its time is counted from. A node
+ * that is back may not have rejoined yet, so a cluster that may lose only one node must first be healthy again.
  */
 function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
   const schedule = scheduleOf(sequence)

@@ -1,5 +1,5 @@
-// Nodes are upgraded by the user's own commands, one after the other: clients are served meanwhile, and the cluster is whole
-// before the next one's turn.
+// A rolling upgrade by the user's own commands: clients are served meanwhile, and the cluster is healthy before the
+// next node's turn.
 import type { ClusterNode } from '../cluster.ts'
 import type { Duration } from '../duration.ts'
 import { formerVersion } from '../faults/former-version.ts'

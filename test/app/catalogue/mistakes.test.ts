@@ -42,7 +42,7 @@ async function refusal(options: string, body = failover, target: Target = pair):
   }
 }
 
-test('a scenario needs only a title: its id comes from its file, and it is judged as a loss of the primary', async () => {
+test('with only a title, a scenario is named after its file and judged as a loss of the primary', async () => {
   const [mine] = await chooseScenarios([fileWith('', failover)], 'described')
   const [shipped] = await chooseScenarios(['any/loss-of-the-holder'], 'described')
   expect([mine?.id, mine?.promises, mine?.bounds]).toEqual(['any/mine', shipped?.promises, shipped?.bounds])
