@@ -192,7 +192,7 @@ export class Synchronizations extends Certificates {
     wait: Promised = {},
   ): Promise<void> {
     await this.expectPage(
-      'Synchronization',
+      pageTitle('Synchronization'),
       synchronization,
       readSynchronizations,
       listed => showsRow(listed, account, promised),
