@@ -13,12 +13,22 @@ import {
 
 const ports = ['tcp/4372', 'tcp/4371', 'udp/1719']
 /** What a peer might be called: none of it is an address. */
-const malformed = { 'half an address': '10.15.13', 'a tag': '<b>expc02</b>', 'a command': 'expc02.example;reboot' }
+const malformed = {
+  [message('step.half-address', 'half an address')]: '10.15.13',
+  [message('step.tag', 'a tag')]: '<b>expc02</b>',
+  'a command': 'expc02.example;reboot',
+}
 
 const pem = (what: string): string => `-----BEGIN ${what}-----\nbm9uc2Vuc2U=\n-----END ${what}-----\n`
 const brokenCertificates = {
-  'files without a certificate': { certificate: 'no certificate', key: 'no key' },
-  'a certificate that holds nonsense': { certificate: pem('CERTIFICATE'), key: pem('PRIVATE KEY') },
+  [message('step.files-without-certificate', 'files without a certificate')]: {
+    certificate: 'no certificate',
+    key: 'no key',
+  },
+  [message('step.certificate-that-holds-nonsense', 'a certificate that holds nonsense')]: {
+    certificate: pem('CERTIFICATE'),
+    key: pem('PRIVATE KEY'),
+  },
 }
 /** Both times are whole seconds. */
 const roundedMs = 2000
@@ -47,7 +57,10 @@ export default plainScenario(
 
     story.stage('steady')
     await expectGreen(expressway, cluster.nodes)
-    for (const [what, address] of Object.entries({ ...malformed, 'a peer named twice': own }))
+    for (const [what, address] of Object.entries({
+      ...malformed,
+      [message('step.peer-named-twice', 'a peer named twice')]: own,
+    }))
       await expectNotSaved(expressway, primary, { [field]: address }, { what, rows: [] })
 
     // One that took them would have them from its next restart on.

@@ -159,7 +159,11 @@ export default plainScenario(
       expectRefused(zstack, node, command, { files, rows })
     await refused('zsha check-config', tooSmall, ['ZST-15', 'ZST-16'])
     await refused('zsha import-config', tooSmall, ['ZST-42'])
-    await refused('zsha check-config', { 'no address': { ...present, ConsoleProxyOverriddenIP: '10.0.0' } }, ['ZST-18'])
+    await refused(
+      'zsha check-config',
+      { [message('step.no-address', 'no address')]: { ...present, ConsoleProxyOverriddenIP: '10.0.0' } },
+      ['ZST-18'],
+    )
     await refused('zsha check-config', withoutEach(present), ['ZST-19', 'ZST-20'])
     // The manual has another way for that, and not what becomes of this one: a real cluster might take it.
     if (cluster.target.twin)
@@ -168,7 +172,12 @@ export default plainScenario(
     if (cluster.target.twin)
       await refused(
         'zsha check-config',
-        { 'two nodes': { ...present, Node: ((present.Node ?? []) as string[]).slice(0, 2) } },
+        {
+          [message('step.two-nodes', 'two nodes')]: {
+            ...present,
+            Node: ((present.Node ?? []) as string[]).slice(0, 2),
+          },
+        },
         ['ZST-01'],
       )
     // Where it is allowed it would be done.
