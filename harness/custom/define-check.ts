@@ -12,7 +12,7 @@ export interface CheckDefinition {
   name: string
   /** One sentence that should be true. Reports show it beside the verdict. */
   description: string
-  /** Returns `pass(…)`, `fail(…)` or `unknown(…)`. If it throws or returns anything else, the verdict is unknown. */
+  /** Returns `pass(…)`, `fail(…)` or `unknown(…)`. Anything else, or an exception, counts as unknown. */
   judge: (history: ScenarioView) => Verdict
 }
 

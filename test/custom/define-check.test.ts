@@ -25,7 +25,8 @@ test.each([
   [{ description: 3 }, '"mine": `description` must be one sentence that should be true'],
   [
     { judge: undefined },
-    '"mine": `judge` is missing; it must be a function that takes the history and returns pass(…), fail(…) or unknown(…)',
+    '"mine": `judge` is missing; it must be a function that takes the history ' +
+      'and returns pass(…), fail(…) or unknown(…)',
   ],
   [{ check: 1 }, '"mine": the definition has no field `check`; its fields are name, description, judge'],
 ])('the mistake %j is refused with its field', (mistake, message) => {
@@ -70,7 +71,7 @@ test('observations say whether a fault was in effect', () => {
   expect(injectedFaults(view)).toMatchObject([{ to: 5000 }])
 })
 
-test('a scenario records the output of a command or the value of a function; a failing command is an error', async () => {
+test('observe records what a command prints or a function returns; a failing command is an error', async () => {
   const { folder, history } = runFiles()
   const cluster = new Cluster(memoryTarget, new MemoryCluster({ root: localShell }), undefined as never)
   const t = {
