@@ -20,9 +20,13 @@ export const tied = setpriv ? [setpriv, '--pdeathsig', 'KILL'] : []
  */
 export function runChild(command, args, env = process.env) {
   const [program, ...words] = [...tied, command, ...args]
+  // Catch signals before the child exists, or an early one would kill this process instead of being forwarded.
+  const keep = () => undefined
+  for (const signal of forwarded) process.on(signal, keep)
   // In its own session the child gets Ctrl-C only from this process, so one key press is one signal.
   const child = spawn(program, words, { env, detached: true, stdio: 'inherit' })
   handSignalsOn(child)
+  for (const signal of forwarded) process.off(signal, keep)
   return new Promise((resolve, reject) => {
     child.once('error', reject)
     child.once('close', (code, signal) => resolve({ code, signal }))
