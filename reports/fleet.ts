@@ -26,7 +26,7 @@ export interface FleetLab {
   /** why workers leave it alone */
   unfit?: string
   restsUntil?: string
-  /** a run that was cut off: the next one heals first */
+  /** a crashed run whose faults the next run heals first */
   leftBy?: string
 }
 
@@ -74,9 +74,9 @@ function isTold({ state, verdict }: FleetJob): boolean {
 function labLines({ holder, doing, since, bookedBy, bookedUntil, unfit, restsUntil, leftBy }: FleetLab): string[] {
   const lines = [
     holder !== undefined && `${oneLine(doing ?? 'in use')}, by ${oneLine(holder)} since ${time(since)}`,
-    bookedBy !== undefined && `booked by ${oneLine(bookedBy)} until ${time(bookedUntil)}`,
-    restsUntil !== undefined && `left alone until ${time(restsUntil)}: ${oneLine(unfit ?? '')}`,
-    leftBy !== undefined && `${oneLine(leftBy)} was cut off; the next run heals what it left`,
+    bookedBy !== undefined && `reserved by ${oneLine(bookedBy)} until ${time(bookedUntil)}`,
+    restsUntil !== undefined && `suspended until ${time(restsUntil)}: ${oneLine(unfit ?? '')}`,
+    leftBy !== undefined && `${oneLine(leftBy)} did not finish; the next run heals its faults`,
   ].filter(line => line !== false)
   return lines.length > 0 ? lines : ['free']
 }

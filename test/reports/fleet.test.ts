@@ -42,8 +42,8 @@ test('text: labs, then jobs; those that passed or wait are counted, of the other
 
     Labs
       a      any-blips, by rack-1 since NOON
-      lab-b  booked by ada until NOON; any-loss was cut off; the next run heals what it left
-      c      left alone until NOON: <b>no power</b>
+      lab-b  reserved by ada until NOON; any-loss did not finish; the next run heals its faults
+      c      suspended until NOON: <b>no power</b>
       d      free
 
     tonight: 6 jobs: 2 pass, 1 fail, 1 exit code 2, 1 running, 1 waiting
