@@ -47,7 +47,8 @@ function requireNetworks({ nodes }: Pick<DescribedTarget, 'nodes'>, file: string
       if (beginning === undefined || beginning !== expected)
         throw new ExitError(
           exitCodes.usage,
-          `${file}: ${address} of ${name} is not in the same /24 of IPv4 as the other addresses on the network "${network}"`,
+          `${file}: ${address} of ${name} is not in the same IPv4 /24 ` +
+            `as the other addresses on the network "${network}"`,
         )
     }
 }

@@ -29,7 +29,8 @@ export function requireEnded(runs: RegisteredRun[], lab: string): void {
     if (pid !== undefined)
       throw new ExitError(
         exitCodes.unfit,
-        `the lab ${lab} is in use by the run ${run.run} (process ${pid}). Wait for it, or stop it with \`haywire stop\`.`,
+        `the lab ${lab} is in use by the run ${run.run} (process ${pid}). ` +
+          `Wait for it, or stop it with \`haywire stop\`.`,
       )
   }
 }

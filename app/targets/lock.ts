@@ -145,7 +145,8 @@ function pathOf(cluster: string): string {
 function heldBy({ run, user, since, pid }: Holder, cluster: string): ExitError {
   return new ExitError(
     exitCodes.unfit,
-    `the cluster ${cluster} is locked by another run: ${run}, of ${user} since ${since} (pid ${pid}). Wait for it, or stop it.`,
+    `the cluster ${cluster} is locked by another run: ${run}, of ${user} since ${since} (pid ${pid}). ` +
+      'Wait for it, or stop it.',
   )
 }
 

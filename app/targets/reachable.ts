@@ -63,7 +63,8 @@ async function requirePower(access: Access, node: string, signal: AbortSignal): 
     if (!(cause instanceof AccessError)) throw cause
     throw new ExitError(
       exitCodes.unfit,
-      `the power of ${node} ${wrong} (${cause.kind}): ${cause.message.trimEnd()}\nWithout \`power\` in the target file, Haywire skips the scenarios that need it`,
+      `the power of ${node} ${wrong} (${cause.kind}): ${cause.message.trimEnd()}\n` +
+        'Without `power` in the target file, Haywire skips the scenarios that need it',
       { cause },
     )
   }

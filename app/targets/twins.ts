@@ -77,7 +77,8 @@ export function knownTwin(nameOrPath: string): TwinKind {
   if (!twin)
     throw new ExitError(
       exitCodes.usage,
-      `there is no twin called ${JSON.stringify(nameOrPath)}, and no cluster folder with a target.yaml; available: ${startable.join(', ')}`,
+      `there is no twin called ${JSON.stringify(nameOrPath)}, and no cluster folder with a target.yaml; ` +
+        `available: ${startable.join(', ')}`,
     )
   return twin
 }
@@ -139,7 +140,7 @@ function demonstrationOf(twin: Twin, name = firstDemonstration(twin)): string {
   if (name in twin.demonstrations) return name
   throw new ExitError(
     exitCodes.usage,
-    `there is no variant ${JSON.stringify(name)}; there are: ${Object.keys(twin.demonstrations).join(', ')}`,
+    `there is no variant ${JSON.stringify(name)}; available: ${Object.keys(twin.demonstrations).join(', ')}`,
   )
 }
 
@@ -229,7 +230,8 @@ export async function powerOf(lab: string, node: string): Promise<Pick<Power, 's
       exitCodes.usage,
       machines.length === 0
         ? `no lab is called ${lab}; \`haywire lab status\` lists the labs`
-        : `the lab ${lab} has no node ${node}; there are: ${machines.map(({ name }) => name.slice(lab.length + 1)).join(', ')}`,
+        : `the lab ${lab} has no node ${node}; ` +
+            `its nodes: ${machines.map(({ name }) => name.slice(lab.length + 1)).join(', ')}`,
     )
   const fed = machines.filter(({ labels: { [labels.mains]: mains } }) => mains === node).map(({ name }) => name)
   return together([`${lab}-${node}`, ...fed].map(name => enginePower(dockerContainers(engine.socket), name)))

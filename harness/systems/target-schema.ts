@@ -92,7 +92,9 @@ export function nodes({
           context.addIssue({
             code: 'custom',
             path: second.path,
-            message: `${first.called} and ${second.called} lead to the same machine, ${second.ssh.host} port ${second.ssh.port}`,
+            message:
+              `${first.called} and ${second.called} lead to the same machine, ` +
+              `${second.ssh.host} port ${second.ssh.port}`,
           })
     })
 }
@@ -211,7 +213,8 @@ export function targetSchema<T extends Target>(roams: string[], own: z.core.$Zod
       context.addIssue({
         code: 'custom',
         path: roams,
-        message: `${roaming as string} is the address of ${owner.name}; expected the virtual IP that moves between nodes`,
+        message:
+          `${roaming as string} is the address of ${owner.name}; ` + `expected the virtual IP that moves between nodes`,
       })
     if (!power) return
     for (const [first, second, machine] of alike(nodes, ({ name }) => machineOf(power, name)))
@@ -222,7 +225,9 @@ export function targetSchema<T extends Target>(roams: string[], own: z.core.$Zod
           Object.keys(power).find(key => Object.hasOwn(Object(power[key]), second.name)) ?? '',
           second.name,
         ],
-        message: `${first.name} and ${second.name} have the same ${machine}, so powering off one would power off the other`,
+        message:
+          `${first.name} and ${second.name} have the same ${machine}, ` +
+          `so powering off one would power off the other`,
       })
   }) as unknown as z.ZodType<T>
 }

@@ -68,7 +68,7 @@ export class Answers {
     if (this.missing.length > 0)
       throw new ExitError(
         exitCodes.usage,
-        `prompts are off (--yes, or no terminal), so these are required:\n${this.missing.map(flag => `  ${flag}`).join('\n')}`,
+        ['prompts are off (--yes, or no terminal), so these are required:', ...this.missing].join('\n  '),
       )
   }
 }

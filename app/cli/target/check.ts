@@ -46,9 +46,8 @@ async function check(
   const proposals = describeAccepted(accepted)
   if (proposals.length > 0) {
     if (accept) writeAccepted(file, accepted)
-    print(
-      `\n${accept ? `added to ${file}` : `runs will not check what differs; \`--accept\` adds this to ${file}`}:\n${proposals.map(line => `  ${line}`).join('\n')}`,
-    )
+    const heading = accept ? 'added to' : 'runs will not check what differs; `--accept` adds this to'
+    print([`\n${heading} ${file}:`, ...proposals].join('\n  '))
   }
   // A run uses only the labels that are in the file.
   const { words, unwatched } = accept ? accepted : { words: {}, unwatched: unwatchedBy(readings) }
@@ -71,10 +70,11 @@ async function check(
   const reach = await reachOf(working, scenarios)
   const wouldAdd = await additionsTo(working, scenarios, programsOn(findings))
   print(`\n${describeReach(reach, wouldAdd, first)}`)
-  if (json)
-    process.stdout.write(
-      `${JSON.stringify({ target: target.name, works: broken.length === 0, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }, null, 2)}\n`,
-    )
+  if (json) {
+    const works = broken.length === 0
+    const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
+    process.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
+  }
   if (broken.length > 0)
     throw new ExitError(
       exitCodes.unfit,
@@ -124,7 +124,8 @@ function called({ what, node }: Finding): string {
 
 export function describeFinding(finding: Finding): string {
   const refusals = (finding.hazards ?? []).map(({ faults, why }) => `will not inject ${faults.join(', ')}: ${why}`)
-  return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${[finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')}`
+  const details = [finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')
+  return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${details}`
 }
 
 /** The programs that every node has. Undefined if no root shell works. */

@@ -90,7 +90,9 @@ function mistakesIn(endpoint: Keys): Mistake[] {
   if ((endpoint.url === undefined) === (endpoint.command === undefined))
     return [[[], 'needs either a `url` or a `command`']]
   const kind = endpoint.url?.split(':')[0] ?? 'command'
-  const foreign = Object.keys(endpoint).filter(key => !keysByKind[kind]?.includes(key))
+  // `lab up` writes an empty list of statuses for every URL.
+  const given = Object.keys(endpoint).filter(key => key !== 'serves' || endpoint.serves?.length !== 0)
+  const foreign = given.filter(key => !keysByKind[kind]?.includes(key))
   if (foreign.length > 0) return foreign.map(key => [[key], `does not apply to ${kind} endpoints`])
   if (kind === 'tcp' || kind === 'udp')
     return [...requestMistakes(endpoint), ...(kind === 'udp' ? udpMistakes(endpoint) : [])]

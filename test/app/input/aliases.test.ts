@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { defectAliases, detailsAliases, targetAliases } from '../../../app/aliases.ts'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { readDefect } from '../../../app/catalogue/defect.ts'
-import { readDetails } from '../../../app/cli/book/details-file.ts'
+import { readDetails } from '../../../app/cli/acceptance-report/details-file.ts'
 import { Answers } from '../../../app/cli/target/answers.ts'
 import { projectRoot } from '../../../app/project.ts'
 import { readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
@@ -61,6 +61,11 @@ describe('a target file', () => {
     expect(text.split(/\s+/).filter(word => oldKeys.includes(word))).toEqual([])
     expect(text).toContain('limits:\n  outage: 40s\n  demotion: 1.1s\n  diskGrowth: 2GiB\n  minWriteRate: 0.5/s\n')
     expect(read(text)).toEqual(read(old))
+  })
+
+  test('with a UDP endpoint reads back the same', () => {
+    const target = read(`${head}endpoints: { dns: "udp://NODE:53" }`)
+    expect(read(targetFileText(target))).toEqual(target)
   })
 
   test('may mix the names, in any letter case, and override a merged key by its other name', () => {

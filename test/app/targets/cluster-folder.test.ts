@@ -91,7 +91,7 @@ test('what is wrong with a folder is said', () => {
   expect(wrong({})()).toBeUndefined()
   expect(wrong({ 'target.yaml': target() })).toThrow('has no Dockerfile')
   expect(wrong({ 'target.yaml': target('192.0.3.12'), Dockerfile: '' })).toThrow(
-    '192.0.3.12 of b is not in the same /24 of IPv4 as the other addresses on the network "public"',
+    '192.0.3.12 of b is not in the same IPv4 /24 as the other addresses on the network "public"',
   )
   expect(wrong({ 'target.yaml': target().replace(/^doors.*/m, ''), Dockerfile: '' })).toThrow('endpoints: is missing')
 })

@@ -24,7 +24,7 @@ const atOnceMs = 1000
 
 const withTheTakeover: Tolerance = {
   name: 'announced-with-the-takeover',
-  allows: `an announcement after \`outageMs\`, if it follows the takeover within ${atOnceMs / 1000} s`,
+  allows: `an announcement after \`limits.outage\`, if it follows the takeover within ${atOnceMs / 1000} s`,
   reason: 'Then the takeover was late and not its announcement, and the outage check reports that.',
 }
 
