@@ -32,12 +32,12 @@ await fault.hold(pause, t.signal)
 await t.expectHaelthy()
 \`\`\`
 \`\`\`ts
-import { scenario } from 'haywire'
-export default scenario({ title: 'Nothing happens' }, t => t.expectHealthy())
+import { loseThePrimary, scenario } from 'haywire'
+export default scenario({ title: 'A standby takes over', needs: ['power'] }, loseThePrimary)
 \`\`\`
 \`\`\`ts
-import { scenario } from 'haywire'
-export default scenario({ title: 'It needs too much', needs: ['pwoer'] }, t => t.expectHealthy())
+import { loseThePrimary, scenario } from 'haywire'
+export default scenario({ title: 'A standby takes over', needs: ['pwoer'] }, loseThePrimary)
 \`\`\``,
 )
 const samples = blocksOf(samplePage, languages)
