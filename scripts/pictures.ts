@@ -3,7 +3,8 @@
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { KeptBrowser } from '../harness/access/browser.ts'
+import { chromium } from 'playwright-core'
+import { findBrowser } from '../harness/access/browser.ts'
 import { dashboardAnimation } from './pictures/dashboard.ts'
 import { keepRecording, unpackRecording } from './pictures/recording.ts'
 import { timelineStill } from './pictures/timeline.ts'
@@ -17,16 +18,16 @@ if (newRun !== undefined) keepRecording(newRun)
 using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-pictures-'))
 const runDir = unpackRecording(folder.path)
 mkdirSync(images, { recursive: true })
-const browser = new KeptBrowser()
-try {
-  const context = await (
-    await browser.launched()
-  ).newContext({ locale: 'en-US', timezoneId: 'UTC', reducedMotion: 'reduce', bypassCSP: true })
-  for (const [name, draw] of Object.entries(pictures)) {
-    const picture = await draw(await context.newPage(), runDir)
-    writeFileSync(join(images, name), picture)
-    process.stdout.write(`${images}/${name}  ${Math.round(picture.length / 1000)} KB\n`)
-  }
-} finally {
-  await browser.close()
+const executablePath = findBrowser()
+if (!executablePath) throw new Error('The pictures need Chromium. Run `npx haywire doctor --fix`.')
+await using browser = await chromium.launch({
+  executablePath,
+  // If Chromium repaints only parts of a page, the shades of edges depend on timing, and so does the file.
+  args: ['--disable-partial-raster', '--disable-gpu', '--disable-background-networking'],
+})
+const context = await browser.newContext({ locale: 'en-US', timezoneId: 'UTC', bypassCSP: true })
+for (const [name, draw] of Object.entries(pictures)) {
+  const picture = await draw(await context.newPage(), runDir)
+  writeFileSync(join(images, name), picture)
+  process.stdout.write(`${images}/${name}  ${Math.round(picture.length / 1000)} KB\n`)
 }

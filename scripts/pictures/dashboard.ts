@@ -20,7 +20,9 @@ const frameMs = 400
 /** Returns a GIF. Each frame is a paused moment of the replay, so a busy machine draws the same frames. */
 export async function dashboardAnimation(page: Page, runDir: string): Promise<Buffer> {
   const frames = framesOf(readHistory(join(runDir, 'history.jsonl')))
-  const server = spawn(process.execPath, ['app/cli/main.ts', 'dashboard', runDir], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const server = spawn(process.execPath, ['app/cli/main.ts', 'dashboard', runDir], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   try {
     const { value: address } = await createInterface(server.stdout)[Symbol.asyncIterator]().next()
     if (address === undefined) throw new Error('The dashboard did not start. Its message is above.')
