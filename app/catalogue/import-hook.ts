@@ -1,4 +1,4 @@
-// Importing this file lets scenarios import `haywire` and `haywire/…` from any folder, with or without a node_modules.
+// Importing this file lets scenarios import `haywire` and its paths from any folder, with or without a node_modules.
 // They get the modules that are running them, never a second copy or a stale build.
 import { existsSync, realpathSync } from 'node:fs'
 import { registerHooks } from 'node:module'
