@@ -28,6 +28,8 @@ export interface MissedLimit {
 export interface Check {
   /** a statement that ought to be true: `one-active-at-a-time` */
   name: string
+  /** a short name, such as `No split brain`; `checkTitle` supplies the default */
+  title?: string
   /** one sentence for people */
   statement: string
   /** the limits that it judges by, by their names in the history: reports and `haywire list` show them beside it */
@@ -110,11 +112,18 @@ export const fail = (why: string, ...at: number[]): Verdict => ({ verdict: 'fail
 /** The verdict that the history proves neither a pass nor a failure. It never counts as a pass. */
 export const unknown = (why: string, ...at: number[]): Verdict => ({ verdict: 'unknown', why, at })
 
+/** A check's short name. The default is its id as words: `page-is-unchanged` becomes `Page is unchanged`. */
+export function checkTitle({ name, title }: Pick<Check, 'name' | 'title'>): string {
+  return title ?? name.replaceAll('-', ' ').replace(/^./, first => first.toUpperCase())
+}
+
 /** The checks that a user defined for a scenario, as its history describes them. */
-export function customChecksIn({ begin }: Pick<ScenarioView, 'begin'>): Pick<Check, 'name' | 'statement' | 'bounds'>[] {
+export function customChecksIn({
+  begin,
+}: Pick<ScenarioView, 'begin'>): Pick<Check, 'name' | 'title' | 'statement' | 'bounds'>[] {
   return (Array.isArray(begin?.customChecks) ? begin.customChecks : [])
     .filter(check => typeof check?.name === 'string' && typeof check.statement === 'string')
-    .map(({ name, statement }) => ({ name, statement, bounds: [] }))
+    .map(({ name, title, statement }) => ({ name, ...(typeof title === 'string' && { title }), statement, bounds: [] }))
 }
 
 /** The worst of several: fail before unknown before pass; nothing at all is unknown. */

@@ -78,7 +78,7 @@ export type ScenarioEvent = WithMessages & {
   title?: string
   promises?: string[]
   /** the checks among `promises` that a user defined; their code is not part of the history */
-  customChecks?: { name: string; statement: string }[]
+  customChecks?: { name: string; title?: string; statement: string }[]
   covers?: string[]
   bounds?: Bounds
   boundSources?: Record<string, string>

@@ -2,7 +2,7 @@
 import type { Check, Measures, ScenarioView } from '../harness/check.ts'
 import type { Presentation } from '../harness/presentation.ts'
 
-export type KnownCheck = Pick<Check, 'name' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
+export type KnownCheck = Pick<Check, 'name' | 'title' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
 
 export interface Glossary {
   /** by the fault's kind: one sentence, with what it cannot show */

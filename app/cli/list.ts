@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command, Option } from 'commander'
+import { checkTitle } from '../../harness/check.ts'
 import type { FaultKind } from '../../harness/fault.ts'
 import { knownChecks, tolerancesOf, type KnownCheck } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
@@ -43,7 +44,10 @@ interface Asked {
 
 /** The system's own statements and limits, in the same shape as the list for all systems. */
 function checksOf({ name: system, checks }: System): KnownCheck[] {
-  return checks.map(({ name, statement, bounds }) => ({ name, statement, bounds, systems: { [system]: statement } }))
+  return checks.map(check => {
+    const { name, statement, bounds } = check
+    return { name, title: checkTitle(check), statement, bounds, systems: { [system]: statement } }
+  })
 }
 
 /** The generic faults, plus this product's own. */
@@ -90,8 +94,8 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
   print('\nFaults')
   for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
   print('\nChecks')
-  for (const { name, bounds, systems } of checks) {
-    print(`  ${name}${bounds.length > 0 ? ` (limits: ${bounds.map(limitName).join(', ')})` : ''}`)
+  for (const { name, title, bounds, systems } of checks) {
+    print(`  ${name}: ${title}${bounds.length > 0 ? ` (limits: ${bounds.map(limitName).join(', ')})` : ''}`)
     const bySystem = Object.groupBy(Object.entries(systems), ([, statement]) => statement)
     for (const [statement, those = []] of Object.entries(bySystem))
       print(`      ${those.map(([system]) => system).join(', ')}: ${statement}`)

@@ -23,7 +23,11 @@ export function announce(
     const lacking = lackingFor(target, { needs: [capability] })
     return lacking && ![...unseen.values()].includes(lacking) ? [{ capability, lacking }] : []
   })
-  const customChecks = (scenario.customChecks ?? []).map(({ name, statement }) => ({ name, statement }))
+  const customChecks = (scenario.customChecks ?? []).map(({ name, title, statement }) => ({
+    name,
+    ...(title !== undefined && { title }),
+    statement,
+  }))
   history.append({
     type: 'scenario',
     scenario: scenario.id,

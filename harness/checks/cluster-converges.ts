@@ -70,6 +70,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
     evidenceOf(view).faults.length > 0
   return {
     name: 'cluster-converges',
+    title: 'Cluster recovers',
     statement: facts.statement,
     bounds: ['convergenceMs', 'recoveryWatchMs'],
     tolerances: [shortInterval, overlappingFaults, statusTimeout],

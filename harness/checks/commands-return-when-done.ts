@@ -28,6 +28,7 @@ export function commandsReturnWhenDone({ statement, done, withinMs }: CommandFac
     })
   return {
     name: 'commands-return-when-done',
+    title: 'Commands return when done',
     statement,
     bounds: [],
     needs: ['recorder'],

@@ -16,6 +16,7 @@ export interface ConsoleFacts {
 export function consoleAnswersInTime({ statement, consoles }: ConsoleFacts): Check {
   return {
     name: 'console-answers-in-time',
+    title: 'Console responds in time',
     statement,
     bounds: ['consoleMs'],
     applies: view =>

@@ -1,7 +1,8 @@
 // What the console prints at each step is what the document prints.
-import { fromSteps } from './reading/steps.ts'
+import { assertedCheck } from './reading/steps.ts'
 
-export const consoleAsDocumented = fromSteps(
-  'console-as-documented',
-  'The console prints at each step what the document prints.',
-)
+export const consoleAsDocumented = assertedCheck({
+  name: 'console-as-documented',
+  title: 'Console as documented',
+  statement: 'The console prints at each step what the document prints.',
+})

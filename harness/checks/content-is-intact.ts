@@ -23,6 +23,7 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
   const hasContent = (view: ScenarioView): boolean => attemptsOf(view, writes).some(({ content }) => content)
   return {
     name: 'content-is-intact',
+    title: 'No data corruption',
     statement: `Every ${thing} holds exactly the text that was written, wherever it is read in the end.`,
     bounds: [],
     needs: ['workload'],

@@ -10,6 +10,7 @@ const order: FaultPhase[] = ['requested', 'proven', 'healed', 'proven-healed']
 
 export const everyFaultProvenAndHealed: Check = {
   name: 'every-fault-proven-and-healed',
+  title: 'Faults took effect and were healed',
   statement: 'Each fault was requested, proven, healed and proven healed, in that order.',
   bounds: [],
   applies: view => evidenceOf(view).faults.length > 0,

@@ -19,6 +19,7 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
   const { thing } = writes
   return {
     name: repeats.check,
+    title: 'Retried writes succeed',
     statement: 'A write that failed and left nothing succeeds when it is repeated on the recovered cluster.',
     bounds: [],
     needs: ['workload'],

@@ -28,6 +28,7 @@ export function givesUpBeforeTakeover({ statement, holders, writes, hurtIsDeaf, 
   const deaf = (fault: FaultStory): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
   return {
     name: 'gives-up-before-takeover',
+    title: 'Old primary steps down first',
     statement,
     bounds: ['giveUpMs', 'takeOverMs', ...(mayBeDeposed ? ['stepDownMs'] : [])],
     tolerances: [...(mayBeDeposed ? [deposedLeader] : []), ...samplingTolerances],

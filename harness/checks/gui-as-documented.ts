@@ -1,4 +1,8 @@
 // What the GUI shows at each step is what the document shows, word by word where it gives words.
-import { fromSteps } from './reading/steps.ts'
+import { assertedCheck } from './reading/steps.ts'
 
-export const guiAsDocumented = fromSteps('gui-as-documented', 'The GUI shows at each step what the document shows.')
+export const guiAsDocumented = assertedCheck({
+  name: 'gui-as-documented',
+  title: 'Web UI as documented',
+  statement: 'The GUI shows at each step what the document shows.',
+})

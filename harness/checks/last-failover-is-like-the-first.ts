@@ -33,6 +33,7 @@ const resourceVariation: Tolerance = {
 export function lastFailoverIsLikeTheFirst({ doors }: { doors: Doors }): Check {
   return {
     name: 'last-failover-is-like-the-first',
+    title: 'Repeated failovers do not degrade',
     statement:
       'When the cluster fails over again and again, the last times take no longer than the first, and leave no more on disks, in memory and among the processes.',
     bounds: ['diskGrowthMb'],

@@ -25,6 +25,7 @@ const listRefusedInPartition: Tolerance = {
 
 export const listsAreCurrent: Check = {
   name: 'lists-are-current',
+  title: 'No stale reads',
   statement: 'While a node is lost, clients can list their records, and the list is not stale.',
   bounds: [],
   tolerances: [replicaLag, listRefusedInPartition],

@@ -24,6 +24,7 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
   const { thing } = writes
   return {
     name: 'load-high-enough',
+    title: 'Enough test load',
     statement,
     bounds: ['loadPerSecond', 'hostLateMs'],
     needs: ['workload'],

@@ -21,6 +21,7 @@ const common = { bounds: [], applies: (view: ScenarioView) => operationsOn(view,
 export const loginWorksOrEnds: Check = {
   ...common,
   name: loginChecks.worksOrEnds,
+  title: 'Sessions survive or end cleanly',
   statement: 'A login from before the first fault still works in the end, or has ended so that a new one works.',
   judge: view => judgeLogin(view, { mayEnd: true }),
 }
@@ -28,6 +29,7 @@ export const loginWorksOrEnds: Check = {
 export const loginSurvives: Check = {
   ...common,
   name: loginChecks.survives,
+  title: 'Sessions survive',
   statement: 'A login from before the first fault still works in the end.',
   tolerances: [expiredLogin],
   judge: view => judgeLogin(view, { mayEnd: false }),

@@ -41,6 +41,7 @@ const errorUnderOverload: Tolerance = {
 
 export const logsTellNoBadNews: Check = {
   name: 'logs-tell-no-bad-news',
+  title: 'No unexpected errors in logs',
   statement:
     'The product logs nothing that is bad news, and no error but those that somebody has looked at and expects.',
   bounds: [],

@@ -39,6 +39,7 @@ interface Account {
 export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
   return {
     name: 'lost-nodes-are-told',
+    title: 'Lost nodes are reported',
     statement,
     bounds: [limit],
     tolerances: [timeToNotice],

@@ -42,6 +42,7 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
   const { statement, what } = facts
   return {
     name: 'minority-holds-nothing',
+    title: 'No primary without quorum',
     statement,
     bounds: ['giveUpMs'],
     tolerances: [timeToGiveUp, ...samplingTolerances],

@@ -47,6 +47,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
   const { statement, holder, what, node } = facts
   return {
     name: 'no-automatic-failback',
+    title: 'No automatic failback',
     statement,
     bounds: ['convergenceMs', 'giveUpMs', 'letGoMs', 'recoveryWatchMs'],
     tolerances: [lateTakeover, thawedPrimary, ...samplingTolerances],

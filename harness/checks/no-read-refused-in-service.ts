@@ -53,6 +53,7 @@ const lateAnswer: Tolerance = {
 export function noReadRefusedInService({ door, doors }: { door: string; doors: Doors }): Check {
   return {
     name: 'no-read-refused-in-service',
+    title: 'No failed reads outside an outage',
     statement: `A fault interrupts clients at most once when it begins and once when it ends. Otherwise nothing at ${door} is refused, broken off or answered with an error, no silence is longer than ${sayMs(packetMs)}, and at most ${lost.share * 100} % of the attempts, or ${lost.always}, get no answer; and ${asFastAsBefore}.`,
     bounds: ['outageMs', 'readGapMs', 'recoveryGapMs'],
     tolerances: [

@@ -20,6 +20,7 @@ const writesMayWait: Tolerance = {
 export function noWriteFails(writes: Writes): Check {
   return {
     name: 'no-write-fails',
+    title: 'No failed writes',
     statement:
       'No attempt to write is refused or broken off, and none is left waiting while later ones are acknowledged.',
     bounds: [],

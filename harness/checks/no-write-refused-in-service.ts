@@ -40,6 +40,7 @@ export interface WritersFacts {
 export function noWriteRefusedInService({ statement, allWrites, doors }: WritersFacts): Check {
   return {
     name: 'no-write-refused-in-service',
+    title: 'No failed writes outside an outage',
     statement,
     bounds: [],
     needs: ['workload'],

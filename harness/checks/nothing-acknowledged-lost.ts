@@ -22,6 +22,8 @@ const unansweredWrite: Tolerance = {
 /** A check that what was acknowledged is there in the end, once, wherever it is read. */
 export interface LossFacts {
   name: string
+  /** default: `No data loss` */
+  title?: string
   statement: string
   writes: Writes
   /** Through whom all of it has to be read back in the end: doors, nodes. */
@@ -30,9 +32,17 @@ export interface LossFacts {
   mayListTwice?: true
 }
 
-export function nothingAcknowledgedLost({ name, statement, writes, readers, mayListTwice }: LossFacts): Check {
+export function nothingAcknowledgedLost({
+  name,
+  title = 'No data loss',
+  statement,
+  writes,
+  readers,
+  mayListTwice,
+}: LossFacts): Check {
   return {
     name,
+    title,
     statement,
     bounds: [],
     needs: ['workload'],

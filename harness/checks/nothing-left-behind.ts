@@ -38,6 +38,7 @@ const clockCorrection: Tolerance = {
 export function nothingLeftBehind(facts: ResidueFacts): Check {
   return {
     name: 'nothing-left-behind',
+    title: 'No leaked state',
     statement: facts.statement,
     bounds: ['diskGrowthMb'],
     tolerances: [clockCorrection],

@@ -18,6 +18,8 @@ import { recordGapMs, samplingTolerances } from './reading/watch.ts'
 
 export interface HolderFacts {
   name: string
+  /** default: `No split brain` */
+  title?: string
   statement: string
   /** what there may be one of, as verdicts say it: `active server` */
   holder: string
@@ -61,9 +63,10 @@ export interface Deed {
 const thereAndBackMs = 3000
 
 export function oneHolderAtATime(facts: HolderFacts): PrimaryCheck {
-  const { name, statement, holder, door } = facts
+  const { name, title = 'No split brain', statement, holder, door } = facts
   return {
     name,
+    title,
     statement,
     bounds: ['letGoMs', ...(facts.writes ? ['stepDownMs'] : [])],
     tolerances: [thawedPrimary, ...(facts.writes ? [deposedLeader] : []), ...samplingTolerances],

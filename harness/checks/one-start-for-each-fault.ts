@@ -16,6 +16,7 @@ export interface StartsFacts {
 export function oneStartForEachFault({ statement, what, answers }: StartsFacts): Check {
   return {
     name: 'one-start-for-each-fault',
+    title: 'No needless restarts',
     statement,
     bounds: [],
     applies: view => evidenceOf(view).faults.length > 0 && answers(view).length > 0,

@@ -39,11 +39,13 @@ const silentAtTheEnd: Tolerance = {
 export function outageShorterThanBound({
   name = 'outage-shorter-than-bound',
   limit = 'outageMs',
+  title = 'Outage within the limit',
   statement,
   doors,
   writes,
 }: {
   name?: string
+  title?: string
   /** the bound's name */
   limit?: string
   statement: string
@@ -53,6 +55,7 @@ export function outageShorterThanBound({
 }): Check {
   return {
     name,
+    title,
     statement,
     bounds: [limit],
     tolerances: [silentAtTheEnd, ...outageTolerances],

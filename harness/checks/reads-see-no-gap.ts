@@ -38,6 +38,7 @@ const noPage = /^(timeout|refused|unreachable|reset|http .*)$/
 export function readsSeeNoGap({ door, doors, page }: { door: string; doors: Doors; page?: PageFacts }): Check {
   return {
     name: 'reads-see-no-gap',
+    title: 'No read outage',
     statement: `Connections and pages at ${door} go on through the fault: no attempt fails for longer than the bound, and no page fails to come.`,
     bounds: ['readGapMs'],
     tolerances: outageTolerances,

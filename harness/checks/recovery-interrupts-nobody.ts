@@ -40,6 +40,7 @@ export function recoveryInterruptsNobody({
 }): Check {
   return {
     name: 'recovery-interrupts-nobody',
+    title: 'No outage during recovery',
     statement: `Once ${door} has answered for ${sayMs(servedForMs)} after a heal, what recovers interrupts no client for longer than the bound.`,
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
     tolerances: [stillSettling, rejoiningNode, ...outageTolerances],

@@ -40,6 +40,7 @@ interface Clock {
 
 export const serviceClockIsRight: Check = {
   name: 'service-clock-is-right',
+  title: 'No clock drift',
   statement: "After a fault the service's clock, read from its HTTP Date header, is right or as it was before.",
   bounds: [],
   tolerances: [clockSkew, syncAfterBoot],

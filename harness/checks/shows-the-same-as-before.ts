@@ -39,6 +39,7 @@ const readAgain: Tolerance = {
 
 export const showsTheSameAsBefore: Check = {
   name: 'shows-the-same-as-before',
+  title: 'Same output after recovery',
   statement:
     'After the last heal each page, console command and answer shows what it showed before the first fault, on every node; only roles, counters and times may differ, and what the scenario itself changed.',
   bounds: [],

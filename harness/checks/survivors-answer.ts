@@ -19,6 +19,7 @@ const secondAttempt: Tolerance = {
 
 export const survivorsAnswer: Check = {
   name: 'survivors-answer',
+  title: 'Surviving nodes respond',
   statement:
     'While a node is lost, every page and command of the other nodes answers, and shows the same settings as before.',
   bounds: [],

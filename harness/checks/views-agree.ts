@@ -29,6 +29,7 @@ export interface Question {
 export interface ViewsFacts {
   /** of the check; default: `views-agree` */
   name?: string
+  title?: string
   statement: string
   /** for a pass: `GUI, console and wire agree on who is active` */
   agreed: string
@@ -52,6 +53,7 @@ const lagAtTheEnd: Tolerance = {
 
 export function viewsAgree({
   name = 'views-agree',
+  title = 'Consistent status',
   statement,
   agreed,
   bound: lag = 'viewsAgreeMs',
@@ -62,6 +64,7 @@ export function viewsAgree({
 }: ViewsFacts): Check {
   return {
     name,
+    title,
     statement,
     bounds: [lag, ...bounds],
     tolerances: [lagAtTheEnd],

@@ -21,6 +21,7 @@ export interface RunningFacts {
 export function whatRunsAnswers({ statement, what, door, told, answered }: RunningFacts): Check {
   return {
     name: 'what-runs-answers',
+    title: 'Running service responds',
     statement,
     bounds: ['startMs'],
     applies: view => boundOf(view, 'startMs') !== undefined && evidenceOf(view).samples.has('console'),

@@ -28,6 +28,7 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
   const { thing } = writes
   return {
     name: 'writes-stall-shorter-than-bound',
+    title: 'Write stall within the limit',
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],

@@ -10,6 +10,8 @@ import { callable, fields, newName, placeOf, text, validate } from './definition
 export interface CheckDefinition {
   /** The check's id in histories and reports, such as `page-is-unchanged`. */
   name: string
+  /** A short name for summaries and reports, such as `No error page`. Default: `name` as words. */
+  title?: string
   /** One sentence that should be true. Reports show it beside the verdict. */
   description: string
   /** Returns `pass(…)`, `fail(…)` or `unknown(…)`. Anything else, or an exception, counts as unknown. */
@@ -23,6 +25,7 @@ export interface CheckDefinition {
  * @example
  * const noErrorPage = defineCheck({
  *   name: 'no-error-page',
+ *   title: 'No error page',
  *   description: 'The home page always has status 200.',
  *   judge(history) {
  *     const wrong = observations(history, 'status').find(({ value }) => value !== '200')
@@ -32,9 +35,10 @@ export interface CheckDefinition {
  */
 export function defineCheck(definition: CheckDefinition): Check {
   validate(definitionSchema, definition, placeOf('defineCheck', definition))
-  const { name, description, judge } = definition
+  const { name, title, description, judge } = definition
   return {
     name,
+    ...(title !== undefined && { title }),
     statement: description,
     bounds: [],
     applies: () => true,
@@ -54,6 +58,7 @@ const definitionSchema = fields({
     'check',
     knownChecks.map(({ name }) => name),
   ),
+  title: text('a short name, such as "No error page"').optional(),
   description: text('one sentence that should be true'),
   judge: callable('a function that takes the history and returns pass(…), fail(…) or unknown(…)'),
 })

@@ -1,5 +1,5 @@
 // Every check that any system has, and how a history is judged by those of its own system.
-import type { Check, Convergence, Measures, Outage, ScenarioView } from '../check.ts'
+import { checkTitle, type Check, type Convergence, type Measures, type Outage, type ScenarioView } from '../check.ts'
 import { judgeBy, type NamedVerdict } from '../checks/judge.ts'
 import { once } from '../checks/reading/evidence.ts'
 import { overloadedHost } from '../checks/reading/host.ts'
@@ -8,6 +8,7 @@ import type { Tolerance } from '../tolerance.ts'
 import { systems } from './index.ts'
 
 export interface KnownCheck extends Pick<Check, 'name' | 'statement' | 'bounds'> {
+  title: string
   /** those that have it, each with its own words for it; `statement` is the first one's */
   systems: Record<string, string>
 }
@@ -15,14 +16,14 @@ export interface KnownCheck extends Pick<Check, 'name' | 'statement' | 'bounds'>
 /** Once each: systems share the names of promises that any cluster makes. */
 export const knownChecks: readonly KnownCheck[] = mergedByName(
   Object.values(systems).flatMap(({ name: system, checks }) =>
-    checks.map(check => ({ ...check, systems: { [system]: check.statement } })),
+    checks.map(check => ({ ...check, title: checkTitle(check), systems: { [system]: check.statement } })),
   ),
 )
 
 function mergedByName(all: KnownCheck[]): KnownCheck[] {
   const merged = new Map<string, KnownCheck>()
-  for (const { name, statement, bounds, systems } of all) {
-    const known = merged.get(name) ?? { name, statement, bounds: [], systems: {} }
+  for (const { name, title, statement, bounds, systems } of all) {
+    const known = merged.get(name) ?? { name, title, statement, bounds: [], systems: {} }
     merged.set(name, {
       ...known,
       bounds: [...new Set([...known.bounds, ...bounds])],

@@ -11,6 +11,7 @@ export function glossaryMessages({ faults, rows, systems }: Glossary): Message[]
     ...Object.entries(faults).map(([name, text]) => ({ id: `fault-kind.${name}`, text })),
     ...Object.entries(rows).map(([id, { statement }]) => ({ id: `requirement.${id}`, text: statement })),
     ...checkMessages(systems, 'check', check => check.statement),
+    ...checkMessages(systems, 'check-title', check => check.title),
     ...Object.entries(systems).flatMap(([system, { legend, allWrites }]) => [
       ...Object.entries(legend).map(([style, text]) => ({ id: `legend.${system}.${style}`, text })),
       ...allWrites.map(({ thing }) => ({ id: `things.${thing}`, text: `${thing}s` })),

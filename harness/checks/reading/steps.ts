@@ -3,19 +3,17 @@ import { unknown, type Check, type ScenarioView, type Verdict } from '../../chec
 import { milliseconds } from '../../duration.ts'
 import type { StepEvent } from '../../history.ts'
 import { message } from '../../message.ts'
-import type { Need } from '../../needs.ts'
 import { evidenceOf } from './evidence.ts'
 import { conclude, finding, type Finding } from './findings.ts'
 import { excusedBy, explainedByHost, lateWithHost, overloadedHost } from './host.ts'
 import { atTime } from './say.ts'
 
-/** A check that is made of a scenario's own assertions. */
-export function fromSteps(name: string, statement: string, needs?: Need[]): Check {
+/** A check whose verdict is the worst result of the scenario's assertions that name it. */
+export function assertedCheck(about: Pick<Check, 'name' | 'title' | 'statement' | 'needs'>): Check {
+  const { name } = about
   return {
-    name,
-    statement,
+    ...about,
     bounds: [],
-    ...(needs ? { needs } : {}),
     unwatched: view => unwatchedIn(view, name),
     applies: view => asserted(view, name).length > 0,
     judge: view =>

@@ -18,6 +18,11 @@ test("one system's scenarios, faults and checks, plus the generic faults", async
   expect(faults).not.toContain('ha-stop')
 })
 
+test.each([[[]], [['--system', 'ssm']]])('a check is listed with its short name: %j', async options => {
+  const { checks } = await listed(...options)
+  expect(checks.find(({ name }) => name === 'one-active-at-a-time')?.title).toBe('No split brain')
+})
+
 test('the acceptance requirements of one system', async () => {
   const { rows } = await listed('--coverage', '--system', 'zstack')
   expect(new Set(rows.map(({ id }) => id.split('-')[0]))).toEqual(new Set(['ZST']))
@@ -32,7 +37,7 @@ test('an unknown system is refused', async () => {
 interface Listed {
   scenarios: { id: string; system: string }[]
   faults: { name: string }[]
-  checks: { name: string; systems: Record<string, string> }[]
+  checks: { name: string; title: string; systems: Record<string, string> }[]
   rows: { id: string }[]
 }
 

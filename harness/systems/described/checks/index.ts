@@ -24,7 +24,7 @@ import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { evidenceOf } from '../../../checks/reading/evidence.ts'
 import { withoutMajority } from '../../../checks/reading/majority.ts'
 import { clockSkew } from '../../../checks/reading/residue.ts'
-import { fromSteps } from '../../../checks/reading/steps.ts'
+import { assertedCheck } from '../../../checks/reading/steps.ts'
 import { probesAt } from '../../../checks/reading/surfaces.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { writesStallShorterThanBound } from '../../../checks/writes-stall-shorter-than-bound.ts'
@@ -89,8 +89,22 @@ export const describedChecks: Check[] = [
     }),
     'no-failback',
   ),
-  needing('holder', fromSteps('service-is-held', 'One node holds the service, and another one where that is lost.')),
-  needing('holder', fromSteps('service-stays', 'The service stays where it is while its node is well.')),
+  needing(
+    'holder',
+    assertedCheck({
+      name: 'service-is-held',
+      title: 'A primary takes over',
+      statement: 'One node holds the service, and another one where that is lost.',
+    }),
+  ),
+  needing(
+    'holder',
+    assertedCheck({
+      name: 'service-stays',
+      title: 'No needless failover',
+      statement: 'The service stays where it is while its node is well.',
+    }),
+  ),
   needing(
     'read-back',
     nothingAcknowledgedLost({

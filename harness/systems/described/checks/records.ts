@@ -15,6 +15,7 @@ type List = Ledger['reads'][number]
 /** These two are judged only if the target file promises them: a queue may deliver twice, and a set has no order. */
 const noRecordStoredTwice: Check = {
   name: 'no-record-stored-twice',
+  title: 'No duplicate records',
   statement: 'No record is listed twice, wherever it is read in the end.',
   bounds: [],
   needs: ['workload', 'read-back', 'stored-once'],
@@ -29,6 +30,7 @@ const noRecordStoredTwice: Check = {
 
 const recordsKeepTheirOrder: Check = {
   name: 'records-keep-their-order',
+  title: 'Records keep their order',
   statement: 'A record that was acknowledged before another one was sent is listed before it.',
   bounds: [],
   needs: ['workload', 'content', 'stored-in-order'],

@@ -9,6 +9,7 @@ import { consolesOf, type Surface } from './readings.ts'
 
 export const alarmsComeOnce: Check = {
   name: 'alarms-come-once',
+  title: 'No spurious alarms',
   statement:
     'No alarm of the cluster’s comes before anything was done to it, and none that has gone comes again before something else is done.',
   bounds: [],

@@ -29,6 +29,7 @@ const unheardHangUp: Tolerance = {
 
 export const callsGoOnOrAreReleased: Check = {
   name: 'calls-go-on-or-are-released',
+  title: 'No stuck calls',
   statement: 'A call from before the first fault goes on or ends, and once it has ended its peer no longer lists it.',
   bounds: [],
   needs: ['sip', 'second-peer', 'registration'],

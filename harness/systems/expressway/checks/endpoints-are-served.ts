@@ -42,6 +42,7 @@ interface Gap {
 
 export const endpointsAreServed = served({
   name: 'endpoints-are-served',
+  title: 'SIP endpoints can call',
   statement:
     'Each endpoint is registered with a peer and can call the others, but for the time that it needs to find another peer after a loss or a return.',
   probes: ['registration', 'call'],
@@ -50,12 +51,16 @@ export const endpointsAreServed = served({
 /** Where peers cannot ask each other who is registered where. */
 export const endpointsStayRegistered = served({
   name: 'endpoints-stay-registered',
+  title: 'SIP endpoints stay registered',
   statement:
     'Each endpoint is registered with a peer, but for the time that it needs to find another one after a loss or a return.',
   probes: ['registration'],
 })
 
-function served({ probes, ...named }: Pick<Check, 'name' | 'statement'> & { probes: (keyof typeof doings)[] }): Check {
+function served({
+  probes,
+  ...named
+}: Pick<Check, 'name' | 'title' | 'statement'> & { probes: (keyof typeof doings)[] }): Check {
   return {
     ...named,
     bounds: ['endpointsMs'],

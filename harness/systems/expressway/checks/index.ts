@@ -18,7 +18,7 @@ import { outageShorterThanBound } from '../../../checks/outage-shorter-than-boun
 import { doorsOf } from '../../../checks/reading/availability.ts'
 import { evidenceOf, nodesOf } from '../../../checks/reading/evidence.ts'
 import { finding } from '../../../checks/reading/findings.ts'
-import { fromSteps } from '../../../checks/reading/steps.ts'
+import { assertedCheck } from '../../../checks/reading/steps.ts'
 import { outOfReach } from '../../../checks/reading/watch.ts'
 import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
@@ -44,14 +44,18 @@ const doors = doorsOf(view =>
 export const expresswayChecks: Check[] = [
   guiAsDocumented,
   consoleAsDocumented,
-  fromSteps(
-    'alarms-as-documented',
-    'Each alarm of the cluster’s comes with its cause, on the peers that it concerns, and goes with its remedy, by console, page and XML.',
-  ),
-  fromSteps(
-    'configuration-follows-the-primary',
-    'What is changed on the primary is on every peer within a copy cycle, what is changed on another peer is overwritten, by console, page and XML.',
-  ),
+  assertedCheck({
+    name: 'alarms-as-documented',
+    title: 'Alarms as documented',
+    statement:
+      'Each alarm of the cluster’s comes with its cause, on the peers that it concerns, and goes with its remedy, by console, page and XML.',
+  }),
+  assertedCheck({
+    name: 'configuration-follows-the-primary',
+    title: 'Configuration follows the primary',
+    statement:
+      'What is changed on the primary is on every peer within a copy cycle, what is changed on another peer is overwritten, by console, page and XML.',
+  }),
   alarmsComeOnce,
   withHalfLink(joinedPeersKeepUp),
   endpointsAreServed,
@@ -101,6 +105,7 @@ export const expresswayChecks: Check[] = [
   {
     ...viewsAgree({
       name: 'one-cluster-configuration',
+      title: 'No configuration drift',
       // What is changed on one peer is copied to the others in a cycle.
       bound: 'copyMs',
       statement: 'While the pages of all peers are green, the cluster’s configuration is the same in the XML of all.',

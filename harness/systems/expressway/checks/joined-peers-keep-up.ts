@@ -13,6 +13,7 @@ import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.
 
 export const joinedPeersKeepUp: Check = {
   name: 'joined-peers-keep-up',
+  title: 'Connected peers stay in sync',
   statement:
     'While console or page of a peer says that it is in touch with the primary, it has all that was set there a copy cycle before; and it never has less than it had.',
   bounds: ['copyMs', 'alarmsMs'],

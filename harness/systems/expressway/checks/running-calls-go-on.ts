@@ -8,6 +8,7 @@ import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
 
 export const runningCallsGoOn: Check = {
   name: 'running-calls-go-on',
+  title: 'No dropped calls',
   statement: 'A call goes on while nothing is done to the peer that it goes through, whatever becomes of the others.',
   bounds: [],
   tolerances: [restartAfterHeal],

@@ -21,7 +21,7 @@ import { oneHolderAtATime } from '../../../checks/one-holder-at-a-time.ts'
 import { outageShorterThanBound } from '../../../checks/outage-shorter-than-bound.ts'
 import { lacks, targetNodes } from '../../../checks/reading/evidence.ts'
 import { recordGapMs } from '../../../checks/reading/watch.ts'
-import { fromSteps } from '../../../checks/reading/steps.ts'
+import { assertedCheck } from '../../../checks/reading/steps.ts'
 import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { showsTheSameAsBefore } from '../../../checks/shows-the-same-as-before.ts'
@@ -60,6 +60,7 @@ export const ssmChecks: Check[] = [
   }),
   nothingAcknowledgedLost({
     name: 'no-acknowledged-registration-lost',
+    title: 'No lost registrations',
     statement:
       'Every acknowledged product registration is there at the end, its licence counted exactly once, through the VIP and on every server; no refused one is.',
     writes: registrations,
@@ -141,17 +142,24 @@ export const ssmChecks: Check[] = [
   guiAsDocumented,
   consoleAsDocumented,
   standbyServesNoGui,
-  fromSteps('accounts-as-documented', 'The Accounts page lists the accounts with the status the document gives.', [
-    'accounts',
-  ]),
-  fromSteps(
-    'licensing-as-documented',
-    'Accounts synchronize, products register by the certificate of the Host Common Name, and the pages list them as the document gives.',
-    ['surroundings'],
-  ),
-  fromSteps(
-    'licences-add-up',
-    'Of each licence so many are in use as the registered products use together, by the page, by REST and in the database of every server.',
-    ['surroundings'],
-  ),
+  assertedCheck({
+    name: 'accounts-as-documented',
+    title: 'Accounts as documented',
+    statement: 'The Accounts page lists the accounts with the status the document gives.',
+    needs: ['accounts'],
+  }),
+  assertedCheck({
+    name: 'licensing-as-documented',
+    title: 'Licensing as documented',
+    statement:
+      'Accounts synchronize, products register by the certificate of the Host Common Name, and the pages list them as the document gives.',
+    needs: ['surroundings'],
+  }),
+  assertedCheck({
+    name: 'licences-add-up',
+    title: 'Licence counts add up',
+    statement:
+      'Of each licence so many are in use as the registered products use together, by the page, by REST and in the database of every server.',
+    needs: ['surroundings'],
+  }),
 ]

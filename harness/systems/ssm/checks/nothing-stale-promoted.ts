@@ -15,6 +15,7 @@ import { trialsOf, type Trial } from './stale-standby.ts'
 
 export const nothingStalePromoted: Check = {
   name: 'nothing-stale-promoted',
+  title: 'No stale standby promoted',
   statement:
     'While only a standby that is behind is up, it is never primary, holds no VIP, answers nobody and acknowledges nothing.',
   bounds: [],

@@ -27,6 +27,7 @@ type Said = { node: string; t: number; sql: Sql }
 
 export const replicationRunsFromActiveToStandby: Check = {
   name: 'replication-runs-from-active-to-standby',
+  title: 'Replication from active to standby',
   statement:
     'Before each fault and at the end the active server streams to the standby, which replays it, both on one timeline, and never over another network than the heartbeat.',
   bounds: [],

@@ -26,6 +26,7 @@ const webOutlastsVip: Tolerance = {
 
 export const standbyServesNoGui: Check = {
   name: 'standby-serves-no-gui',
+  title: 'No web UI on the standby',
   statement: 'A server that is not active serves no GUI on its own address.',
   bounds: [],
   tolerances: [webOutlastsVip],

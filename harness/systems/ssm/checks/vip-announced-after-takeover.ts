@@ -30,6 +30,7 @@ const withTheTakeover: Tolerance = {
 
 export const vipAnnouncedAfterTakeover: Check = {
   name: 'vip-announced-after-takeover',
+  title: 'VIP announced after failover',
   statement:
     'After a takeover the new owner announces the VIP to all by gratuitous ARP within the outage bound, and no frame of the old one follows.',
   bounds: ['outageMs'],

@@ -99,6 +99,7 @@ const applies = (view: ScenarioView): boolean => evidenceOf(view).samples.has('p
 
 const runOnce = oneHolderAtATime({
   name: 'business-vms-run-once',
+  title: 'No VM runs twice',
   statement: 'No business VM ever runs on two hosts at once, by the processes on the hosts.',
   holder: 'running instance',
   witnesses: () => ['platform'],
@@ -126,6 +127,7 @@ export const businessVmsRunOnce: Check = {
 
 export const businessVmsLeftAlone: Check = {
   name: 'business-vms-are-left-alone',
+  title: 'Unaffected VMs keep running',
   statement:
     'A business VM ends only on a host to which something was done, or which has to be left while there is no other, by the processes on the hosts.',
   bounds: [],
@@ -166,6 +168,7 @@ export const businessVmsLeftAlone: Check = {
 
 export const businessVmsByTheirLevel: Check = {
   name: 'business-vms-by-their-level',
+  title: 'VMs restart by their HA level',
   statement:
     'While the HA switch is on and a host is in use, a VM of the level NeverStop runs again within the bound; one of the level None, or any while the switch is off, is started only by hand.',
   bounds: ['vmRestartMs'],

@@ -7,6 +7,7 @@ import { meantMs } from './views.ts'
 
 export const oneConfiguration: ViewsFacts = {
   name: 'one-configuration',
+  title: 'No configuration drift',
   statement: 'The consoles of all nodes never show different configurations for longer than the bound.',
   agreed: 'all nodes show the same configuration',
   applies: view => evidenceOf(view).samples.has('console'),

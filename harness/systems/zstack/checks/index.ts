@@ -68,6 +68,7 @@ export const zstackChecks: Check[] = [
   }),
   outageShorterThanBound({
     name: 'planned-work-interrupts-nobody',
+    title: 'No outage during maintenance',
     limit: 'plannedGapMs',
     statement:
       'While the management VM is moved and hosts are maintained, API and web UI answer all the time, but for gaps shorter than the bound.',

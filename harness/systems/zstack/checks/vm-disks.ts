@@ -18,6 +18,7 @@ export const disksName = 'vm-disks'
 
 export const businessVmsKeepTheirDisks: Check = {
   name: 'business-vms-keep-their-disks',
+  title: 'VMs keep their disks',
   statement: 'In the end a business VM has the same disk files as before, each with the same first sector.',
   bounds: [],
   needs: ['business-vms', 'root-shell'],

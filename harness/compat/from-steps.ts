@@ -1,0 +1,8 @@
+// `assertedCheck` with the positional arguments of released versions.
+import type { Check } from '../check.ts'
+import { assertedCheck } from '../checks/reading/steps.ts'
+import type { Need } from '../needs.ts'
+
+export function fromSteps(name: string, statement: string, needs?: Need[]): Check {
+  return assertedCheck({ name, statement, ...(needs ? { needs } : {}) })
+}
