@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { printPlan } from '../../app/catalogue/plan.ts'
-import { meantBy } from '../../app/cli/run.ts'
+import { resolveArguments } from '../../app/cli/run.ts'
 import { blocksOf, parsePage, writtenPages, type Block } from './pages.ts'
 import { targetFileOf } from './target-files.ts'
 
@@ -34,7 +34,7 @@ test.for(['described', 'ssm', 'zstack', 'expressway'])(
   'a part can be merged into the base target of %s',
   async system => {
     const [block] = blocksOf(parsePage('docs/new.md', `\`\`\`yaml system=${system}\nname: mine\n\`\`\``), languages)
-    expect((await planOf(block!))[0]).toMatch(/^mine /)
+    expect((await planOf(block!))[0]).toMatch(/^target: mine, /)
   },
 )
 
@@ -45,7 +45,7 @@ async function planOf(block: Block): Promise<string[]> {
   const text = targetFileOf(block)
   writeFileSync(target, text)
   for (const [, name = ''] of text.matchAll(/\benv:(\w+)/g)) vi.stubEnv(name, 'example')
-  const { usual, all } = await meantBy(['any'], { target, defect: [], without: [] })
+  const { usual, all } = await resolveArguments(['any'], { target, defect: [], without: [] })
   const lines: string[] = []
   await printPlan(usual.described, all, line => lines.push(line.trim()))
   return lines

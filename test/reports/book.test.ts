@@ -2,8 +2,8 @@
 import { globSync, mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { parse } from 'yaml'
 import { acceptanceRows, acceptedSystems, requirementsOf } from '../../app/catalogue/coverage.ts'
+import { readDetails } from '../../app/cli/acceptance-report/details-file.ts'
 import type { HistoryEvent, Outcome } from '../../harness/history.ts'
 import type { Style } from '../../harness/presentation.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
@@ -260,7 +260,9 @@ test('what nodes and people write stays text, also in the rule for every page', 
 
 test('the example has every key, and is valid', () => {
   const all = exampleDetails.replace(/^# (retests:|  - run|    (?:replaces|reason))/gm, '$1')
-  expect(Object.keys(detailsSchema.parse(parse(all))).toSorted()).toEqual(Object.keys(detailsSchema.shape).toSorted())
+  const path = join(temporaryFolder(), 'details.yaml')
+  writeFileSync(path, all)
+  expect(Object.keys(readDetails(path)).toSorted()).toEqual(Object.keys(detailsSchema.shape).toSorted())
 })
 
 test('the words to translate are those that the book has', () => {
