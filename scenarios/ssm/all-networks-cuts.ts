@@ -1,15 +1,14 @@
-// The active server loses every network at once in every way networks can be lost, and runs on: it lets go of
-// everything, and the other takes over.
+// The active server keeps running but loses all networks, in each kind of partition: it steps down, and the standby
+// takes over.
 import { message } from 'haywire'
 import { cardTaken, cutsOfTheActive, giveUp, guardGivesUp, unplannedOutage } from 'haywire/ssm'
 
-// The documents are silent on it. However it is cut off, an operator demands what ssm/isolation-of-the-active proves
-// for the silent cut: it holds nothing any more after T1, also while it still hears, or is still heard; for nobody can
-// tell it that another took over. T2 is not demanded here: a server that is still heard says that it has let go, and
-// then nobody has to wait. There is no way with the links down: by one of them we reach the server.
+// Cisco does not document this case. We expect what ssm/isolation-of-the-active shows for dropped packets: the server
+// releases everything within T1 (the step-down timer), even in a one-way partition, because it cannot learn that the
+// standby took over. T2 (the takeover timer) is not checked: if the server can still send, it announces that it stepped
+// down, and the standby need not wait. Links are never set down, because Haywire needs one to reach the server.
 export default cutsOfTheActive('ssm/all-networks-cuts', {
-  title:
-    'However the active server loses all its networks, half of them included, it lets go within T1 and the other serves',
+  title: 'Active server partitioned on all networks, one-way too: it steps down within T1, the standby takes over',
   networks: ['public', 'heartbeat'],
   outage: unplannedOutage,
   giveUp,

@@ -1,16 +1,15 @@
-// All links of the active server, and then of the standby, fail for 5 to 500 ms, ten times in a row: too short for
-// anybody to take over.
+// All links of the active server, then of the standby, flap ten times for 5 to 500 ms: too briefly to cause a failover.
 import { message } from 'haywire'
 import { blips } from 'haywire/faults'
 import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
-/** In ms. All are shorter than what any timer of the cluster waits for (containers/ssm/README.md, Timers). */
+/** In ms. Each is shorter than every timer of the cluster (containers/ssm/README.md, Timers). */
 const widths = [5, 10, 20, 50, 100, 150, 200, 300, 400, 500]
 
 export default standbyScenario(
   'ssm/blips',
   {
-    title: 'Cuts of all links at once for up to half a second, ten in a row, move nothing and lose nothing',
+    title: 'All links flap ten times for up to 500 ms: no failover, no data loss',
     long: true,
     checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '5min',
@@ -30,7 +29,7 @@ export default standbyScenario(
       await cuts.heal()
       story.stage('observe')
       await ssm.expectVipServedBy(active, { within: ssm.patience.atOnce })
-      // Longer than T2: whoever were to take over because of it would have done so.
+      // Longer than T2 (the takeover timer), so any failover would have happened by now.
       await ssm.expectVipServedBy(active, { for: '10s' })
       await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.rejoin })
       await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {

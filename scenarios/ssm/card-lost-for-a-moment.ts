@@ -1,15 +1,15 @@
-// The active server's network card goes, with its addresses, and comes back sooner than anybody hands over: somebody
-// has to see that the VIP is not there.
+// The active server's network card disappears with its addresses and returns before a failover starts: the cluster must
+// notice that the VIP is gone.
 import { message } from 'haywire'
 import { engineDisconnect } from 'haywire/faults'
 import { cardTaken, masterOf, normalPage, outOfReach, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55). Addresses that others manage (a network manager, a hypervisor) come back
-// with the card, the VIP does not: an operator demands that it is put back, or that the other server serves.
+// Cisco does not document this case (SSM-55). Addresses that a network manager or hypervisor manages return with the
+// card, but the VIP does not. We expect the cluster to restore the VIP or to fail over.
 export default ssmScenario(
   'ssm/card-lost-for-a-moment',
   {
-    title: 'When the VIP is lost with its card, which comes back at once, one server serves again within the bound',
+    title: 'Network card briefly removed, VIP lost: one server serves again within the limit',
     long: true,
     covers: [],
     checks: [...underLoad, 'outage-shorter-than-bound', 'views-agree', 'cluster-converges'],

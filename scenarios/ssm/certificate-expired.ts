@@ -1,16 +1,15 @@
-// The certificate that products are shown expires: no product is let in by it, those registered say why, and a
-// synchronization brings a new one.
+// The certificate that SSM presents to products expires: new products cannot register, registered ones report why, and
+// a synchronization renews it.
 import { centralBehaviour, hostLate, ssmScenario } from 'haywire/ssm'
 
 const expired = /certificate verify failed.*certificate has expired/i
-/** Long enough to register within. */
+/** Just long enough to register a product. */
 const shortLived = { is: 'short-lived', seconds: 20 } as const
 
 export default ssmScenario(
   'ssm/certificate-expired',
   {
-    title:
-      'A product certificate that has expired lets no product in, and a synchronization mends it without a new registration',
+    title: 'Product certificate expires: products cannot connect; a synchronization fixes it without re-registration',
     covers: [],
     checks: ['accounts-as-documented', 'licensing-as-documented', 'licences-add-up', 'every-fault-proven-and-healed'],
     limits: { hostLateMs: hostLate },
@@ -38,13 +37,13 @@ export default ssmScenario(
     const before = await licensing.expectSynchronized(account, { after: usual, within: ssm.patience.page })
     await licensing.register(registered, token)
     if (performance.now() - asked > shortLived.seconds * 1000)
-      throw new Error(`the registration took longer than the ${shortLived.seconds} s for which the certificate held`)
+      throw new Error(`the registration took longer than the certificate's lifetime of ${shortLived.seconds} s`)
     await licensing.expectProduct(registered, { status: 'REGISTERED' })
 
     story.stage('observe')
     await licensing.expectReport(registered, expired, { within: '30s' })
     await licensing.expectNotRegistered(late, await licensing.register(late, token), { why: expired })
-    // What is in use is in use still: nobody took it back.
+    // The licences stay in use, because the product never deregistered.
     await licensing.expectAddingUp(account, [registered])
 
     story.stage('heal')

@@ -1,17 +1,16 @@
-// The wall clocks of the cluster's services are wrong by 10 minutes, ahead and behind, and jump: nobody who counts
-// seconds may count them by the time of day.
+// The wall clocks of the cluster's services jump by 10 minutes in both directions: no timer may depend on the time of
+// day.
 import { listed, message } from 'haywire'
 import { clockOffset } from 'haywire/faults'
 import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
-// The documents are silent on it. A time server that is wrong, or a virtual machine that is resumed, sets clocks off by
-// minutes; an operator demands that nothing moves, that nobody has to log in anew, and that nothing waits for the
-// other's clock. Ten minutes are a hundred times every timer of the cluster.
+// Cisco does not document this case. A wrong time server or a resumed virtual machine can shift a clock by minutes. We
+// expect no failover, no lost login session and no waiting for the peer's clock. Ten minutes is about a hundred times
+// the cluster's timers.
 export default standbyScenario(
   'ssm/clock-off',
   {
-    title:
-      'Clocks that jump by 10 minutes, ahead and back, on the active server and on the standby, move nothing and fail nothing',
+    title: 'Clocks jump 10 minutes forward and back on each server: no failover, no failed request',
     long: true,
     checks: ['no-write-fails', 'views-agree'],
     limit: '6min',
@@ -33,7 +32,7 @@ export default standbyScenario(
         const offsets = []
         for (const service of services) offsets.push(await cluster.inject(clockOffset(node, service, by)))
         story.stage('observe')
-        // Longer than T2: whoever were to take over, or to give up, because of it would have done so.
+        // Longer than T2 (the takeover timer), so any failover or step-down would have happened by now.
         await ssm.expectVipServedBy(active, { for: '10s' })
         await ssm.expectStatus(active, masterOf(standby))
         await ssm.expectPage(normalPage(cluster, active))
@@ -46,7 +45,7 @@ export default standbyScenario(
           { within: ssm.patience.writing },
         )
         story.stage('heal')
-        // Each jumps back, which is a wrong clock once more.
+        // Healing makes each clock jump again, in the opposite direction.
         for (const offset of offsets) await offset.heal()
         story.stage('settle')
         await ssm.expectVipServedBy(active, { for: '10s' })

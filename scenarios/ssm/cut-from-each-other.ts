@@ -1,17 +1,15 @@
-// The servers lose each other, and nothing else: both reach the gateway and every client, and each might think that the
-// other has died.
+// The servers are partitioned from each other only: both still reach the gateway and all clients, so each could assume
+// that its peer died.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { cutOffPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
-// The documents are silent on it. Without a third opinion this is how two servers both become active, with two
-// histories that nobody can join again: an operator demands that the one that serves goes on, and that the other does
-// not even try.
+// Cisco does not document this case. Without a tiebreaker it is the classic cause of split brain, with two databases
+// that cannot be merged. We expect the active server to keep serving and the standby not to attempt a takeover.
 export default standbyScenario(
   'ssm/cut-from-each-other',
   {
-    title:
-      'Servers that are cut off from each other alone do not both become active: the active one goes on, and clients notice nothing but a pause in writing',
+    title: 'Servers partitioned from each other: no split brain, no failover, only a pause in writes',
     long: true,
     checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '5min',
@@ -35,7 +33,7 @@ export default standbyScenario(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
       { within: ssm.patience.writing },
     )
-    // As long as a takeover is allowed to last (unplannedOutage), from here on.
+    // Keep watching for as long as a takeover may take (unplannedOutage).
     await ssm.expectVipServedBy(active, { for: '20s' })
     await ssm.expectNoGui(standby)
 

@@ -1,5 +1,5 @@
-// The document's way to a cluster, from a server that has accounts and one that is newly installed: keys, standby,
-// deployment, in that order and no other.
+// Deploys a cluster as Cisco documents it, from a server with accounts and a fresh installation: generate keys,
+// provision the standby, deploy. Any other order is refused.
 import type { ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -30,8 +30,7 @@ const commands = [
 export default ssmScenario(
   'ssm/deploy',
   {
-    title:
-      'A cluster is deployed from a stand-alone server and a newly installed one, in the documented order only, and has the accounts of the first',
+    title: 'Cluster deployed from a stand-alone and a new server: only the documented order works, accounts are kept',
     destroys: 'for a while',
     covers: ['SSM-01', 'SSM-52'],
     checks: [
@@ -100,7 +99,7 @@ export default ssmScenario(
       /^(?:.*: )?Error: that is no public key; nothing was changed/m,
       ['SSM-01'],
     )
-    // What was refused has changed nothing.
+    // The refused commands changed nothing.
     await ssm.expectAccount(account, 'Active', { on: first, rows: ['SSM-01'] })
     for (const node of [first, second]) await ssm.expectStatus(node, notEnabled, { rows: ['SSM-01'] })
 
@@ -108,22 +107,22 @@ export default ssmScenario(
     await ssm.expectPage(normalPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-01'] })
     await ssm.expectAccount(account, 'Active', { rows: ['SSM-01'] })
 
-    // What was deployed is a cluster: it takes an account, and its standby takes over with both.
+    // The new cluster works: it accepts an account, and its standby takes over with both accounts.
     await ssm.createAccount({ name: later, virtualAccount: 'TEST123' })
     await ssm.expectAccount(later, 'Active')
-    // As long as a person takes to see that: by then the standby may take over (containers/ssm/README.md, promotable
-    // again).
+    // Wait about as long as an operator would, so that the standby is eligible for promotion (containers/ssm/README.md,
+    // "promotable again").
     await ssm.expectVipServedBy(first, { for: '4s' })
     await handOver(first, second)
 
-    // And it stays one: what a boot starts of it is all that it needs.
+    // The cluster also survives a reboot: everything it needs starts at boot.
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(first))
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
     await ssm.expectFollows(first, second)
-    // The same.
+    // Again, wait until the standby is eligible for promotion.
     await ssm.expectVipServedBy(second, { for: '4s' })
     await handOver(second, first)
 

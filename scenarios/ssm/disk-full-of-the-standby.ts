@@ -1,14 +1,14 @@
-// The disk under the standby's database fills up: it is told everything, keeps nothing, and may not keep the active
-// server from going on.
+// The standby's database disk fills up: it receives changes but cannot store them, and must not block the active
+// server.
 import { message } from 'haywire'
 import { diskFull } from 'haywire/faults'
 import { convergenceOfTheFailed, diskIsFull, masterOf, normalPage, slaveOf, standbyScenario } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55): an operator demands what holds for a standby that is lost.
+// Cisco does not document this case (SSM-55). We expect the same as when the standby is lost.
 export default standbyScenario(
   'ssm/disk-full-of-the-standby',
   {
-    title: "When the disk under the standby's database is full reads see no gap, writes pause and none fails",
+    title: "Standby's database disk full: no read outage, writes pause but none fails",
     long: true,
     checks: ['no-write-fails', 'views-agree'],
     limits: { convergenceMs: convergenceOfTheFailed },

@@ -1,13 +1,12 @@
-// The disk under the active server's database fills up, and once more when there was room again. What is read is in
-// memory, so the server looks well, and cannot keep anything any more.
+// The active server's database disk fills up, is freed, and fills up again. Reads come from memory, so the server looks
+// healthy although it cannot write.
 import { diskFull } from 'haywire/faults'
 import { componentFailure, convergenceOfTheFailed, diskIsFull, diskRefuses, haStop } from 'haywire/ssm'
 
-// An operator demands that the server with room takes over, that no refused account is said to be kept, and that room
-// alone mends it.
+// We expect the server with free space to take over, no refused account to be reported as saved, and freeing space to
+// be the only repair needed.
 export default componentFailure('ssm/disk-full', {
-  title:
-    'When the disk under the active database is full, and fills up again later, one server takes writes again and nothing acknowledged is lost',
+  title: "Active server's database disk full, twice: one server accepts writes again, no data loss",
   fault: active => diskFull(active),
   lasts: '60s',
   outage: diskRefuses,

@@ -1,13 +1,12 @@
-// The disk under the active server's database returns errors, and the kernel makes it read-only: the database dies at
-// its next write, and cannot start there.
+// The active server's database disk returns errors and the kernel remounts it read-only: the database crashes at its
+// next write and cannot restart.
 import { diskReadOnly } from 'haywire/faults'
 import { componentFailure, diskIsReadOnly, diskRefuses } from 'haywire/ssm'
 
-// An operator demands that the other server takes over, that no account is said to be kept that is not, and that a
-// boot, which checks the disk, mends it.
+// We expect the standby to take over, no unsaved account to be reported as saved, and a reboot, which checks the disk,
+// to repair the server.
 export default componentFailure('ssm/disk-read-only', {
-  title:
-    'When the disk under the active database turns read-only, one server takes writes again and nothing acknowledged is lost',
+  title: "Active server's database disk turns read-only: one server accepts writes again, no data loss",
   fault: active => diskReadOnly(active),
   lasts: '60s',
   outage: diskRefuses,

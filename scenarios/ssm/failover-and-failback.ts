@@ -1,5 +1,5 @@
-// The document's own demonstration: HA is stopped and started on one server, then on the other; the service moves over
-// and back, and nothing is lost.
+// Cisco's own demonstration: HA is stopped and started on one server, then on the other. The service fails over and
+// back with no data loss.
 import type { ClusterNode } from 'haywire'
 import {
   degradedPage,
@@ -34,13 +34,13 @@ const tiles = [
   'Users',
 ]
 const stopTranscript = /Stopping Cluster \(pacemaker\)\.\.\.\s+Stopping Cluster \(corosync\)\.\.\.\s*$/
-/** Newer releases say one line for both, which tells no order. */
+/** Newer releases print a single line, which does not show the order. */
 const startTranscript = /Starting Cluster(?: \(corosync\)\.\.\.\s+Starting Cluster \(pacemaker\))?\.\.\.\s*$/
 
 export default ssmScenario(
   'ssm/failover-and-failback',
   {
-    title: 'HA stop and start hand the service over and back, and nothing acknowledged is lost',
+    title: 'Failover and failback by stopping and starting HA: no data loss',
     smoke: true,
     covers: [
       'SSM-02',
@@ -114,7 +114,7 @@ export default ssmScenario(
     })
     const { replication } = (await ssm.expectStatus(second, withLocation(masterAlone(first), replayLocation))) ?? {}
 
-    // The first one has to learn of it when it returns.
+    // The first server must pick up this deletion when it rejoins.
     if (ssm.mayMakeAccounts) await ssm.deleteAccount(deletedAlone)
 
     story.stage('heal')
@@ -205,7 +205,7 @@ async function observeHandover(
   await ssm.expectLogIn({ within: ssm.patience.page, rows: rows.vip })
 }
 
-/** A promoted standby shows the last location it replayed; unchanged, for as long as it stays master (SSM-22). */
+/** A promoted standby keeps showing the last location it replayed for as long as it is master (SSM-22). */
 function withLocation(promised: Partially<HaStatus>, location: string | RegExp): Partially<HaStatus> {
   return { ...promised, replication: { ...promised.replication, replayLocation: location } }
 }

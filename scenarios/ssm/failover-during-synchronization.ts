@@ -1,19 +1,16 @@
-// The active server goes away while Cisco Software Central has not answered yet: the other claims nothing of that
-// synchronization, and does it when asked again.
+// HA is stopped on the active server while it waits for Cisco Software Central: the new active server does not report
+// that synchronization as done, and performs it on request.
 import { centralBehaviour, haStop, hostLate, masterOf, plannedOutage, ssmScenario } from 'haywire/ssm'
 
-/** From setting it: longer than until the other server is active. */
+/** Delay until the schedule is due. The failover must be over by then. */
 const dueInMs = 20_000
-/**
- * Longer than a stop takes until the web application ends, shorter than the 20 s that the product waits for an answer.
- */
+/** Longer than an HA stop takes to end the web application, and shorter than SSM's 20 s timeout for the answer. */
 const slow = { is: 'slow', seconds: 15 } as const
 
 export default ssmScenario(
   'ssm/failover-during-synchronization',
   {
-    title:
-      'A failover during a synchronization leaves the account as it was, and the other server synchronizes it when asked, and others on schedule',
+    title: 'Failover during a synchronization: account unchanged, manual and scheduled synchronizations still work',
     covers: ['SSM-18'],
     checks: [
       'console-as-documented',
@@ -55,15 +52,15 @@ export default ssmScenario(
     await using failover = await cluster.inject(haStop(first), { atOnce: true })
     if (performance.now() - asked > slow.seconds * 1000)
       throw new Error(
-        `HA was stopped later than the ${slow.seconds} s after which Cisco Software Central answered: that was no failover during a synchronization`,
+        `HA stopped too late to interrupt the synchronization: Cisco Software Central answers after ${slow.seconds} s`,
       )
     if (Date.now() > later.getTime())
       throw new Error(
-        `HA was stopped later than the ${dueInMs / 1000} s after which the schedule was due: the first server may have begun it`,
+        `HA stopped too late: the schedule was due after ${dueInMs / 1000} s, so the first server may have started it`,
       )
     story.stage('observe')
     await ssm.expectVipServedBy(second, { within: ssm.patience.handover })
-    // For longer than Central takes to answer: nobody is there to hear it.
+    // Watch for longer than Central takes to answer. The server that asked is gone, so the answer must have no effect.
     await licensing.expectSynchronization(
       account,
       { last: before?.last ?? '', alert: 'Synchronization Successful' },
@@ -75,9 +72,9 @@ export default ssmScenario(
       { for: '15s' },
     )
     await licensing.expectDueAgain(due, { after: soon, withinMinutes: 5 })
-    // Else it would bring a certificate in the middle of whatever runs then.
+    // Otherwise its retry would replace the certificate during a later scenario.
     await ssm.deleteAccount(due)
-    // Begun by the server that took over, though the schedule was set on the other.
+    // The new active server runs the schedule that was set on its peer.
     await licensing.expectSynchronized(scheduled, { within: ssm.patience.service })
     await licensing.expectSchedule(scheduled, 30, later, { within: ssm.patience.page })
     await licensing.synchronize(account)
@@ -89,7 +86,7 @@ export default ssmScenario(
     await failover.heal()
     story.stage('settle')
     await ssm.expectStatus(second, masterOf(first), { within: ssm.patience.rejoin })
-    // Deleted while the server that joins was away, which had it.
+    // The rejoining server had this account, which was deleted while it was down.
     await ssm.expectAccount(due, 'not listed')
   },
 )

@@ -1,4 +1,4 @@
-// The active server is torn down first, against the document's order: the other takes over meanwhile. Then that one
+// The active server is torn down first, against the documented order, and the standby takes over. That server then
 // loses power in the middle of its own teardown.
 import type { ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
@@ -15,13 +15,12 @@ import {
   ssmScenario,
 } from 'haywire/ssm'
 
-// The document tears down the standby first and in peace. An operator who does otherwise demands the same: one server
-// serves, each keeps what it had, and a teardown that was cut off is given again.
+// Cisco's document tears down the standby first, with no faults. We expect the same outcome here: one server serves,
+// each keeps its data, and an interrupted teardown can be repeated.
 export default ssmScenario(
   'ssm/failover-during-teardown',
   {
-    title:
-      'A failover during a teardown, and a power loss during the next, lose nothing and leave no server half in a cluster',
+    title: 'Failover and power loss during teardowns: no data loss, no server left half in a cluster',
     destroys: 'for a while',
     covers: [],
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'every-fault-proven-and-healed'],
@@ -55,7 +54,7 @@ export default ssmScenario(
 
     story.stage('fault')
     const loss = await ssm.tearDownCutOff(second, async () => {
-      // Its pacemaker has begun to stop what it holds: most of the teardown is still to come.
+      // Pacemaker has started to stop its resources, so most of the teardown is still to come.
       await ssm.expectVipUnserved('gui-as-documented', { within: ssm.patience.handover })
       return cluster.inject(powerOff(second), { atOnce: true })
     })
@@ -68,7 +67,7 @@ export default ssmScenario(
     await expectAlone(first)
     await ssm.expectVipUnserved('gui-as-documented', { for: '20s' })
 
-    // Whatever both went through, they make a cluster again.
+    // The two servers can still form a new cluster.
     await installSecondAnew(ssm)
     await deploy(ssm, await generateKeys(ssm, []), [])
     await ssm.expectAccount(before, 'Active')

@@ -1,5 +1,5 @@
-// The active server loses power while clients ask for as many accounts as it will bear: the standby is behind by
-// whatever is under way, and has to have what was acknowledged.
+// The active server loses power at its maximum write rate: the standby lags by the writes in flight, but must have
+// every acknowledged account.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { cardTaken, fullLoad, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
@@ -7,8 +7,7 @@ import { cardTaken, fullLoad, masterOf, ssmScenario, underLoad, unplannedOutage,
 export default ssmScenario(
   'ssm/failover-under-full-load',
   {
-    title:
-      'When the active server loses power under full load the standby serves within the same bound, and has every acknowledged account',
+    title: 'Active server loses power under full load: the standby takes over within the usual limit, no data loss',
     long: true,
     covers: [],
     checks: [

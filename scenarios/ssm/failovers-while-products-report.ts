@@ -1,16 +1,15 @@
-// Two failovers within a minute, the second by a loss of power, while one product reports in all the time and a crowd
-// of others registers: nothing acknowledged is lost, nothing is counted twice.
+// Two failovers within a minute, the second by power loss, while one product keeps reporting and many others register:
+// nothing acknowledged is lost, and nothing is counted twice.
 import { powerOff } from 'haywire/faults'
 import { cardTaken, haStop, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
 
-/** Beside the accounts: enough to have some under way at any moment of a handover. */
+/** On top of the account workload. Enough to have registrations in flight at every moment of a failover. */
 const registrationsPerSecond = 4
 
 export default ssmScenario(
   'ssm/failovers-while-products-report',
   {
-    title:
-      'Two failovers within a minute, one planned and one by loss of power, while products report in and register: every licence is counted once',
+    title: 'Planned and unplanned failover within a minute, as products report and register: each licence counted once',
     smoke: true,
     covers: [],
     checks: [
@@ -26,7 +25,7 @@ export default ssmScenario(
       'cluster-converges',
       'no-write-refused-in-service',
     ],
-    // One bound for both failovers: the planned one is judged as strictly elsewhere.
+    // One limit for both failovers. Other scenarios apply the stricter limit for a planned one.
     limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
     limit: '8min',
     long: true,
@@ -72,7 +71,7 @@ export default ssmScenario(
     await licensing.expectRegistering(registering, { within: ssm.patience.writing })
 
     story.stage('fault')
-    // Whether that one comes before or in the gap is chance; the crowd's are spread over all of it.
+    // This registration may land before or during the outage. The background registrations cover all of it.
     const began = performance.now()
     const [failover] = await Promise.all([
       cluster.inject(haStop(first), { atOnce: true }),
@@ -84,7 +83,7 @@ export default ssmScenario(
     await licensing.expectProduct(late, { status: 'REGISTERED' })
     await licensing.expectReports(reporting, { within: ssm.patience.service })
     await licensing.expectAddingUp(account, [reporting, early, late], { on: [second], within: ssm.patience.page })
-    // What a lone server is told it keeps: a contact, and that a product has gone.
+    // A server without its standby still stores a product's last contact and a deregistration.
     await licensing.expectContactRenewed(account, early, {
       after: contacts?.find(({ name }) => name === early.name)?.lastContact ?? '',
     })
@@ -98,7 +97,7 @@ export default ssmScenario(
     await ssm.expectWhole(second)
     story.stage('fault')
     if (performance.now() - began > 60_000)
-      throw new Error('the second failover would not come within a minute of the first: host or cluster were too slow')
+      throw new Error('the host or the cluster was too slow to start the second failover within a minute of the first')
     const fallback = await cluster.inject(powerOff(second))
     story.stage('observe')
     await ssm.expectVipServedBy(first, { within: ssm.patience.takeover })
@@ -108,7 +107,7 @@ export default ssmScenario(
     await fallback.heal()
     story.stage('settle')
     await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.rejoin })
-    // A report counts what is in use now, not what was at the registration.
+    // A report carries the current usage, not the usage at registration.
     const [[licence, count] = ['', 0]] = Object.entries(reporting.licences)
     const busier = { ...reporting, licences: { ...reporting.licences, [licence]: count + 1 } }
     try {

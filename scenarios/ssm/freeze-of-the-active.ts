@@ -1,5 +1,5 @@
-// The active server is frozen as a whole, longer than T2, and thawed: it wakes up believing that it is active, while
-// the other is.
+// The active server is frozen for longer than T2 (the takeover timer): it resumes believing that it is active, although
+// the standby has taken over.
 import { message } from 'haywire'
 import { freezeNode } from 'haywire/faults'
 import {
@@ -17,13 +17,12 @@ import {
   writeOutage,
 } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55). Nobody fences the frozen server, so an operator demands that it lets go by
-// itself as soon as it can think again.
+// Cisco does not document this case (SSM-55). There is no fencing, so we expect the server to step down by itself as
+// soon as it resumes.
 export default ssmScenario(
   'ssm/freeze-of-the-active',
   {
-    title:
-      'When the active server is frozen the standby serves, and the frozen one lets go as soon as it is thawed, and can take over again',
+    title: 'Active server frozen: the standby takes over, the old active steps down on resume and can take over again',
     long: true,
     covers: [],
     checks: [

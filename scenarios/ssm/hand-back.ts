@@ -1,12 +1,11 @@
-// The end of a run on a cluster that somebody needs again: the server that was active before the run is made active
-// again.
+// Ends a run on a shared cluster by restoring the original active server.
 import { haStop, plannedOutage, ssmScenario } from 'haywire/ssm'
 
-// Where nobody has to hand over there is no fault: it promises only what can be judged then, too.
+// If the roles are already right, no fault is injected, so this lists only checks that work without one.
 export default ssmScenario(
   'ssm/hand-back',
   {
-    title: 'The server that was active before the run is active again',
+    title: 'Original roles restored: the server that was active before the run is active again',
     onlyWith: '--hand-back',
     covers: [],
     checks: ['console-as-documented', 'gui-as-documented', 'outage-shorter-than-bound'],

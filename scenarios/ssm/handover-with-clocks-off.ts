@@ -1,5 +1,5 @@
-// A planned handover between two servers whose services disagree on the time of day by 20 minutes: it is none of the
-// clock's business who may be active.
+// A planned switchover between servers whose clocks differ by 20 minutes: the time of day must not affect which one is
+// active.
 import { message } from 'haywire'
 import { clockOffset } from 'haywire/faults'
 import {
@@ -15,14 +15,13 @@ import {
   writeStall,
 } from 'haywire/ssm'
 
-// The documents are silent on it. An operator who hands over because a server's clock is wrong demands the handover of
-// every other day: within its bound, with nothing lost. The server that takes over is behind, so that whatever the
-// other one dated, sessions included, lies in its future.
+// Cisco does not document this case. An operator who switches over because of a wrong clock expects a normal
+// switchover: within the limit, with no data loss. The new active server's clock is behind, so every timestamp from its
+// peer, sessions included, is in its future.
 export default ssmScenario(
   'ssm/handover-with-clocks-off',
   {
-    title:
-      'HA stop hands the service over in its usual time while the clocks of the two servers disagree by 20 minutes',
+    title: 'Switchover with 20 minutes of clock skew: it takes the usual time',
     long: true,
     covers: [],
     checks: [

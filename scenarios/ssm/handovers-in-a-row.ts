@@ -1,8 +1,8 @@
-// HA is stopped and started on whichever server is active, again and again: the service goes back and forth.
+// HA is repeatedly stopped and started on the current active server, so the service moves back and forth.
 import { haStop, inTurn, plannedOutage } from 'haywire/ssm'
 
 export default inTurn('ssm/handovers-in-a-row', {
-  title: 'Three handovers in a row take no longer than one, and nothing acknowledged is lost',
+  title: 'Three switchovers in a row: each within the usual limit, no data loss',
   faults: [haStop, haStop, haStop],
   outage: plannedOutage,
   needs: [],

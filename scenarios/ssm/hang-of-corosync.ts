@@ -1,9 +1,9 @@
-// Corosync of the active server hangs: it is there, and passes nothing on.
+// Corosync hangs on the active server: the process exists but forwards no messages.
 import { pauseProcess } from 'haywire/faults'
 import { componentFailure, unplannedOutage } from 'haywire/ssm'
 
 export default componentFailure('ssm/hang-of-corosync', {
-  title: 'When corosync hangs on the active server, one server serves, and they find each other again when it goes on',
+  title: 'Corosync hangs on the active server: one server serves, the cluster re-forms when Corosync resumes',
   fault: active => pauseProcess(active, 'corosync'),
   lasts: '30s',
   outage: unplannedOutage,

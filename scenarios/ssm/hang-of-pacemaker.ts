@@ -1,9 +1,9 @@
-// Pacemaker of the active server hangs, all its daemons: it neither stops nor starts anything.
+// All Pacemaker daemons hang on the active server, so no resource is started or stopped there.
 import { pauseProcess } from 'haywire/faults'
 import { componentFailure, pacemakerDaemons, unplannedOutage } from 'haywire/ssm'
 
 export default componentFailure('ssm/hang-of-pacemaker', {
-  title: 'When pacemaker hangs on the active server, one server serves, and the cluster is whole again when it goes on',
+  title: 'Pacemaker hangs on the active server: one server serves, the cluster recovers when Pacemaker resumes',
   fault: active => pauseProcess(active, ...pacemakerDaemons),
   lasts: '30s',
   outage: unplannedOutage,

@@ -1,20 +1,19 @@
-// PostgreSQL of the standby hangs: it takes what it is sent into its buffers, confirms nothing, and looks alive.
+// PostgreSQL hangs on the standby: it looks alive and its socket buffers accept data, but it confirms nothing.
 import { message } from 'haywire'
 import { pauseProcess } from 'haywire/faults'
 import { databaseKilled, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55): an operator demands what holds for a standby that is lost, and that the
-// cluster mends it without being asked, for nobody looks at a standby until it is needed.
+// Cisco does not document this case (SSM-55). We expect the same as when the standby is lost, and an automatic repair,
+// because a broken standby goes unnoticed until it is needed.
 export default standbyScenario(
   'ssm/hang-of-the-standbys-database',
   {
-    title:
-      'When PostgreSQL hangs on the standby reads see no gap, writes pause, and the cluster makes it run again by itself',
+    title: 'PostgreSQL hangs on the standby: no read outage, writes pause, the cluster restarts it',
     long: true,
     checks: ['no-write-fails', 'views-agree'],
     limit: '6min',
     needs: ['workload', 'recorder', 'root-shell'],
-    // A stop that hangs is followed by a kill.
+    // The cluster kills the database when stopping it times out.
     expectedLines: databaseKilled,
   },
   async (ssm, { active, standby }) => {
@@ -33,7 +32,8 @@ export default standbyScenario(
       { within: ssm.patience.writing },
     )
     await ssm.expectVipServedBy(active, {})
-    // Before anybody heals it: within its monitor's interval and time-out, a stop that hangs, and a start.
+    // The cluster must recover before the fault is healed. Allow for the monitor's interval and timeout, a stop that
+    // times out, and a start.
     await ssm.expectSteady({ within: ssm.patience.mended })
 
     story.stage('heal')

@@ -1,5 +1,5 @@
-// The heartbeat network is lost in every way a network can be lost: silently, refused, half, with the link, with the
-// network card. They differ for whoever sends; for a client they must not.
+// The heartbeat network fails in each possible way: packets dropped, packets rejected, one-way partition, link down,
+// card removed. The servers see different errors, but clients must see no difference.
 import { message, nested, type NodeLike } from 'haywire'
 import { everyCut, linkDown } from 'haywire/faults'
 import { cutOffPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
@@ -8,7 +8,7 @@ export default standbyScenario(
   'ssm/heartbeat-cuts',
   {
     title:
-      'However the heartbeat network is lost, the active server goes on serving, and the standby catches up when it is back',
+      'Heartbeat network partitioned in each way: the active server keeps serving, the standby catches up afterwards',
     long: true,
     checks: ['views-agree', 'no-write-refused-in-service'],
     limit: '10min',
@@ -18,7 +18,9 @@ export default standbyScenario(
       {
         program: 'postgres',
         pattern: '^FATAL:  no pg_hba.conf entry for replication connection from host ',
-        why: 'while its heartbeat link is down, the standby begins a connection from its public address; once the link is up, that goes over it after all, and the active server refuses it, as it should',
+        why:
+          'while its heartbeat link is down, the standby opens a connection from its public address; when the link ' +
+          'returns, that connection arrives over it, and the active server correctly refuses it',
       },
     ],
   },
@@ -26,7 +28,7 @@ export default standbyScenario(
     const { cluster, story } = ssm
     const cuts = {
       ...everyCut(cluster, ['heartbeat']),
-      // A port that is cut takes the link down as well.
+      // Disabling a switch port also takes the link down.
       ...(hasRoot(cluster.target) && (await ssm.comesBackFromLinkDown(standby))
         ? { [message('fault.cut-link-down', 'link down')]: (node: NodeLike) => linkDown(node, 'heartbeat') }
         : {}),

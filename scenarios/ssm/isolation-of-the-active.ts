@@ -1,4 +1,4 @@
-// An active server that is cut off from every network, but runs on, lets go of everything before the other takes over.
+// An active server that keeps running but is isolated from all networks steps down before the standby takes over.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import {
@@ -17,8 +17,7 @@ import {
 export default ssmScenario(
   'ssm/isolation-of-the-active',
   {
-    title:
-      'An active server cut off from every network gives up before the other takes over, and follows it afterwards',
+    title: 'Active server isolated from all networks: it steps down before the standby takes over, then rejoins',
     smoke: true,
     covers: ['SSM-55'],
     checks: [
@@ -45,18 +44,18 @@ export default ssmScenario(
     await ssm.expectStatus(first, masterOf(second))
     await ssm.expectPage(normalPage(cluster, first))
 
-    // A switch or a hypervisor takes longer than that to cut a port and to mend it.
+    // A switch or hypervisor cannot disable and re-enable a port this quickly.
     if (hasFirewall(cluster.target)) {
       story.stage('fault')
       await story.step(
         message('step.cut-shorter-than-token-moves-nothing', 'a cut shorter than the token moves nothing'),
         async () => {
           await using blip = await cluster.inject(isolate(first))
-          await blip.hold('1500ms', story.signal) // half of the token of 3 s: no membership change can come of it
+          await blip.hold('1500ms', story.signal) // Half of Corosync's 3 s token timeout, so membership cannot change.
         },
       )
       story.stage('settle')
-      // At once: a server that gave up and came back would need seconds.
+      // No delay is allowed: a server that had stepped down would need seconds to return.
       await ssm.expectVipServedBy(first, { within: ssm.patience.atOnce })
       await ssm.expectVipServedBy(first, { for: '5s' })
       await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.page })
@@ -70,7 +69,7 @@ export default ssmScenario(
       ),
       async () => {
         await using cut = await cluster.inject(isolate(first))
-        await cut.hold('6500ms', story.signal) // T1 5 s, T2 8 s
+        await cut.hold('6500ms', story.signal) // Between T1 (step-down, 5 s) and T2 (takeover, 8 s).
       },
     )
     story.stage('settle')

@@ -1,4 +1,4 @@
-// While the standby takes over, its database is killed: a failover has to survive a fault of its own.
+// The standby's database is killed while it takes over: a failover must survive a second fault.
 import { message } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import { databaseKilled, failoverInterrupted, haStop, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
@@ -6,8 +6,7 @@ import { databaseKilled, failoverInterrupted, haStop, masterOf, ssmScenario, und
 export default ssmScenario(
   'ssm/kill-during-failover',
   {
-    title:
-      'A failover whose new database is killed in the middle ends all the same, with one server that serves and nothing lost',
+    title: "Standby's database killed during a failover: the failover completes, no data loss",
     long: true,
     covers: [],
     checks: [
@@ -33,10 +32,10 @@ export default ssmScenario(
 
     story.stage('fault')
     const stopping = cluster.inject(haStop(first), { atOnce: true })
-    // It is awaited below; until then nobody hears of it.
+    // Avoids an unhandled rejection. The promise is awaited below.
     stopping.catch(() => undefined)
-    // The active server has let go, with everything shipped; the other is about to promote its database, or has just
-    // done so.
+    // The active server has shipped its log and stepped down. The standby is about to promote its database, or just
+    // has.
     await ssm.expectVipUnserved('gui-as-documented', { within: ssm.patience.handover })
     await using loss = await cluster.inject(killProcess(second, 'postgres'), { atOnce: true })
     await using failover = await stopping

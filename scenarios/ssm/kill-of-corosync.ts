@@ -1,10 +1,10 @@
-// Corosync of the active server is killed: without it nobody keeps that server from being replaced, so it must not go
-// on as before.
+// Corosync is killed on the active server. Nothing then stops the standby from taking over, so the server must not just
+// keep serving.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, guardGivesUp, unplannedOutage } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-corosync', {
-  title: 'When corosync dies on the active server, one server serves again and nothing acknowledged is lost',
+  title: 'Corosync killed on the active server: one server serves again, no data loss',
   fault: active => killProcess(active, 'corosync'),
   lasts: '20s',
   outage: unplannedOutage,

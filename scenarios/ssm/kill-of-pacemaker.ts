@@ -1,9 +1,9 @@
-// Pacemaker of the active server is killed, all its daemons at once: nobody looks after what they had started.
+// All Pacemaker daemons are killed on the active server, which leaves its resources running unmanaged.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, guardGivesUp, pacemakerDaemons, unplannedOutage } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-pacemaker', {
-  title: 'When pacemaker dies on the active server, one server serves again and nothing acknowledged is lost',
+  title: 'Pacemaker killed on the active server: one server serves again, no data loss',
   fault: active => killProcess(active, ...pacemakerDaemons),
   lasts: '20s',
   outage: unplannedOutage,

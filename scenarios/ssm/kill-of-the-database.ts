@@ -1,9 +1,9 @@
-// PostgreSQL of the active server is killed, every process of it.
+// All PostgreSQL processes are killed on the active server.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, databaseKilled, databaseLoss } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-the-database', {
-  title: 'When PostgreSQL dies on the active server, one server serves again and nothing acknowledged is lost',
+  title: 'PostgreSQL killed on the active server: one server serves again, no data loss',
   fault: active => killProcess(active, 'postgres'),
   lasts: '25s',
   outage: databaseLoss,

@@ -1,9 +1,10 @@
-// What decides by time who may be active dies on the active server: nobody notices, and it is there again.
+// The guard, which runs the step-down and takeover timers, is killed on the active server: it restarts, and clients
+// notice nothing.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, readGap, writeStall } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-the-guard', {
-  title: 'When the guard dies on the active server clients notice nothing, and it runs again by itself',
+  title: 'Guard process killed on the active server: no outage, the guard restarts automatically',
   fault: active => killProcess(active, 'ssm-guard'),
   lasts: '10s',
   outage: readGap,

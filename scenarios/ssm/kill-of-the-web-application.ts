@@ -1,9 +1,9 @@
-// The web application of the active server is killed: the cluster starts it again.
+// The web application is killed on the active server, and the cluster restarts it.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, webLoss } from 'haywire/ssm'
 
 export default componentFailure('ssm/kill-of-the-web-application', {
-  title: 'When the web application dies on the active server, it serves again within the bound',
+  title: 'Web application killed on the active server: it serves again within the limit',
   fault: active => killProcess(active, 'ssm-web'),
   lasts: '20s',
   outage: webLoss,

@@ -1,17 +1,14 @@
-// The cluster software of the standby dies, one part after the other: reads go on, and the cluster is whole again by
-// itself.
+// Each part of the standby's cluster software is killed in turn: reads continue, and the cluster recovers by itself.
 import { message, nested } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import { guardGivesUp, masterOf, normalPage, pacemakerDaemons, standbyScenario } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55). A standby whose cluster software is gone looks like one for as long as
-// nobody needs it, and then nobody takes over: an operator demands that it comes back without being asked, as on the
-// active server.
+// Cisco does not document this case (SSM-55). A standby without its cluster software looks fine until it fails to take
+// over. We expect the software to restart automatically, as it does on the active server.
 export default standbyScenario(
   'ssm/kills-on-the-standby',
   {
-    title:
-      'When corosync, pacemaker or the guard dies on the standby reads see no gap, and it is a standby again by itself',
+    title: 'Corosync, Pacemaker or the guard killed on the standby: no read outage, the standby recovers by itself',
     long: true,
     checks: ['no-write-fails'],
     limit: '8min',
@@ -44,7 +41,7 @@ export default standbyScenario(
           within: ssm.patience.writing,
         },
       )
-      // Longer than it takes until a death is seen; and before anybody heals it the standby is one again.
+      // Longer than the cluster takes to detect the kill. The standby must then recover before the fault is healed.
       await ssm.expectVipServedBy(active, { for: '5s' })
       await ssm.expectSteady({ within: ssm.patience.rejoin })
 

@@ -1,5 +1,5 @@
-// A server that is alone loses its web application, and then its database: there is nobody to hand over to, so it
-// serves again itself.
+// A server without a standby loses its web application, then its database: it cannot fail over, so it must restart
+// them.
 import { message } from 'haywire'
 import { killProcess } from 'haywire/faults'
 import {
@@ -13,12 +13,12 @@ import {
   writeOutage,
 } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55). With a standby a failure may be left behind by a handover, and a server that
-// has failed be avoided for a while; an operator demands that a server without one is not given up for it.
+// Cisco does not document this case (SSM-55). A cluster may fail over and avoid the failed server for a while. We
+// expect it not to do that to its only remaining server.
 export default ssmScenario(
   'ssm/kills-while-alone',
   {
-    title: 'When web application or database die on a server that is alone, it serves again within the bound',
+    title: 'Web application or database killed while the standby is down: service returns within the limit',
     long: true,
     covers: [],
     checks: [
@@ -75,7 +75,7 @@ export default ssmScenario(
       story.stage('fault')
       await using loss = await cluster.inject(killProcess(active, process))
       story.stage('observe')
-      // Longer than it takes until its monitor looks: before, it may still be answered.
+      // Longer than the monitor's interval. Until the monitor runs, requests may still succeed.
       await story.step(left, () => loss.hold('8s', story.signal))
       await ssm.expectVipServedBy(active, { within: ssm.patience.takeover })
       await ssm.expectAcknowledged(acknowledged, { within: ssm.patience.service })

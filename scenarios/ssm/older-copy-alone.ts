@@ -1,15 +1,15 @@
-// The standby is lost, the active server goes on alone and is lost as well; then only the standby comes back. What was
-// acknowledged meanwhile is not in its copy.
+// The standby is lost, the active server continues and is then lost too, and only the standby returns. Its database
+// lacks the writes acknowledged in between.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { cardTaken, masterAlone, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
 
-// An operator demands that accounts do not disappear without a word: the older copy refuses to serve until its peer (or
-// an operator's own decision) says otherwise.
+// Accounts must not vanish silently, so we expect the stale server not to serve until its peer returns or an operator
+// forces it.
 export default ssmScenario(
   'ssm/older-copy-alone',
   {
-    title: 'A server that comes back alone with the older copy does not serve it',
+    title: 'Only the server with stale data returns: it does not serve',
     long: true,
     covers: [],
     checks: [...underLoad, 'nothing-stale-promoted', 'no-write-refused-in-service'],

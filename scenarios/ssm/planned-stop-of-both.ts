@@ -1,15 +1,15 @@
 // Maintenance of both servers: HA is stopped on the standby, then on the active server, and started in the same order.
-// Between the two stops accounts are acknowledged that only one copy has.
+// Accounts acknowledged between the two stops exist on one server only.
 import { message } from 'haywire'
 import { degradedPage, haStop, masterAlone, masterOf, ssmScenario, stopped, underLoad, writeOutage } from 'haywire/ssm'
 
-// With two nodes each stop has the quorum at stake. An operator demands that the first one stops nothing but the
-// standby, that the second one does stop the service although nobody takes it over, and that the server that was
-// stopped first waits for the other when it is started alone: its copy is the older one.
+// With two nodes, every stop affects the quorum. We expect the first stop to affect only the standby, and the second to
+// stop the service although no server can take over. The server that stopped first has stale data, so it must wait for
+// its peer when it starts.
 export default ssmScenario(
   'ssm/planned-stop-of-both',
   {
-    title: 'Both servers are stopped in order, and the one that was stopped first waits for the other',
+    title: 'HA stopped on both servers: the one stopped first waits for its peer before serving',
     long: true,
     covers: [],
     checks: [...underLoad, 'nothing-stale-promoted', 'commands-return-when-done', 'no-write-refused-in-service'],
@@ -46,7 +46,7 @@ export default ssmScenario(
     story.stage('heal')
     await first.heal()
     story.stage('observe')
-    // Longer than T2 and a promotion.
+    // Longer than T2 (the takeover timer) plus a promotion.
     await ssm.expectVipUnserved('nothing-stale-promoted', { for: '20s' })
 
     story.stage('heal')

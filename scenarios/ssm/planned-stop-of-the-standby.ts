@@ -1,11 +1,11 @@
-// Maintenance of one server: HA is stopped on the standby and started again, while clients are served by the other.
+// Maintenance of one server: HA is stopped and restarted on the standby while the active server keeps serving.
 import { message } from 'haywire'
 import { degradedPage, haStop, masterAlone, masterOf, standbyScenario, stopped } from 'haywire/ssm'
 
 export default standbyScenario(
   'ssm/planned-stop-of-the-standby',
   {
-    title: 'When HA is stopped on the standby, and started again, reads see no gap, writes pause and none fails',
+    title: 'HA stopped and restarted on the standby: no read outage, writes pause but none fails',
     long: true,
     checks: ['no-write-fails', 'views-agree', 'commands-return-when-done'],
     limit: '5min',

@@ -1,9 +1,9 @@
-// The server that took over in good order loses power: the one that was stopped before has to serve again.
+// The new active server loses power after a planned switchover, so the original one must take over again.
 import { powerOff } from 'haywire/faults'
 import { cardTaken, haStop, inTurn, unplannedOutage } from 'haywire/ssm'
 
 export default inTurn('ssm/power-loss-after-a-handover', {
-  title: 'A server that handed over takes over again when the other one loses power',
+  title: 'Power loss after a switchover: the original active server takes over again',
   faults: [haStop, powerOff],
   outage: unplannedOutage,
   needs: ['power'],

@@ -1,5 +1,5 @@
-// The standby loses power and returns; later the active server loses power. Nothing learnt of the first loss may keep the
-// standby from taking over, and commits have to wait for it again, or the last ones are lost.
+// The standby loses power and returns, then the active server loses power. The first failure must not block the
+// takeover, and replication must be synchronous again, or the last commits are lost.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -13,14 +13,14 @@ import {
   writeOutage,
 } from 'haywire/ssm'
 
-/** Messages that no table keeps. */
+/** Writes 200 MB of write-ahead log without changing any table. */
 const muchLog =
   "select count(pg_logical_emit_message(false, 'haywire', repeat('x', 1000000))) from generate_series(1, 200)"
 
 export default ssmScenario(
   'ssm/power-loss-after-the-standbys',
   {
-    title: 'A standby that had lost power takes over, with all accounts, when the active server loses power later',
+    title: 'Standby loses power, later the active server: the standby takes over, no data loss',
     long: true,
     covers: [],
     checks: [
@@ -58,13 +58,13 @@ export default ssmScenario(
         within: ssm.patience.writing,
       },
     )
-    // As in a long absence: more than the 128 MB of log that the twin's active server keeps for its standby.
+    // Simulates a long outage: the twin's active server keeps only 128 MB of log for its standby.
     if (cluster.target.twin)
       await story.expect(
         message('step.writes-mb-of-log', '{node} writes {number} MB of log', { node: active, number: 200 }),
         {
           check: 'replication-runs-from-active-to-standby',
-          expected: 'they are written',
+          expected: 'the log is written',
           acts: true,
           look: async signal => {
             for (const sql of [muchLog, 'checkpoint'])

@@ -1,16 +1,14 @@
-// Both servers lose power at the same moment and come back in every order: whoever was active has all that was
-// acknowledged, and one serves when both are there.
+// Both servers lose power at once and return in each possible order: one serves when both are up, with no data loss.
 import { message, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { bothLost, cardTaken, masterOf, normalPage, slaveOf, ssmScenario, underLoad } from 'haywire/ssm'
 
-// The documents are silent on it (SSM-55). A server that boots alone cannot know what the other did since: it waits for
-// it (two_node implies wait_for_all). So nobody serves until both are back.
+// Cisco does not document this case (SSM-55). A server that boots first cannot know whether its peer has newer data, so
+// it waits (Corosync's two_node implies wait_for_all). There is no service until both are back.
 export default ssmScenario(
   'ssm/power-loss-of-both',
   {
-    title:
-      'After both servers lost power, one serves as soon as both are back, in whatever order, and nothing acknowledged is lost',
+    title: 'Both servers lose power and return in any order: one serves once both are back, no data loss',
     long: true,
     covers: [],
     checks: [...underLoad, 'outage-shorter-than-bound', 'cluster-converges', 'no-write-refused-in-service'],
@@ -54,7 +52,7 @@ export default ssmScenario(
       const batches = batchesOf([active, standby])
       for (const [number, batch] of batches.entries()) {
         await Promise.all(batch.map(async node => losses.get(node)?.heal()))
-        // Longer than T2, a boot and a promotion: alone it stays where it is.
+        // Longer than T2 (the takeover timer), a boot and a promotion: a single server must not start serving.
         if (number < batches.length - 1) await ssm.expectVipUnserved('gui-as-documented', { for: '25s' })
       }
       story.stage('settle')

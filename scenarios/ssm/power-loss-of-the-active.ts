@@ -1,4 +1,4 @@
-// The active server loses power: the other serves within the bound, and the lost one comes back as its standby.
+// The active server loses power: the standby takes over within the limit, and the lost server rejoins as standby.
 import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
@@ -16,12 +16,11 @@ import {
   writeOutage,
 } from 'haywire/ssm'
 
-// The document is silent on unplanned losses (SSM-55): an operator demands the same end as after a planned stop.
+// Cisco's document does not cover unplanned failures (SSM-55). We expect the same outcome as after a planned stop.
 export default ssmScenario(
   'ssm/power-loss-of-the-active',
   {
-    title:
-      'When the active server loses power the standby serves, and the lost server returns as a standby that can take over',
+    title: 'Active server loses power: the standby takes over, the old active rejoins and can take over again',
     covers: ['SSM-55'],
     checks: [
       ...underLoad,
@@ -48,7 +47,8 @@ export default ssmScenario(
     story.stage('steady')
     await ssm.expectStatus(lost, masterOf(survivor))
     await ssm.expectPage(normalPage(cluster, lost))
-    // Clients only create, and not on the pages. What was done last there is in no log that a planned stop would flush.
+    // The workload only creates accounts, and not through the GUI. Also test that the latest GUI changes survive
+    // without the log flush of a planned stop.
     const [kept, deleted] = [`KEPT AT A LOSS ${ssm.unique}`, `DELETED AT A LOSS ${ssm.unique}`]
     if (ssm.mayMakeAccounts) {
       await ssm.createAccount({ name: deleted, virtualAccount: 'Default' })

@@ -1,5 +1,4 @@
-// The standby loses power, twice: clients notice nothing but a pause in writing, and nothing that was acknowledged is
-// lost.
+// The standby loses power twice: clients notice only a pause in writes, and no acknowledged write is lost.
 import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
@@ -8,7 +7,7 @@ import { degradedPage, masterBesideDead, masterOf, normalPage, standbyScenario }
 export default standbyScenario(
   'ssm/power-loss-of-the-standby',
   {
-    title: 'When the standby loses power, and loses it again, reads see no gap, writes pause and none fails',
+    title: 'Standby loses power twice: no read outage, writes pause but none fails',
     checks: ['no-write-fails', 'views-agree', ...whileLost],
     limit: '10min',
     needs: ['power'],
@@ -16,7 +15,7 @@ export default standbyScenario(
   },
   async (ssm, { active, standby }) => {
     const { cluster, story } = ssm
-    // Twice: what was learnt of the first loss must not be held against the second.
+    // Twice, because state left by the first failure must not affect the second.
     const rounds = [
       {
         again: message(
@@ -51,7 +50,7 @@ export default standbyScenario(
       await ssm.expectPage(degradedPage(cluster, active), { within: ssm.patience.view })
       await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.patience.page })
       await ssm.expectAcknowledged(again, { within: ssm.patience.writing })
-      // By then it is known that there is nobody to wait for.
+      // By now the active server has stopped waiting for its standby.
       await ssm.expectAcknowledged(atOnce, { within: ssm.patience.atOnce })
 
       story.stage('heal')

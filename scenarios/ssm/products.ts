@@ -1,5 +1,5 @@
-// The document's second demonstration: two products register before the failover, two after it, through the VIP;
-// instances, licences and last contacts are the same after the fallback.
+// Cisco's second demonstration: two products register through the VIP before the failover and two after it. Instances,
+// licences and last contacts are unchanged after the fallback.
 import type { ClusterNode } from 'haywire'
 import { secondFamily } from 'haywire/faults'
 import {
@@ -36,7 +36,7 @@ const registered = {
   authorization: 'OUT OF COMPLIANCE',
   transport: 'Transport Gateway',
 }
-/** One licence of the document's is covered here, so that a product that is told the truth says both. */
+/** Only one of the document's licences is purchased, so that a product must report both compliance states. */
 const purchased = { licence: 'UC Manager Enhanced Plus License (12.x)', count: 5 }
 const bought = { purchased: { [purchased.licence]: purchased.count } }
 const notice =
@@ -45,8 +45,7 @@ const notice =
 export default ssmScenario(
   'ssm/products',
   {
-    title:
-      'Products register through the VIP before and after a failover, and instances and licences survive it and the fallback',
+    title: 'Products register through the VIP before and after a failover: instances and licences survive the fallback',
     covers: [
       'SSM-06',
       'SSM-33',
@@ -106,7 +105,7 @@ export default ssmScenario(
     const token = await licensing.newToken(account, `products of ${ssm.unique}`)
     const all = [annanr39, cucmpub, pi37, cucmPub30]
 
-    // Whatever an earlier scenario left is taken back by the certificate that it needs.
+    // Deregister what earlier scenarios left. The products need a certificate for the VIP to do so.
     await licensing.setHostCommonName(cluster.vip)
     await licensing.synchronize(account)
     const asBefore = await licensing.expectSynchronized(account, { within: ssm.patience.page })
@@ -121,7 +120,7 @@ export default ssmScenario(
       certificateCommonName: fqdn,
       synchronizationAsked: false,
     })
-    // A name that is set is in no certificate before the next synchronization, so no product can verify it.
+    // A new name enters the certificate only at the next synchronization, so products cannot verify it yet.
     await licensing.setHostCommonName(cluster.vip)
     await licensing.expectCertificate(
       { hostCommonName: cluster.vip, certificateCommonName: fqdn, synchronizationAsked: true },
@@ -136,7 +135,7 @@ export default ssmScenario(
       { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
       { rows: ['SSM-35'] },
     )
-    // An address is one of two then, so only a name will do.
+    // With both IPv4 and IPv6, one address no longer identifies the host, so an FQDN is required.
     story.stage('fault')
     await using two = await cluster.inject(secondFamily(first))
     story.stage('observe')
@@ -153,7 +152,7 @@ export default ssmScenario(
     await licensing.setHostCommonName(cluster.vip)
 
     story.stage('steady')
-    // The certificate holds for that host and for no other, however the same server is reached.
+    // The certificate is valid for that host name only, even if another name reaches the same server.
     await licensing.expectNotRegistered(
       annanr39,
       await licensing.register(annanr39, token, { url: licensing.registrationUrl(fqdn) }),
@@ -284,7 +283,7 @@ export default ssmScenario(
     const fallback = await cluster.inject(haStop(second))
     story.stage('observe')
     await expectHandover(ssm, second, first, ['SSM-45'])
-    // The same to the second: nobody has reported in, so no contact is later than it was.
+    // No product has reported since, so the last contacts must match to the second.
     await licensing.expectInstances(account, instances ?? after, { within: ssm.patience.page, rows: ['SSM-46'] })
     await licensing.expectLicences(account, usageOf(all), {
       purchased: { [purchased.licence]: purchased.count + 1 },
@@ -302,12 +301,12 @@ export default ssmScenario(
     )
     await licensing.expectAddingUp(account, all, { within: ssm.patience.page, rows: ['SSM-46'] })
     await licensing.expectInstances(account, instances ?? after, { rows: ['SSM-46'] })
-    // What they registered with before both switchovers is good still.
+    // Registrations from before both switchovers are still valid.
     for (const product of all)
       await licensing.expectContactRenewed(account, product, {
         after: instances?.find(({ name }) => name === product.name)?.lastContact ?? '',
       })
-    // One that registers again is the same instance, with the same licences.
+    // A product that registers again remains the same instance, with the same licences.
     await licensing.register(annanr39, token, { again: true })
     await licensing.expectInstances(
       account,
@@ -319,7 +318,7 @@ export default ssmScenario(
   },
 )
 
-/** The pages are at the VIP and no longer at the server that was stopped, and say who is active and what is missing. */
+/** Expects the GUI at the VIP and not on the stopped server, showing the new active server and a degraded cluster. */
 async function expectHandover(ssm: Ssm, from: ClusterNode, to: ClusterNode, rows: string[]): Promise<void> {
   await ssm.expectVipServedBy(to, { within: ssm.patience.handover, rows })
   await ssm.expectNoGui(from, { rows })

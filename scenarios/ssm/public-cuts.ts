@@ -1,20 +1,18 @@
-// The active server loses the clients' network in every way a network can be lost, and keeps the heartbeat: the service
-// goes to where clients can reach it.
+// The active server loses the public network, in each kind of partition, but keeps its heartbeat: the service moves to
+// the server that clients can reach.
 import { message } from 'haywire'
 import { cardTaken, cutsOfTheActive, outOfReach } from 'haywire/ssm'
 
-// The documents are silent on it. A server that no client can reach serves nobody, however healthy it is, while its
-// standby is whole and in reach: an operator demands a handover, also where one direction still works, for half a link
-// answers nobody. The servers hear each other on the heartbeat network, so nobody has to wait for T2, and nothing is
-// lost. There is no way with the link down: we reach the servers by this very network, and nobody could bring it up
-// again.
+// Cisco does not document this case. A server that clients cannot reach is useless however healthy it is, so we expect
+// a switchover to the reachable standby, even in a one-way partition. The heartbeat network still works, so the standby
+// need not wait for T2 (the takeover timer) and no data is lost. The link is never set down: Haywire reaches the
+// servers over this network and could not bring it up again.
 export default cutsOfTheActive('ssm/public-cuts', {
-  title:
-    'However the active server loses the public network, the service is handed over to the server that clients can reach',
+  title: 'Active server partitioned from the public network: the service moves to the server that clients can reach',
   networks: ['public'],
   outage: outOfReach,
   other: message('step.server-in-reach', 'the server in reach'),
-  // What is cut is not the heartbeat.
+  // The heartbeat network is not partitioned.
   page: (lost, other) => ({
     heartbeat: 'Connected',
     active: { node: other.name, state: 'Active' },

@@ -1,9 +1,9 @@
-// Each server is shut down by its own system, as for work on the machine, and switched on again.
+// Each server in turn is shut down gracefully, as for hardware maintenance, and powered on again.
 import { shutDown } from 'haywire/faults'
 import { inTurn, unplannedOutage } from 'haywire/ssm'
 
 export default inTurn('ssm/shutdowns-in-a-row', {
-  title: 'Whichever server is shut down the other one serves, and the first is its standby again after its next start',
+  title: 'Each server shut down in turn: its peer takes over, and it rejoins as standby after booting',
   faults: [shutDown, shutDown],
   outage: unplannedOutage,
   needs: ['power', 'root-shell'],

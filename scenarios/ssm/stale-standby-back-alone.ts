@@ -1,10 +1,10 @@
-// The standby is cut off from everything, the active server goes on alone and dies; the standby's networks come back,
-// and nobody is there to tell it what it missed.
+// The standby is isolated, and the active server continues and then dies. When the standby reconnects, it has no peer
+// to tell it that it is stale.
 import { isolate, powerOff } from 'haywire/faults'
 import { staleStandby } from 'haywire/ssm'
 
 export default staleStandby('ssm/stale-standby-back-alone', {
-  title: 'A standby that was cut off from everything is not promoted when it comes back to find the active server dead',
+  title: 'Isolated standby reconnects after the active server died: the stale standby is not promoted',
   long: true,
   cutOff: standby => isolate(standby),
   lose: active => powerOff(active),

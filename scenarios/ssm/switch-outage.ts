@@ -1,18 +1,16 @@
-// The switch fails under both servers: the clients' network alone, then every network. Nobody can serve meanwhile, and
-// nobody is the better one.
+// The switch of both servers fails, first for the public network and then for all networks. Neither server can serve,
+// so a failover would not help.
 import { listed, message, type Duration } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { guardGivesUp, hasFirewall, masterOf, normalPage, ssmScenario, switchAway, underLoad } from 'haywire/ssm'
 
-// The documents are silent on it. An operator demands that the service is there again when the network is: no server
-// holds the outage against itself for good, and where the servers hear each other, nobody moves, for the other one is
-// no better off. Outgoing frames alone are cut: nobody hears anybody, and each cut can be proven on its own server. Only
-// where the servers' ports are cut are both directions lost.
+// Cisco does not document this case. We expect the service to return with the network: neither server stays marked as
+// failed, and there is no failover while the heartbeat works. Only outbound packets are dropped, which stops all
+// traffic and lets each server prove its own fault. If switch ports are disabled instead, both directions are lost.
 export default ssmScenario(
   'ssm/switch-outage',
   {
-    title:
-      "When both servers lose the clients' network, or every network, for a while, one serves as soon as it is back",
+    title: 'Switch outage on the public network, then on all networks: service returns as soon as the network does',
     long: true,
     covers: [],
     checks: [
@@ -55,7 +53,8 @@ export default ssmScenario(
     await ssm.expectPage(normalPage(cluster, active))
     await ssm.expectVipServedBy(active, { for: '3s' })
 
-    // Longer than a handover to a server in reach takes. It never lets go, and so serves at once.
+    // Longer than a switchover to a reachable server takes. The active server never steps down, so it serves
+    // immediately afterwards.
     await bothLose(['public'], '15s', async () =>
       cluster.target.capabilities.sql ? ssm.expectTakesWrites(active) : undefined,
     )
@@ -66,7 +65,7 @@ export default ssmScenario(
     await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.page })
     await ssm.expectWhole(active)
 
-    // Longer than T1 and T2.
+    // Longer than T1 and T2, the step-down and takeover timers.
     await bothLose(['public', 'heartbeat'], '20s')
     await ssm.expectSteady({ within: ssm.patience.rejoin })
     const serving = await ssm.active()

@@ -1,5 +1,5 @@
-// An account synchronizes with Cisco Software Central by hand and on schedule, whichever server is active; while
-// Central refuses or is away nothing is claimed, and nothing else stops.
+// An account synchronizes with Cisco Software Central manually and on schedule, on either server. If Central refuses or
+// is down, no success is reported and the rest of the service keeps working.
 import {
   centralBehaviour,
   convergence,
@@ -16,8 +16,7 @@ const failed = 'Synchronization Failed'
 export default ssmScenario(
   'ssm/synchronization',
   {
-    title:
-      'Accounts synchronize with Cisco Software Central before and after a failover, and only then say that they did',
+    title: 'Synchronization with Cisco Software Central: works before and after a failover, no false success',
     covers: ['SSM-07', 'SSM-18', 'SSM-32'],
     checks: [
       'cluster-converges',
@@ -55,7 +54,7 @@ export default ssmScenario(
     await licensing.expectSchedule(account, 30, next, { within: ssm.patience.page, rows: ['SSM-07'] })
     await licensing.expectSynchronized(account, { after: byHand, once: true })
 
-    // Nobody at Cisco answers while the other server takes over: it takes over all the same.
+    // The takeover must work while Cisco Software Central is down.
     story.stage('fault')
     await using away = await cluster.inject(centralBehaviour({ is: 'away' }))
     const failover = await cluster.inject(haStop(first))
@@ -86,7 +85,7 @@ export default ssmScenario(
     await refusal.heal()
     await licensing.synchronize(account)
     const again = await licensing.expectSynchronized(account, { after: afterwards, within: ssm.patience.page })
-    // Also a server that is alone changes a schedule.
+    // A schedule can be changed while the standby is down, too.
     const sooner = new Date(Date.now() + 3000)
     await licensing.schedule(account, 7, sooner)
     const last = await licensing.expectSynchronized(account, { after: again, within: ssm.patience.page })
@@ -114,7 +113,7 @@ export default ssmScenario(
     await licensing.synchronize(account)
     await licensing.expectSynchronized(account, { after: last, within: ssm.patience.page, rows: ['SSM-32'] })
 
-    /** What Cisco Software Central does not grant did not happen: the time stays, and the alert says so. */
+    /** Expects a failed synchronization to keep the previous time and raise an alert. */
     async function expectNothingClaimed(before: Synchronized | undefined): Promise<void> {
       await licensing.synchronize(account)
       await licensing.expectSynchronization(

@@ -1,5 +1,5 @@
-// The document's way back to servers without a cluster: the second server is torn down, then the first; each is left
-// with what it had, on its own address.
+// Tears down a cluster as Cisco documents it, the second server first. Each server keeps its data and serves on its own
+// address.
 import type { ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -31,7 +31,7 @@ const tilesWithoutHa = [
 export default ssmScenario(
   'ssm/teardown',
   {
-    title: 'A teardown leaves each server stand-alone with its accounts, and does not touch the other',
+    title: 'Teardown: each server becomes stand-alone and keeps its accounts, its peer is unaffected',
     destroys: 'for good',
     covers: ['SSM-47', 'SSM-48', 'SSM-49', 'SSM-50', 'SSM-51', 'SSM-53', 'SSM-54', 'SSM-56'],
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'licensing-as-documented'],
@@ -58,7 +58,7 @@ export default ssmScenario(
     await ssm.expectStatus(first, masterOf(second), { rows: ['SSM-48'] })
     await ssm.expectPage(normalPage(cluster, first), { rows: ['SSM-48'] })
 
-    // The other server goes on serving all the while.
+    // The active server keeps serving throughout.
     await Promise.all([
       ssm.tearDown(second, ['SSM-47']),
       ssm.expectVipServedBy(first, { for: '15s', rows: ['SSM-50'] }),
@@ -69,18 +69,18 @@ export default ssmScenario(
     await ssm.expectStatus(first, masterAlone(second), { within: ssm.patience.handover, rows: ['SSM-50'] })
     await ssm.expectPage(degradedPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-50'] })
 
-    // What one server is told from here on the other does not hear of.
+    // From here on, changes on one server do not reach the other.
     await ssm.createAccount({ name: between, virtualAccount: 'TEST123' })
     await ssm.expectAccount(between, 'Active', { rows: ['SSM-50'] })
     await ssm.expectAccount(between, 'not listed', { on: second, rows: ['SSM-50'] })
-    // Nobody is left whom a commit could wait for.
+    // Commits must not wait for a standby that no longer exists.
     await ssm.expectNewAccount(
       { name: `ALONE ${ssm.unique}`, virtualAccount: 'TEST123' },
       { on: second, rows: ['SSM-47'] },
     )
 
     await ssm.tearDown(first, ['SSM-51'])
-    // Longer than T2 and a promotion: a cluster that only seemed to be destroyed would have taken over.
+    // Longer than T2 (the takeover timer) plus a promotion, so a cluster that had survived would have taken over.
     await ssm.expectVipUnserved('gui-as-documented', { for: '20s', rows: ['SSM-54'] })
     await expectAlone(first, ['SSM-51'])
     await ssm.expectAccount(before, 'Active', { on: first, rows: ['SSM-51'] })
@@ -101,7 +101,7 @@ export default ssmScenario(
       return ssm.licensing.expectSynchronized(before, { within: ssm.patience.page })
     }
 
-    /** What was done by the cluster each server still knows by itself. */
+    /** Each server still shows the synchronization that the cluster performed. */
     async function expectSynchronizedAt(node: ClusterNode, last: string): Promise<void> {
       await ssm
         .licensingOn(node)
@@ -112,7 +112,7 @@ export default ssmScenario(
         )
     }
 
-    /** From now on products know the first server by its own address: the same rules as for the VIP before. */
+    /** Products now use the first server's own address, under the same rules as the VIP before. */
     async function expectLicensingAlone(): Promise<void> {
       const licensing = ssm.licensingOn(first)
       const annanr39 = licensing.product(product)
@@ -144,7 +144,7 @@ export default ssmScenario(
       await licensing.expectInstances(before, [{ name: product, productType: 'SDNMGMT' }], { rows: ['SSM-53'] })
     }
 
-    /** Stand-alone is for good. */
+    /** A server stays stand-alone after a reboot. */
     async function expectAloneAfterABoot(node: ClusterNode): Promise<void> {
       story.stage('fault')
       await using loss = await cluster.inject(powerOff(node))

@@ -1,12 +1,11 @@
-// What a first failover leaves behind shows at the tenth: the service goes back and forth, and nothing adds up.
+// Ten switchovers back and forth reveal leaks that a single one hides.
 import { again } from 'haywire'
 import { haStop, plannedOutage, ssmScenario, underLoad, writeStall } from 'haywire/ssm'
 
 export default ssmScenario(
   'ssm/ten-handovers',
   {
-    title:
-      'The tenth handover takes no longer than the first, and leaves no more on disks, in memory and among processes',
+    title: 'Ten switchovers: the last is as fast as the first, no leak of disk space, memory or processes',
     long: true,
     covers: [],
     checks: [...underLoad, 'outage-shorter-than-bound', 'last-failover-is-like-the-first', 'cluster-converges'],
