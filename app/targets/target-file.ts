@@ -65,7 +65,7 @@ const outlineFormat = {
 function formatFor(content: unknown): Format<Target> {
   const outline = outlineFormat.schema.safeParse(content)
   if (!outline.success) return outlineFormat as unknown as Format<Target>
-  const { name, targetSchema, checks, words = {} } = systemOf(outline.data)
+  const { name, targetSchema, checks, words } = systemOf(outline.data)
   const labels = Object.keys(words)
   // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
   // have lost that reading, for example together with its root shell.
