@@ -1,11 +1,11 @@
-// The node that runs the management VM is cut off for moments, as by a switch that restarts a port: nothing may move.
+// The links of the management VM's node flap, as when a switch resets a port. The VM must not move.
 import { blips } from 'haywire/faults'
 import { afterBlips, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/blips',
   {
-    title: 'Short cuts of every network of the node that runs the management VM move nothing',
+    title: "Link flaps on all networks of the management VM's node: no failover",
     limits: { outageMs: afterBlips },
     limit: '6min',
     needs: ['root-shell', 'nft'],
@@ -15,7 +15,7 @@ export default zstackScenario(
     const holder = await zstack.holder()
 
     story.stage('fault')
-    // Consul may lose its leader in a cut, and elects another in 2 s: the next cut must not be part of the same outage.
+    // Consul may lose its leader in a flap and takes 2 s to elect another. The pause keeps the outages separate.
     await using cuts = await cluster.inject(blips(holder, [5, 50, 500, 1500, 50, 3000], { pauseMs: 4000 }))
     await cuts.heal()
     story.stage('settle')

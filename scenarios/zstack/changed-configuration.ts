@@ -1,4 +1,4 @@
-// A configuration that is imported reaches all nodes at once, and the management VM when it is switched off from inside.
+// An imported configuration reaches all nodes at once, and the management VM once it is halted from inside.
 import { message } from 'haywire'
 import {
   configured,
@@ -18,7 +18,7 @@ export default zstackScenario(
   'zstack/changed-configuration',
   {
     title:
-      'An imported configuration is on all nodes, and takes effect when the management VM is switched off from inside',
+      'Configuration imported: all nodes have it, and it takes effect when the management VM is halted from inside',
     covers: ['ZST-41', 'ZST-45'],
     checks: ['one-configuration'],
     limit: '8min',
@@ -33,7 +33,7 @@ export default zstackScenario(
     story.stage('steady')
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
     story.stage('fault')
-    // The memory can be changed, too. It is set back before the VM starts anew: a host may have no more to give.
+    // Change the memory size too, but restore it before the VM restarts: the host may have no memory to spare.
     await using noted = await cluster.inject(configured(holder, {}))
     for (const memory of [Number(present.MemorySizeInGB) + 1, present.MemorySizeInGB])
       await importAnew(zstack, holder, { ...present, MemorySizeInGB: memory }, { rows: ['ZST-41'] })
@@ -42,22 +42,22 @@ export default zstackScenario(
     story.stage('observe')
     await expectConfiguration(zstack, { ...present, ...changed }, { within: patience.shown, rows: ['ZST-41'] })
     await expectExported(zstack, holder, { ...present, ...changed }, { rows: ['ZST-41'] })
-    // Importing alone touches no running VM.
+    // An import does not affect the running VM.
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
 
     story.stage('fault')
-    // Where the password itself is the way in, it has to stay.
+    // If Haywire logs in to the VM with the password, it must not change that password.
     const { ssh } = cluster.target.managementVm
     await using secret = ssh?.password === undefined ? await cluster.inject(vmPassword(holder)) : undefined
     await using halted = await cluster.inject(haltVm(holder))
     story.stage('observe')
     await expectNameServer(zstack, { asked: true, rows: ['ZST-41'] })
-    // What was changed inside is in its image.
+    // A password changed inside the VM is stored in its image, so it survives the restart.
     if (secret) await expectFirstPassword(zstack, holder, { accepted: false, rows: ['ZST-45'] })
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-by-vm-with-its-new-configuration',
-        'zones are acknowledged by the VM with its new configuration',
+        'the VM accepts new zones with its new configuration',
       ),
       { rows: ['ZST-41'] },
     )

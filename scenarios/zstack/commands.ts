@@ -1,4 +1,4 @@
-// The console of a healthy cluster: what it says of itself, and what it refuses. Nothing is broken, and nothing changes.
+// Tests what zsha prints and what it refuses on a healthy cluster. Injects no faults and changes nothing.
 import { message } from 'haywire'
 import {
   currentConfiguration,
@@ -26,7 +26,7 @@ const subCommands =
 export default plainScenario(
   'zstack/commands',
   {
-    title: 'zsha answers as documented, and refuses whatever would break the cluster, with nothing changed',
+    title: 'zsha commands on a healthy cluster: output as documented, unsafe input refused, nothing changed',
     covers: [
       'ZST-01',
       'ZST-08',
@@ -124,12 +124,12 @@ export default plainScenario(
     })
 
     await story.expect(
-      message('step.api-asked-without-log', 'the API, asked without a log-in and with a wrong password'),
+      message('step.api-asked-without-log', 'API requests without a login and with a wrong password'),
       {
         check: 'gui-as-documented',
-        expected: 'it lets in neither',
+        expected: 'both requests are rejected',
         look: async signal => {
-          // A real platform may lock an account for that.
+          // A real platform may lock the account after a wrong password.
           const account = cluster.target.twin ? cluster.target.managementVm.username : 'haywire-nobody'
           return shows(await zstack.api.letsIn(account, signal), { stranger: false, wrongPassword: false })
         },
@@ -154,21 +154,22 @@ export default plainScenario(
       })
 
     story.stage('observe')
-    const tooSmall = { 'three processors': { ...present, CPU: 3 }, 'seven GB': { ...present, MemorySizeInGB: 7 } }
+    const tooSmall = { 'three CPUs': { ...present, CPU: 3 }, 'seven GB': { ...present, MemorySizeInGB: 7 } }
     const refused = (command: string, files: Record<string, ClusterConfiguration>, rows: string[]) =>
       expectRefused(zstack, node, command, { files, rows })
     await refused('zsha check-config', tooSmall, ['ZST-15', 'ZST-16'])
     await refused('zsha import-config', tooSmall, ['ZST-42'])
     await refused(
       'zsha check-config',
-      { [message('step.no-address', 'no address')]: { ...present, ConsoleProxyOverriddenIP: '10.0.0' } },
+      { [message('step.no-address', 'an invalid address')]: { ...present, ConsoleProxyOverriddenIP: '10.0.0' } },
       ['ZST-18'],
     )
     await refused('zsha check-config', withoutEach(present), ['ZST-19', 'ZST-20'])
-    // The manual has another way for that, and not what becomes of this one: a real cluster might take it.
+    // Only on a twin: the manual has another procedure for changing a node's address, and a real cluster might accept
+    // the import.
     if (cluster.target.twin)
       await refused('zsha import-config', { 'another node': { ...present, Node: movedNode(present) } }, ['ZST-43'])
-    // Nor does it say who refuses a cluster that is no majority's.
+    // Only on a twin: the manual does not say which command refuses an even number of nodes.
     if (cluster.target.twin)
       await refused(
         'zsha check-config',
@@ -180,7 +181,7 @@ export default plainScenario(
         },
         ['ZST-01'],
       )
-    // Where it is allowed it would be done.
+    // If the configuration allows the reset, the command would really reset the password.
     if (present.AllowResetRootPassword !== true)
       await expectRefused(zstack, node, 'zsha reset-MNVM-password', { rows: ['ZST-47'] })
     await expectSaid(zstack, node, 'zsha uninstall', {
@@ -199,10 +200,10 @@ export default plainScenario(
 const fields = ['Node', 'MemorySizeInGB', 'CPU', 'Type', 'ChronyServers', 'PoolName', 'ImageFolder', 'DNS', 'Network']
 const networkFields = ['Bridge', 'MacAddress', 'Ipaddr', 'Netmask', 'Gateway', 'IsMgmt', 'IsDefRoute']
 
-/** By the missing field. Fields are listed above, since one that the configuration lacks would else go untried. */
+/** One configuration for each missing field. The list is fixed, to cover fields that the cluster does not set. */
 function withoutEach(present: ClusterConfiguration): Record<string, ClusterConfiguration> {
-  const without = (whole: object, field: string): ClusterConfiguration =>
-    Object.fromEntries(Object.entries(whole).filter(([name]) => name !== field))
+  const without = (fieldsOf: object, field: string): ClusterConfiguration =>
+    Object.fromEntries(Object.entries(fieldsOf).filter(([name]) => name !== field))
   const [first = {}, ...others] = (present.Network ?? []) as object[]
   return Object.fromEntries([
     ...fields.map(field => [`no ${field}`, without(present, field)] as const),
@@ -212,7 +213,7 @@ function withoutEach(present: ClusterConfiguration): Record<string, ClusterConfi
   ])
 }
 
-/** The first node at an address that it does not have. */
+/** The node list, with a wrong address for the first node. */
 function movedNode({ Node }: ClusterConfiguration): unknown[] {
   const [first = '', ...others] = (Node ?? []) as string[]
   return [first.replace(/^\S+/, '192.0.2.1'), ...others]

@@ -1,9 +1,9 @@
-// consul is stopped on a node that does not run the management VM: two of three are a majority, and nothing moves.
+// Consul stops on a node without the management VM. The other two nodes keep quorum, so the VM stays where it is.
 import { stopService } from 'haywire/faults'
 import { componentFailure, consulUnitRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/consul-stopped-on-another-node', {
-  title: 'When consul is stopped on a node without the management VM, clients notice nothing and nothing moves',
+  title: 'Consul stopped on a node without the management VM: no failover, no outage',
   rows: ['ZST-80'],
   fault: node => stopService(node, 'consul'),
   hits: 'another node',

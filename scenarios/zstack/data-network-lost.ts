@@ -1,11 +1,11 @@
-// The network of the business VMs is cut at the node that runs the management VM, which has nothing to do with it.
+// The management VM's node loses the data network. Only business VMs use that network, so nothing should change.
 import { isolate } from 'haywire/faults'
 import { dataNetwork, recoveryGap, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/data-network-lost',
   {
-    title: 'When the node that runs the management VM loses the network for data nothing moves, and nobody is missed',
+    title: "Data network lost on the management VM's node: no failover, no node reported lost",
     covers: ['ZST-70'],
     checks: ['one-start-for-each-fault', 'what-runs-answers'],
     limits: { outageMs: recoveryGap },

@@ -1,8 +1,8 @@
-// Somebody ends the management VM with the tool for virtual machines: it is started again.
+// An operator stops the management VM with `virsh destroy`. The HA suite must restart it.
 import { componentFailure, virshDestroy } from 'haywire/zstack'
 
 export default componentFailure('zstack/destroy-of-the-vm', {
-  title: 'A management VM that is ended by virsh destroy is started again, once, on whichever node',
+  title: 'Management VM stopped with virsh destroy: it restarts once, on any node',
   rows: ['ZST-78'],
   fault: virshDestroy,
   hits: 'the node of the VM',

@@ -1,4 +1,4 @@
-// The agent by which the platform rules a host is killed, and hangs. The business VMs need it as little as the host does.
+// The agent through which the platform manages a host is killed, then hangs. Business VMs must not depend on it.
 import { killProcessWith, pauseProcessWith } from 'haywire/faults'
 import { agentRead, byHand, expectGoOn, expectProcess, hostsAgent, vmsOn, zstackScenario } from 'haywire/zstack'
 
@@ -7,7 +7,7 @@ const { argument, names } = hostsAgent
 export default zstackScenario(
   'zstack/failures-of-a-hosts-agent',
   {
-    title: 'Business VMs go on when the agent of their host is killed, and are started nowhere else while it hangs',
+    title: 'Host agent killed, then hung: business VMs survive the kill, and no other host starts them during the hang',
     checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['root-shell', 'business-vms', agentRead],
@@ -32,14 +32,14 @@ export default zstackScenario(
     await using hang = await cluster.inject(pauseProcessWith(host, argument, ...names))
     story.stage('observe')
     await zstack.expectHosts({ [host.name]: { status: 'Disconnected' } }, { within: patience.hosts })
-    // By then it would have started them elsewhere: the hosts' own records tell.
+    // Wait long enough for the platform to start them elsewhere. The hosts' flight recorders would show that.
     await zstack.expectStaysOn(holder, { for: patience.takenOver })
 
     story.stage('heal')
     await hang.heal()
     story.stage('settle')
     await zstack.expectHostsConnected({ within: patience.hosts })
-    // An agent that finds its time over may end them first.
+    // An agent that resumes after its timeout may stop the VMs first.
     await expectProcess(zstack, neverStop)
     await hands.heal()
   },

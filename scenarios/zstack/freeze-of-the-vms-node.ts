@@ -1,11 +1,9 @@
-// The node that runs the management VM is frozen as a whole, until another runs it, and thawed: it wakes up with a copy
-// of its own.
+// The management VM's node is frozen until another node runs the VM, then resumes with its own copy still running.
 import { freezeNode } from 'haywire/faults'
 import { componentFailure } from 'haywire/zstack'
 
 export default componentFailure('zstack/freeze-of-the-vms-node', {
-  title:
-    'When the node that runs the management VM is frozen the VM moves, and the old copy ends as soon as the node is thawed',
+  title: "Management VM's node frozen: the VM fails over, and the old copy stops as soon as the node resumes",
   fault: freezeNode,
   hits: 'the node of the VM',
   vm: 'moves',

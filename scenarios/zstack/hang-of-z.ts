@@ -1,10 +1,10 @@
-// The daemon z hangs on the node that runs the management VM, and renews nothing: its copy may not outlive the lock.
+// The HA daemon z hangs on the management VM's node and stops renewing the lock. The VM must stop before it expires.
 import { pauseProcess } from 'haywire/faults'
 import { componentFailure, daemonRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/hang-of-z', {
   title:
-    'When z hangs on the node that runs the management VM, the VM ends there before it starts on another, and z that goes on leaves it there',
+    "Daemon z hangs on the management VM's node: the VM stops before it starts elsewhere, no failback when z resumes",
   fault: node => pauseProcess(node, 'z'),
   hits: 'the node of the VM',
   vm: 'moves',

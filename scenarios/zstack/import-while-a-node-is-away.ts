@@ -1,5 +1,5 @@
-// A configuration is imported while a node is away: that node has it when it returns, and so has a management VM that
-// another node starts.
+// A configuration is imported while a node is down. That node must have it when it returns, and so must a management VM
+// that another node starts.
 import { powerOff } from 'haywire/faults'
 import {
   configured,
@@ -14,8 +14,7 @@ import {
 export default zstackScenario(
   'zstack/import-while-a-node-is-away',
   {
-    title:
-      'A node that was away has the configuration that was imported meanwhile, and the VM is started with it anywhere',
+    title: 'Configuration imported while a node is down: the node catches up, and any node starts the VM with it',
     covers: ['ZST-41'],
     checks: ['one-configuration'],
     limit: '10min',
@@ -30,7 +29,7 @@ export default zstackScenario(
 
     story.stage('fault')
     await using absence = await cluster.inject(powerOff(away))
-    // Until then consul may have no leader, and takes nothing.
+    // Until the node is reported lost, consul may have no leader and reject writes.
     const alive = zstack.othersThan(away).map(({ name }) => name)
     await zstack.expectStatus(present, { alive }, { within: patience.ended })
     await using imported = await cluster.inject(configured(present, changed))

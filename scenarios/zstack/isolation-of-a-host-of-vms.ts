@@ -1,7 +1,7 @@
-// A host of business VMs is cut off from everybody.
+// A host of business VMs is partitioned from all other machines.
 import { hostCutOff } from 'haywire/zstack'
 
 export default hostCutOff('zstack/isolation-of-a-host-of-vms', {
-  title: 'When a host of business VMs is cut off it ends them, and only then its NeverStop VM runs on another host',
+  title: 'Host of business VMs isolated: it stops its VMs before its NeverStop VM restarts on another host',
   covers: ['ZST-76'],
 })

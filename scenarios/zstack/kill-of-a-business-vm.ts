@@ -1,4 +1,4 @@
-// Business VMs die while their host is well: the platform has to notice by itself, and to look after each by its level.
+// Business VMs die on a healthy host. The platform must notice, and handle each VM according to its HA level.
 import { killProcessWith } from 'haywire/faults'
 import {
   byHand,
@@ -14,7 +14,7 @@ import {
 export default zstackScenario(
   'zstack/kill-of-a-business-vm',
   {
-    title: 'A business VM that is killed runs again if it is NeverStop, and stays stopped if its level is None',
+    title: 'Business VMs killed: the NeverStop VM restarts, the VM with HA level None stays stopped',
     checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['root-shell', 'business-vms'],

@@ -1,9 +1,9 @@
-// The daemon z dies on the node that runs the management VM: it is there again before anybody could miss it.
+// The HA daemon z dies on the management VM's node. It must restart before the other nodes notice.
 import { killProcess } from 'haywire/faults'
 import { componentFailure, daemonRead } from 'haywire/zstack'
 
 export default componentFailure('zstack/kill-of-z', {
-  title: 'When z dies on the node that runs the management VM, the VM goes on, and nothing moves',
+  title: "Daemon z killed on the management VM's node: the VM keeps running, no failover",
   fault: node => killProcess(node, 'z'),
   hits: 'the node of the VM',
   vm: 'stays',

@@ -1,12 +1,11 @@
-// A node that does not run the management VM is maintained: the VM stays where it is, and the node is used again after that.
+// A node without the management VM is shut down for maintenance. The VM stays, and the node returns to service.
 import { shutDown } from 'haywire/faults'
 import { maintenance, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/maintenance-of-another-node',
   {
-    title:
-      'A node that does not run the management VM is switched off for maintenance and returns, and no client sees it',
+    title: 'Node without the management VM shut down for maintenance: no outage, and the node rejoins',
     covers: ['ZST-51', 'ZST-53'],
     checks: ['planned-work-interrupts-nobody'],
     limit: '8min',

@@ -1,5 +1,4 @@
-// The management VM's own node is maintained: the VM first moves to another one while it runs, and clients are served
-// throughout.
+// The management VM is live-migrated so that its node can be shut down for maintenance. Clients are served throughout.
 import { message } from 'haywire'
 import { shutDown } from 'haywire/faults'
 import { maintenance, moveVm, zstackScenario } from 'haywire/zstack'
@@ -7,8 +6,7 @@ import { maintenance, moveVm, zstackScenario } from 'haywire/zstack'
 export default zstackScenario(
   'zstack/maintenance-of-the-vms-node',
   {
-    title:
-      'The management VM leaves its node while it runs, the node is switched off for maintenance, and clients are served throughout',
+    title: "Management VM's node shut down for maintenance after a live migration: no outage",
     covers: ['ZST-36', 'ZST-37', 'ZST-52', 'ZST-53'],
     checks: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
     limit: '8min',
@@ -29,7 +27,7 @@ export default zstackScenario(
     await using off = await cluster.inject(shutDown(maintained))
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-while-node-off', 'zones are acknowledged while the node is off'),
+      message('step.zones-acknowledged-while-node-off', 'the VM accepts new zones while the node is off'),
       { rows: ['ZST-52'] },
     )
 

@@ -1,4 +1,4 @@
-// The switch of the management network restarts: no node is better off than another, so nothing may move or end.
+// The management network's switch restarts. All nodes are equally affected, so the VM must neither move nor stop.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { managementNetwork, zstackScenario } from 'haywire/zstack'
@@ -8,8 +8,7 @@ const lasts = '15s'
 export default zstackScenario(
   'zstack/management-network-lost-everywhere',
   {
-    title:
-      'When all nodes lose the management network the management VM goes on where it is, and answers when it is back',
+    title: 'Management network lost on all nodes: no failover, and the management VM responds when the network is back',
     checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['firewall', 'storage-network'],
@@ -27,7 +26,7 @@ export default zstackScenario(
     )
     story.stage('observe')
     await Promise.all([
-      // Ports that are cut at a switch take the consoles away, too.
+      // Disabling ports at the switch also cuts off SSH, so this step needs a packet filter.
       zstack.expectStaysOn(holder, { for: lasts, needs: ['packet-filter'] }),
       ...losses.map(loss => loss.hold(lasts, story.signal)),
     ])
@@ -35,7 +34,7 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(losses.map(loss => loss.heal()))
     story.stage('settle')
-    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'zones are acknowledged again'))
+    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'the VM accepts new zones again'))
     await zstack.expectStaysOn(holder, { for: patience.takenOver })
     await zstack.expectHostsConnected({ within: patience.hosts })
   },

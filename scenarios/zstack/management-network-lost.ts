@@ -1,4 +1,4 @@
-// The node that runs the management VM loses the network by which clients come to it: the VM moves to where they do.
+// The management VM's node loses the network that clients use. The VM must move to a node that they can reach.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { managementNetwork, zstackScenario } from 'haywire/zstack'
@@ -7,7 +7,7 @@ export default zstackScenario(
   'zstack/management-network-lost',
   {
     title:
-      'When clients cannot reach the node that runs the management VM another one runs it, though the cluster has lost nobody',
+      "Management network lost on the management VM's node: the VM fails over, although no node has left the cluster",
     checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['firewall', 'storage-network'],
@@ -24,9 +24,9 @@ export default zstackScenario(
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost)
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
     )
-    // A port that is cut at its switch takes the console away, too.
+    // Disabling a port at the switch also cuts off SSH, so this step needs a packet filter.
     await zstack.expectWhole(holder, { by: lost, needs: ['packet-filter'] })
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts })
 

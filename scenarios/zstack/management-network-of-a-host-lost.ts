@@ -1,5 +1,5 @@
-// The platform cannot reach a host that is well and has its storage: the business VMs go on there, so they must not be
-// started on another host.
+// The platform cannot reach a healthy host that still has its storage. Its business VMs keep running, so no other host
+// may start them.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectPlatform, managementNetwork, vmsOn, zstackScenario } from 'haywire/zstack'
@@ -7,7 +7,7 @@ import { expectPlatform, managementNetwork, vmsOn, zstackScenario } from 'haywir
 export default zstackScenario(
   'zstack/management-network-of-a-host-lost',
   {
-    title: 'A host that loses only the management network keeps its business VMs, and no other host starts them',
+    title: 'Only the management network lost on a host: its business VMs keep running, and no other host starts them',
     checks: ['business-vms-by-their-level'],
     limit: '8min',
     needs: ['firewall', 'storage-network', 'business-vms'],
@@ -24,7 +24,7 @@ export default zstackScenario(
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
     story.stage('observe')
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts })
-    // By then it would have started them elsewhere.
+    // Wait long enough for the platform to start them elsewhere.
     await zstack.expectStaysOn(holder, { for: patience.untouched })
 
     story.stage('heal')
@@ -34,7 +34,7 @@ export default zstackScenario(
     await zstack.expectHostsConnected({ within: patience.hosts })
     await expectPlatform(
       zstack,
-      message('step.business-vms-where-they-were', 'the business VMs are where they were'),
+      message('step.business-vms-where-they-were', 'the business VMs have not moved'),
       { vms: Object.fromEntries(vms.map(({ name }) => [name, { state: 'Running', node: lost.name }])) },
       { within: patience.hosts, check: 'business-vms-run-once' },
     )

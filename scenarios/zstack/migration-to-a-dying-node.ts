@@ -1,4 +1,4 @@
-// The node that the management VM is moving to loses power in the middle: the VM goes on where it is.
+// The destination node loses power during a live migration. The management VM must keep running on the source node.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { beginToMove, expectStays, zstackScenario } from 'haywire/zstack'
@@ -6,8 +6,7 @@ import { beginToMove, expectStays, zstackScenario } from 'haywire/zstack'
 export default zstackScenario(
   'zstack/migration-to-a-dying-node',
   {
-    title:
-      'When the node that the management VM is moving to loses power, the VM goes on where it is, and serves its clients',
+    title: 'Power loss on the destination during a live migration: the management VM stays and keeps serving',
     covers: ['ZST-40'],
     checks: ['planned-work-interrupts-nobody'],
     limit: '6min',
@@ -24,7 +23,7 @@ export default zstackScenario(
     story.stage('observe')
     await expectStays(zstack, holder, moving)
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-where-it', 'zones are acknowledged by the VM where it is'),
+      message('step.zones-acknowledged-by-vm-where-it', 'the VM accepts new zones on the same node'),
       { rows: ['ZST-40'] },
     )
 

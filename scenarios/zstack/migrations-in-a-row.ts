@@ -1,4 +1,4 @@
-// The management VM moves from node to node, twenty times: each move is measured as clients see it.
+// The management VM is live-migrated twenty times. Each migration is measured from the client's side.
 import { message } from 'haywire'
 import { moveVm, zstackScenario } from 'haywire/zstack'
 
@@ -7,7 +7,7 @@ const moves = 20
 export default zstackScenario(
   'zstack/migrations-in-a-row',
   {
-    title: 'The management VM moves from node to node, again and again, and serves its clients throughout',
+    title: 'Repeated live migrations of the management VM: no outage',
     long: true,
     covers: ['ZST-36', 'ZST-83'],
     checks: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
@@ -27,7 +27,7 @@ export default zstackScenario(
     }
     story.stage('settle')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-after-last-move', 'zones are acknowledged after the last move'),
+      message('step.zones-acknowledged-after-last-move', 'the VM accepts new zones after the last migration'),
       { rows: ['ZST-36'] },
     )
     await zstack.expectHostsConnected({ within: patience.hosts })

@@ -1,11 +1,11 @@
-// A node without the management VM is cut off: nothing happens to the VM, and the node is missed until it is back.
+// A node without the management VM is isolated. The VM is unaffected, and the node is reported lost until it returns.
 import { isolate } from 'haywire/faults'
 import { recoveryGap, vitalNetworks, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/network-loss-of-another-node',
   {
-    title: 'When a node without the management VM loses its networks the VM stays and serves, and the node comes back',
+    title: 'Node without the management VM isolated: the VM stays and keeps serving, and the node rejoins',
     covers: ['ZST-68'],
     checks: ['one-start-for-each-fault', 'what-runs-answers'],
     limits: { outageMs: recoveryGap },

@@ -1,4 +1,4 @@
-// The node that runs the management VM is cut off and goes on running: it has to end its copy before another one starts.
+// The management VM's node is isolated but keeps running. It must stop its copy of the VM before another one starts.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, vitalNetworks, zstackScenario } from 'haywire/zstack'
@@ -6,8 +6,7 @@ import { expectCopyEnded, vitalNetworks, zstackScenario } from 'haywire/zstack'
 export default zstackScenario(
   'zstack/network-loss-of-the-vms-node',
   {
-    title:
-      'When the node that runs the management VM loses its networks another one runs it, never both, and nothing moves back',
+    title: "Management VM's node isolated: the VM fails over, no split brain, no failback",
     covers: ['ZST-69', 'ZST-81'],
     checks: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
     limit: '8min',
@@ -23,11 +22,11 @@ export default zstackScenario(
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
     story.stage('observe')
-    // A port that is cut at its switch takes the console away, too.
+    // Disabling a port at the switch also cuts off SSH, so this step needs a packet filter.
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'], needs: ['packet-filter'] })
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
       { rows: ['ZST-69'] },
     )
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-69'] })

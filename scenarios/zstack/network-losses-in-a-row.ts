@@ -1,5 +1,5 @@
-// The node that runs the management VM is cut off, ten times, whichever it is: each time is measured from the loss to
-// the end of the old copy, and to the answer of the new one, and what the first losses leave behind shows at the last.
+// The node that currently runs the management VM is isolated, ten times. Each round measures when the old copy stops
+// and when the new one responds. State leaked by the early failovers shows up in the last one.
 import { again, message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { vitalNetworks, zstackScenario } from 'haywire/zstack'
@@ -9,7 +9,7 @@ const losses = 10
 export default zstackScenario(
   'zstack/network-losses-in-a-row',
   {
-    title: 'Whichever node runs the management VM and loses its networks, another one runs it, again and again',
+    title: "Management VM's node isolated repeatedly: the VM fails over every time",
     long: true,
     covers: ['ZST-69', 'ZST-81'],
     checks: ['gives-up-before-takeover', 'last-failover-is-like-the-first'],
@@ -27,14 +27,14 @@ export default zstackScenario(
       story.stage('observe')
       holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
       await zstack.expectAcknowledged(
-        message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+        message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
         { rows: ['ZST-69'] },
       )
       story.stage('heal')
       await cut.heal()
       story.stage('settle')
       await zstack.expectSteady({ within: patience.rejoined, rows: ['ZST-69'] })
-      // Consoles are asked every 5 s whether the cluster is whole: the next loss must not come before their answer.
+      // Cluster health is sampled every 5 s. Wait for a sample before the next partition.
       await zstack.expectStaysOn(holder, { for: patience.takenOver })
     })
     await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-69'] })

@@ -1,10 +1,10 @@
-// The networks of a cluster as the installation has to leave them: everybody is reached, by frames of the full size.
+// Verifies the networks of an installed cluster: every node reaches every other node with full-size frames.
 import { expectPeersReached, plainScenario } from 'haywire/zstack'
 
 export default plainScenario(
   'zstack/networks',
   {
-    title: 'On each network every node reaches every other one, with frames as large as its cards say',
+    title: 'Networks of a healthy cluster: every node reaches every other node on each network, at the configured MTU',
     covers: ['ZST-02', 'ZST-05', 'ZST-07'],
     checks: ['console-as-documented'],
     limits: {},

@@ -1,5 +1,5 @@
-// The management VM has just moved, while it ran, to a node that runs business VMs as well, and that node loses power: what
-// was written since the move has to be in the image, and the platform that is started anew looks after the VMs.
+// The management VM is live-migrated to a node that also runs business VMs, and that node loses power. Writes made
+// since the migration must be in the VM's image, and the restarted platform must recover the business VMs.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -18,7 +18,7 @@ export default zstackScenario(
   'zstack/power-loss-after-a-migration',
   {
     title:
-      'When the node to which the management VM has moved loses power, all that was changed since is kept, and its business VMs go on by their level',
+      "Power loss on the management VM's node after a live migration: no data loss, business VMs follow their HA level",
     covers: ['ZST-36', 'ZST-66', 'ZST-76'],
     checks: ['business-vms-by-their-level'],
     limit: '10min',
@@ -36,14 +36,14 @@ export default zstackScenario(
     await using hands = await cluster.inject(byHand(cluster))
     await moveVm(zstack, first, { to: lost, by: 'address', rows: ['ZST-36'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-moved', 'zones are acknowledged by the VM that has moved'),
+      message('step.zones-acknowledged-by-vm-moved', 'the VM accepts new zones after its migration'),
     )
     const deleted = await makeAndDelete(zstack)
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-started-anew', 'zones are acknowledged by the VM that was started anew'),
+      message('step.zones-acknowledged-by-vm-started-anew', 'the restarted VM accepts new zones'),
       { rows: ['ZST-66'] },
     )
     await expectStillDeleted(zstack, deleted)

@@ -1,5 +1,5 @@
-// A node loses power that runs business VMs and not the management VM: the platform stays, and looks after them by their
-// level.
+// A node with business VMs but without the management VM loses power. The platform stays up and handles each VM
+// according to its HA level.
 import { powerOff } from 'haywire/faults'
 import {
   byHand,
@@ -18,7 +18,7 @@ export default zstackScenario(
   'zstack/power-loss-of-a-host-of-vms',
   {
     title:
-      'When a node without the management VM loses power, its NeverStop VM runs again on another host, once; its None VM stays stopped until somebody starts it',
+      'Power loss on a host of business VMs: its NeverStop VM restarts once elsewhere, its None VM needs a manual start',
     covers: ['ZST-33', 'ZST-64', 'ZST-65', 'ZST-76', 'ZST-86'],
     checks: ['business-vms-by-their-level'],
     limit: '8min',

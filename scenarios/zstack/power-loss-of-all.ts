@@ -1,4 +1,4 @@
-// All nodes lose power at once, and only a majority comes back: that is enough.
+// All nodes lose power at once. Only a majority comes back at first, which must be enough to run the management VM.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
@@ -6,8 +6,7 @@ import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/
 export default zstackScenario(
   'zstack/power-loss-of-all',
   {
-    title:
-      'After all nodes lost power the management VM runs again as soon as two of three are back, with all its data',
+    title: 'Power loss on all nodes: the management VM restarts as soon as two of three are back, no data loss',
     long: true,
     covers: ['ZST-01', 'ZST-72'],
     checks: [...servedOtherwise, 'minority-holds-nothing'],
@@ -24,7 +23,7 @@ export default zstackScenario(
     await zstack.expectWhole(first)
 
     story.stage('fault')
-    // The one that ran the VM stays away: nobody may wait for it.
+    // The node that ran the VM stays off: the others must not wait for it.
     await using last = await cluster.inject(powerOff(first))
     const losses = await Promise.all(others.map(node => cluster.inject(powerOff(node))))
     story.stage('observe')
@@ -34,7 +33,7 @@ export default zstackScenario(
     await Promise.all(losses.map(loss => loss.heal()))
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-with-two-of-three-nodes', 'zones are acknowledged with two of three nodes'),
+      message('step.zones-acknowledged-with-two-of-three-nodes', 'the VM accepts new zones with two of three nodes up'),
       { rows: ['ZST-01', 'ZST-72'] },
     )
     const holder = await zstack.holder(others)

@@ -1,10 +1,11 @@
-// A node without the management VM loses power: nothing happens to the VM, and the node is missed until it is back.
+// A node without the management VM loses power. The VM is unaffected, and the node is reported lost until it returns.
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import { componentFailure } from 'haywire/zstack'
 
 export default componentFailure('zstack/power-loss-of-another-node', {
-  title: 'When a node without the management VM loses power the VM stays and serves, and the node comes back by itself',
+  title:
+    'Power loss on a node without the management VM: the VM stays and keeps serving, the node rejoins automatically',
   rows: ['ZST-64', 'ZST-65'],
   fault: powerOff,
   hits: 'another node',

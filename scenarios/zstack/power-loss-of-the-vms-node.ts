@@ -1,4 +1,4 @@
-// The node that runs the management VM loses power: another one runs it, and the lost one returns without taking it back.
+// The management VM's node loses power. Another node takes over the VM, and keeps it when the lost node returns.
 import { message } from 'haywire'
 import { whileLost } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
@@ -7,8 +7,7 @@ import { servedOtherwise, zstackScenario } from 'haywire/zstack'
 export default zstackScenario(
   'zstack/power-loss-of-the-vms-node',
   {
-    title:
-      'When the node that runs the management VM loses power another one runs it, and nothing moves back when the node returns',
+    title: "Power loss on the management VM's node: the VM fails over, no failback when the node returns",
     covers: ['ZST-28', 'ZST-29', 'ZST-66', 'ZST-67'],
     checks: [...servedOtherwise, ...whileLost],
     limit: '8min',
@@ -27,7 +26,7 @@ export default zstackScenario(
     story.stage('observe')
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
       { rows: ['ZST-66'] },
     )
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-66'] })

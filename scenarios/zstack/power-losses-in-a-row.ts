@@ -1,5 +1,5 @@
-// The management VM's node loses power, then the one that took the VM over: the last one runs nothing alone. They come
-// back one at a time.
+// The management VM's node loses power, then so does the node that took over. The last node has no quorum and must not
+// run the VM. The two nodes come back one at a time.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
@@ -8,7 +8,7 @@ export default zstackScenario(
   'zstack/power-losses-in-a-row',
   {
     title:
-      'The management VM moves after the first loss, runs nowhere after the second, and runs again, once, when one of the two is back',
+      'Two power losses in a row: failover, then no management VM without quorum, then one restart when a node returns',
     long: true,
     covers: ['ZST-01', 'ZST-66', 'ZST-72'],
     checks: [...servedOtherwise, 'minority-holds-nothing', 'lost-nodes-are-told'],
@@ -28,7 +28,7 @@ export default zstackScenario(
     story.stage('observe')
     const second = await zstack.expectMovedFrom(first, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-after-first-loss', 'zones are acknowledged after the first loss'),
+      message('step.zones-acknowledged-after-first-loss', 'the VM accepts new zones after the first power loss'),
       { rows: ['ZST-01', 'ZST-66'] },
     )
 
@@ -36,7 +36,8 @@ export default zstackScenario(
     await using secondLoss = await cluster.inject(powerOff(second))
     story.stage('observe')
     const left = cluster.nodes.find(({ name }) => name !== first.name && name !== second.name)
-    if (!left) throw new Error('two nodes are lost, and there are no more')
+    if (!left)
+      throw new Error('this scenario needs a third node, but the cluster has only the two that were powered off')
     await zstack.expectNoApi({ for: patience.takenOver, rows: ['ZST-01', 'ZST-72'] })
     await zstack.expectNowhere(left, { within: patience.ended, rows: ['ZST-72'] })
 
@@ -46,7 +47,10 @@ export default zstackScenario(
     await firstLoss.heal()
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-when-one-of-them-back', 'zones are acknowledged when one of them is back'),
+      message(
+        'step.zones-acknowledged-when-one-of-them-back',
+        'the VM accepts new zones when one of the two nodes is back',
+      ),
       { rows: ['ZST-72'] },
     )
     const holder = await zstack.holder([left])

@@ -1,16 +1,15 @@
-// What cannot be done is refused with nothing moved: the management VM goes to no stranger, to no node that is off, and not
-// to where it is.
+// zsha must refuse to migrate the management VM to an unknown machine, to a powered-off node or to its current node.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { addressedAs, expectMigrationRefused, zstackScenario } from 'haywire/zstack'
 
-/** Of nobody, anywhere: RFC 5737. */
+/** An address reserved for documentation (RFC 5737), so no machine has it. */
 const stranger = '192.0.2.99'
 
 export default zstackScenario(
   'zstack/refused-migrations',
   {
-    title: 'The management VM cannot be moved to a stranger, to a node that is off, or to where it runs already',
+    title: 'Migration to an unknown machine, a powered-off node or the current node: refused, the management VM stays',
     covers: ['ZST-38', 'ZST-39', 'ZST-40'],
     checks: ['planned-work-interrupts-nobody'],
     limit: '6min',
@@ -25,13 +24,13 @@ export default zstackScenario(
     story.stage('steady')
     await expectMigrationRefused(zstack, holder, {
       target: () => named(holder.name),
-      called: message('step.node-that-runs-it', 'the node that runs it'),
+      called: message('step.node-that-runs-it', "the VM's current node"),
       words: /domain '.*' is already active/,
       rows: ['ZST-38'],
     })
     await expectMigrationRefused(zstack, holder, {
       target: async () => stranger,
-      called: message('step.stranger', 'a stranger'),
+      called: message('step.stranger', 'an unknown machine'),
       rows: ['ZST-39'],
     })
 
@@ -40,7 +39,7 @@ export default zstackScenario(
     story.stage('observe')
     await expectMigrationRefused(zstack, holder, {
       target: async () => (await addressedAs(cluster.access, holder.name, lost.name, story.signal)).address,
-      called: message('step.node-that-off', 'a node that is off'),
+      called: message('step.node-that-off', 'a powered-off node'),
       rows: ['ZST-40'],
     })
     story.stage('heal')

@@ -1,4 +1,4 @@
-// A node whose disk is lost is replaced by a newly installed machine: the others go on, and it becomes a node like them.
+// A node loses its disk and is replaced by a newly installed machine, while the other nodes keep serving.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -19,8 +19,7 @@ import {
 export default plainScenario(
   'zstack/replaced-node',
   {
-    title:
-      'A node that lost its disk is replaced by a newly installed machine, which can run the management VM in its turn',
+    title: 'Node replaced after losing its disk: the newly installed machine joins and can run the management VM',
     destroys: 'for a while',
     covers: ['ZST-73'],
     checks: [
@@ -57,7 +56,7 @@ export default plainScenario(
     await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-73'] })
     await expectConfiguration(zstack, configuration, { within: patience.shown, rows: ['ZST-73'] })
 
-    // With one of the old nodes gone the new one makes the majority.
+    // With one of the old nodes down, quorum depends on the new node.
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(holder))
     story.stage('observe')
@@ -65,7 +64,7 @@ export default plainScenario(
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-with-new-node-in-majority',
-        'zones are acknowledged with the new node in the majority',
+        'the VM accepts new zones with the new node in the quorum',
       ),
       { rows: ['ZST-73'] },
     )

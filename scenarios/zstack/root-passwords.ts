@@ -1,4 +1,4 @@
-// Root needs the same password on all nodes while the HA suite is installed, and no longer.
+// All nodes need the same root password during the installation of the HA suite, but not afterwards.
 import { message } from 'haywire'
 import {
   convergence,
@@ -18,7 +18,7 @@ export default plainScenario(
   'zstack/root-passwords',
   {
     title:
-      'The HA suite is installed only where root has one password on all nodes; later each may have its own, and the cluster goes on',
+      'Root passwords differ between nodes: installing the HA suite is refused, an installed cluster keeps working',
     destroys: 'for a while',
     covers: ['ZST-26', 'ZST-84'],
     checks: [
@@ -54,7 +54,7 @@ export default plainScenario(
     const { command, called } = installer(zstack)
     await expectRefused(zstack, node, command, {
       called,
-      files: { [`another password on ${other}`]: configuration },
+      files: { [`a different password on ${other}`]: configuration },
       rows: ['ZST-26'],
     })
     await zstack.expectWhole(holder, { by: node, rows: ['ZST-26'] })
@@ -65,7 +65,7 @@ export default plainScenario(
     story.stage('observe')
     await moveVm(zstack, holder, { to: other, by: 'address', rows: ['ZST-84'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-moved-vm', 'zones are acknowledged by the moved VM'),
+      message('step.zones-acknowledged-by-moved-vm', 'the migrated VM accepts new zones'),
       {
         check: 'no-acknowledged-zone-lost',
         rows: ['ZST-84'],

@@ -1,12 +1,12 @@
-// The server of the shared volume restarts: the management VM is nowhere better off, and has to keep zones again as soon as
-// the volume is back.
+// The shared volume's server restarts. All nodes are equally affected, and the management VM must store zones again as
+// soon as the volume is back.
 import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/shared-volume-hangs-everywhere',
   {
-    title: 'When the shared volume has hung on all nodes, the management VM keeps zones again as soon as it is back',
+    title: 'Shared volume hangs on all nodes: the management VM accepts writes again as soon as the volume is back',
     checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['root-shell', 'nft'],
@@ -24,7 +24,7 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(failures.map(failure => failure.heal()))
     story.stage('settle')
-    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'zones are acknowledged again'))
+    await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'the VM accepts new zones again'))
     await zstack.expectSteady({ within: patience.rejoined })
     const holder = await zstack.holder()
     await zstack.expectWhole(holder)

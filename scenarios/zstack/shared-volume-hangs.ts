@@ -1,12 +1,11 @@
-// The shared volume hangs under the running management VM, which then answers with what it remembers and keeps nothing.
+// The shared volume hangs under the running management VM, which then answers from memory and can store nothing.
 import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/shared-volume-hangs',
   {
-    title:
-      'When the shared volume hangs on the node that runs the management VM, zsha says so and another node runs it',
+    title: "Shared volume hangs on the management VM's node: zsha reports it, and the VM fails over",
     checks: ['one-start-for-each-fault'],
     limit: '8min',
     needs: ['root-shell', 'nft'],
@@ -22,7 +21,7 @@ export default zstackScenario(
     await using failure = await cluster.inject(sharedVolume(hurt, 'hangs'))
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-whose-volume-works', 'zones are acknowledged by a VM whose volume works'),
+      message('step.zones-acknowledged-by-vm-whose-volume-works', 'the VM accepts new zones on a working volume'),
     )
     const holder = await zstack.holder(zstack.othersThan(hurt))
     await zstack.expectStatus(hurt, { runsOn: [holder.name], hostIo: /^(?!done)/ })

@@ -1,14 +1,15 @@
-// The shared volume is gone on one node, then read-only on the one that runs the management VM.
+// The shared volume disappears on one node, then becomes read-only on the management VM's node.
 import { message } from 'haywire'
 import { sharedVolume, zstackScenario } from 'haywire/zstack'
 
-/** What `Checking Host I/O` says of a volume that does not work is in no document. */
+/** No document says what `Checking Host I/O` prints for a broken volume, so accept anything but "done". */
 const ioFails = { hostIo: /^(?!done)/ }
 
 export default zstackScenario(
   'zstack/shared-volume-lost',
   {
-    title: 'Each node says whether the shared volume works there; the management VM serves on where it does',
+    title:
+      'Shared volume lost, then read-only: the affected node reports it, the management VM serves from a working volume',
     limit: '8min',
     needs: ['root-shell', 'nft'],
   },
@@ -30,11 +31,11 @@ export default zstackScenario(
     await using failure = await cluster.inject(sharedVolume(first, 'read-only'))
     story.stage('observe')
     await zstack.expectStatus(first, ioFails, { within: patience.moved })
-    // One that has its image open may go on writing it, and stay.
+    // A VM that already has its image open may still be able to write, so it is allowed to stay.
     await failure.hold(patience.takenOver, story.signal)
     const holder = await zstack.expectRuns({ by: other })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-whose-volume-works', 'zones are acknowledged by a VM whose volume works'),
+      message('step.zones-acknowledged-by-vm-whose-volume-works', 'the VM accepts new zones on a working volume'),
     )
 
     story.stage('heal')

@@ -1,5 +1,5 @@
-// The whole cluster is shut down for maintenance and started again, in the order that the manual has; what comes too early
-// is refused.
+// The whole cluster is shut down for maintenance and restarted in the manual's order. A step that comes too early must
+// be refused.
 import { message } from 'haywire'
 import { shutDown, stopService } from 'haywire/faults'
 import {
@@ -21,7 +21,7 @@ export default zstackScenario(
   'zstack/shutdown-of-the-whole-cluster',
   {
     title:
-      'The whole cluster is shut down and started in the documented order: the management VM comes back, then each business VM by its level',
+      'Cluster shut down and restarted in the documented order: the management VM returns, then business VMs by HA level',
     covers: ['ZST-54', 'ZST-55', 'ZST-56', 'ZST-57', 'ZST-58', 'ZST-59', 'ZST-60', 'ZST-61', 'ZST-62', 'ZST-63'],
     checks: ['minority-holds-nothing', 'business-vms-by-their-level'],
     limits: { outageMs: outageWithoutMajority },
@@ -49,7 +49,7 @@ export default zstackScenario(
     )
     await expectStartRefused(zstack, none)
     await using stop = await cluster.inject(zshaStop(first), { for: '60min' })
-    // Consul goes on.
+    // `zsha stop` leaves consul running.
     const status = { runsOn: [], services: [], alive: nodes.map(({ name }) => name) }
     for (const node of nodes) await zstack.expectStatus(node, status, { within: patience.moved, rows: ['ZST-56'] })
     await zstack.expectNoApi({ for: '5s', rows: ['ZST-56'] })
@@ -60,10 +60,10 @@ export default zstackScenario(
     story.stage('heal')
     await losses.find(({ node }) => node === first)?.loss.heal()
     story.stage('observe')
-    // The manual has the order, and not what becomes of another one.
+    // Only on a twin: the manual gives the order, but does not say what happens in a different order.
     if (cluster.target.twin)
       await expectRefused(zstack, first, 'zsha start', {
-        called: message('step.zsha-start-too-early', 'zsha start before the others are on'),
+        called: message('step.zsha-start-too-early', 'zsha start before the other nodes are up'),
         rows: ['ZST-58'],
       })
     story.stage('heal')
@@ -72,7 +72,7 @@ export default zstackScenario(
     await zstack.expectNowhere(first, { for: patience.takenOver, rows: ['ZST-57'] })
     const [other] = zstack.othersThan(first)
     story.stage('fault')
-    // Elsewhere consul may be no service of its own, or wait for zsha start itself.
+    // Only on a twin: on a real cluster, consul may not be a separate service, or may itself wait for `zsha start`.
     await using consul = cluster.target.twin
       ? await cluster.inject(stopService(other, 'consul', { untilStarted: true }))
       : undefined
@@ -82,7 +82,7 @@ export default zstackScenario(
     await zstack.expectStatus(first, { alive: status.alive }, { within: patience.rejoined, rows: ['ZST-58'] })
     await consul?.heal()
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-after-zsha-start', 'zones are acknowledged after zsha start'),
+      message('step.zones-acknowledged-after-zsha-start', 'the VM accepts new zones after zsha start'),
       { rows: ['ZST-58'] },
     )
     const holder = await zstack.holder()

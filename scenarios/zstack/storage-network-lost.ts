@@ -1,5 +1,5 @@
-// The node that runs the management VM loses the network on which the nodes hear each other, and the shared volume with
-// it. Clients still reach it: it has to end a copy that works.
+// The management VM's node loses the storage network, which carries both cluster traffic and the shared volume. Clients
+// still reach the VM, but the node must stop it anyway.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, storageNetwork, zstackScenario } from 'haywire/zstack'
@@ -8,7 +8,7 @@ export default zstackScenario(
   'zstack/storage-network-lost',
   {
     title:
-      'When the node that runs the management VM hears no other node it ends a copy that clients still reach, before another one starts',
+      "Storage network lost on the management VM's node: it stops its still reachable copy before another one starts",
     covers: ['ZST-81'],
     checks: ['gives-up-before-takeover', 'one-start-for-each-fault', 'what-runs-answers'],
     limit: '8min',
@@ -27,7 +27,7 @@ export default zstackScenario(
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'] })
     const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-81'] })
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-by-vm-on-its-new-node', 'zones are acknowledged by the VM on its new node'),
+      message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
     )
 
     story.stage('heal')

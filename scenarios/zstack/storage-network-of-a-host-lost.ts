@@ -1,9 +1,8 @@
-// A host of business VMs loses the storage with their disks. The platform still reaches it, and must not take it for well.
+// A host loses the storage of its business VMs. The platform still reaches the host, but must not treat it as healthy.
 import { hostCutOff, storageNetwork } from 'haywire/zstack'
 
 export default hostCutOff('zstack/storage-network-of-a-host-lost', {
-  title:
-    'When a host loses only the storage network it ends its business VMs, and its NeverStop VM runs on another host',
+  title: 'Only the storage network lost on a host: it stops its business VMs, and its NeverStop VM restarts elsewhere',
   covers: [],
   from: [storageNetwork],
   needs: ['storage-network'],

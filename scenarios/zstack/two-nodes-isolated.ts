@@ -1,5 +1,5 @@
-// Two of three nodes are cut off, the one that runs the management VM among them: three nodes run, and none may run the
-// VM. They come back one at a time.
+// Two of three nodes are isolated, including the management VM's node. All three keep running, but none has quorum, so
+// none may run the VM. They reconnect one at a time.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { expectCopyEnded, outageWithoutMajority, vitalNetworks, zstackScenario } from 'haywire/zstack'
@@ -7,8 +7,7 @@ import { expectCopyEnded, outageWithoutMajority, vitalNetworks, zstackScenario }
 export default zstackScenario(
   'zstack/two-nodes-isolated',
   {
-    title:
-      'With two of three nodes cut off the management VM runs nowhere; when one of them is back it runs again, once',
+    title: 'Two of three nodes isolated: no management VM without quorum, one restart when a node reconnects',
     covers: ['ZST-72', 'ZST-81'],
     checks: ['minority-holds-nothing'],
     limits: { outageMs: outageWithoutMajority },
@@ -35,7 +34,7 @@ export default zstackScenario(
     await first.heal()
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-when-second-node-back', 'zones are acknowledged when a second node is back'),
+      message('step.zones-acknowledged-when-second-node-back', 'the VM accepts new zones when a second node is back'),
       { rows: ['ZST-72'] },
     )
     const next = await zstack.holder([left])

@@ -1,5 +1,5 @@
-// Two of three nodes lose power: the last one may not run the management VM alone, and it runs again, once, when a second
-// is back.
+// Two of three nodes lose power. The last node has no quorum and must stop the management VM, which restarts once when
+// a second node is back.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
@@ -7,7 +7,7 @@ import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/
 export default zstackScenario(
   'zstack/two-nodes-lost',
   {
-    title: 'With one node of three left the management VM runs nowhere; when a second is back it runs again, once',
+    title: 'Power loss on two of three nodes: no management VM without quorum, one restart when a node returns',
     smoke: true,
     covers: ['ZST-01', 'ZST-72'],
     checks: [...servedOtherwise, 'minority-holds-nothing', 'lost-nodes-are-told'],
@@ -17,7 +17,7 @@ export default zstackScenario(
   },
   async zstack => {
     const { cluster, story, patience } = zstack
-    // The node that runs the VM stays: it has to end a copy that works.
+    // Keep the VM's node running, so that it has to stop a working copy.
     const left = await zstack.holder()
     const [first, second] = zstack.othersThan(left)
 
@@ -37,7 +37,7 @@ export default zstackScenario(
     await firstLoss.heal()
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-when-second-node-back', 'zones are acknowledged when a second node is back'),
+      message('step.zones-acknowledged-when-second-node-back', 'the VM accepts new zones when a second node is back'),
       { rows: ['ZST-72'] },
     )
     const holder = await zstack.holder([left])

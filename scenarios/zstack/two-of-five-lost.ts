@@ -1,4 +1,4 @@
-// Five nodes bear the loss of two: three are a majority.
+// A five-node cluster tolerates the loss of two nodes, because the other three keep quorum.
 import { message } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { zstackScenario } from 'haywire/zstack'
@@ -6,7 +6,7 @@ import { zstackScenario } from 'haywire/zstack'
 export default zstackScenario(
   'zstack/two-of-five-lost',
   {
-    title: 'With two nodes of five lost, the one that runs the management VM among them, another one runs it',
+    title: "Power loss on two of five nodes, including the management VM's node: the VM fails over",
     covers: ['ZST-75'],
     limit: '10min',
     needs: ['power', 'five-nodes'],
@@ -24,7 +24,10 @@ export default zstackScenario(
     await using secondLoss = await cluster.inject(powerOff(lost))
     story.stage('observe')
     await zstack.expectAcknowledged(
-      message('step.zones-acknowledged-with-three-nodes-of-five', 'zones are acknowledged with three nodes of five'),
+      message(
+        'step.zones-acknowledged-with-three-nodes-of-five',
+        'the VM accepts new zones with three of five nodes up',
+      ),
       { rows: ['ZST-75'] },
     )
     const holder = await zstack.holder([left])

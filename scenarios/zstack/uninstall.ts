@@ -1,4 +1,4 @@
-// The HA suite is removed from all nodes, only where that is really meant; the management VM's image stays.
+// `zsha uninstall` removes the HA suite from all nodes, but only with its long option. The management VM's image stays.
 import {
   currentConfiguration,
   expectImage,
@@ -14,7 +14,7 @@ import {
 export default plainScenario(
   'zstack/uninstall',
   {
-    title: 'The HA suite is removed from all nodes when that is really meant, and the image of the management VM stays',
+    title: "HA suite uninstalled: removed from all nodes only when confirmed, and the management VM's image stays",
     destroys: 'for good',
     covers: ['ZST-48', 'ZST-49'],
     checks: ['console-as-documented'],

@@ -1,5 +1,5 @@
-// The HA suite is installed over the one that runs, as for an upgrade: while everything runs, and as the document has it,
-// after `zsha stop`. Where one node is not fit for it nothing is installed, and everything is as it was.
+// The HA suite is reinstalled over the existing one, as in an upgrade: first while it runs, then after `zsha stop` as
+// the manual describes. If any node fails the installer's checks, nothing may change.
 import { message } from 'haywire'
 import {
   configured,
@@ -32,7 +32,7 @@ export default plainScenario(
   'zstack/upgrade',
   {
     title:
-      'Installing the HA suite anew keeps the configuration and all that the platform knows, and the management VM runs again',
+      'HA suite reinstalled as in an upgrade: configuration and platform data are kept, the management VM runs again',
     destroys: 'for a while',
     covers: ['ZST-09', 'ZST-15', 'ZST-25', 'ZST-27', 'ZST-35'],
     checks: [
@@ -59,16 +59,19 @@ export default plainScenario(
     const holder = await zstack.holder()
     const [node, other] = zstack.othersThan(holder)
     const configuration = await currentConfiguration(zstack, node)
-    await zstack.expectAcknowledged(message('step.zones-acknowledged-before', 'zones are acknowledged before'), {
-      check: kept,
-    })
+    await zstack.expectAcknowledged(
+      message('step.zones-acknowledged-before', 'the VM accepts new zones before the installation'),
+      {
+        check: kept,
+      },
+    )
 
     const refused = async (what: string, change: ClusterConfiguration, rows: string[]) => {
       const { command, called } = installer(zstack)
       story.stage('observe')
       await expectRefused(zstack, node, command, { called, files: { [what]: { ...configuration, ...change } }, rows })
     }
-    await refused(message('step.too-small', 'too small'), { CPU: 3 }, ['ZST-15'])
+    await refused(message('step.too-small', 'too few CPUs'), { CPU: 3 }, ['ZST-15'])
 
     story.stage('fault')
     await using gone = await cluster.inject(sharedVolume(other, 'gone'))
@@ -120,10 +123,10 @@ function onBridge({ Network }: ClusterConfiguration, bridge: string): unknown[] 
   return ((Network ?? []) as object[]).map((network, index) => (index === 0 ? { ...network, Bridge: bridge } : network))
 }
 
-/** On whichever node: an installation starts consul anew, and with it the search for one. */
+/** Accepts any node: an installation restarts consul, and the nodes then compete for the VM again. */
 async function expectRunsAgain(zstack: Zstack, row: string): Promise<void> {
   await zstack.expectAcknowledged(
-    message('step.zones-acknowledged-after-installation', 'zones are acknowledged after the installation'),
+    message('step.zones-acknowledged-after-installation', 'the VM accepts new zones after the installation'),
     { check: kept, rows: [row] },
   )
   const holder = await zstack.holder()

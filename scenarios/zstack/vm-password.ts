@@ -1,4 +1,4 @@
-// Root's password in the management VM: changed inside, and reset from a node only where the configuration allows it.
+// The management VM's root password is changed inside the VM. A node can reset it only if the configuration allows it.
 import {
   configured,
   currentConfiguration,
@@ -17,7 +17,7 @@ import {
 export default plainScenario(
   'zstack/vm-password',
   {
-    title: "Root's password in the management VM is reset from a node only where the configuration allows it",
+    title: "Management VM's root password changed: a node can reset it only if the configuration allows it",
     covers: ['ZST-45', 'ZST-46', 'ZST-47'],
     checks: [
       'one-management-vm-at-a-time',
@@ -44,7 +44,7 @@ export default plainScenario(
     await using changed = await cluster.inject(vmPassword(holder))
     story.stage('observe')
     await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-45'] })
-    // Where it is allowed already it would be done.
+    // If the configuration already allows the reset, the command would really reset the password.
     if (present.AllowResetRootPassword !== true) {
       await expectRefused(zstack, node, 'zsha reset-MNVM-password', { rows: ['ZST-47'] })
       await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-47'] })
