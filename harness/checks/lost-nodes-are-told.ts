@@ -44,10 +44,13 @@ export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, 
     bounds: [limit],
     tolerances: [timeToNotice],
     applies: view => boundOf(view, limit) !== undefined && lossesOf(view).length > 0,
+    unwatched: view => tooShortToSample(view, accountsOf(view, tellers)),
     judge(view) {
       const bound = boundOf(view, limit)
       if (!bound) return unknown(noBound(limit))
       const accounts = accountsOf(view, tellers)
+      const tooShort = tooShortToSample(view, accounts)
+      if (tooShort !== undefined) return unknown(tooShort)
       const late = accounts.map(account => noticedLate(account, bound))
       const looks = accounts.flatMap(account => account.looks)
       return conclude({
@@ -118,13 +121,25 @@ function shownAgain({ loss, surface, looks }: Account): Finding | undefined {
   )
 }
 
+/** Without a sample there is no pass. If a loss was long enough for one, the result is unknown instead: `unasked`. */
+function tooShortToSample(view: ScenarioView, accounts: Account[]): string | undefined {
+  const longestMs = longestLossMs(view)
+  if (longestMs > unaskedMs || accounts.some(({ looks }) => looks.length > 0)) return undefined
+  if (lossesOf(view).length === 0) return 'no node was lost'
+  return `no status was sampled while a node was lost; the longest loss lasted only ${sayMs(longestMs)}`
+}
+
+function longestLossMs(view: ScenarioView): number {
+  const { last } = evidenceOf(view)
+  return Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - loss.began))
+}
+
 /** A loss that outlasts the limit must have been looked at after the limit; any other long loss at some time. */
 function unasked(view: ScenarioView, accounts: Account[], bound: Bound): Finding[] {
-  const { last } = evidenceOf(view)
-  const longestMs = Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - loss.began))
+  const longestMs = longestLossMs(view)
   const afterMs = longestMs > bound.limit + unaskedMs ? bound.limit : 0
   const asked = accounts.some(({ loss, looks }) => looks.some(({ t }) => t > loss.began + afterMs))
-  if (asked || longestMs <= unaskedMs) return []
+  if (asked) return []
   const when = afterMs > 0 ? `later than ${bound.said} after` : 'after'
   return [finding(`nobody was asked ${when} a node was lost, and one was for ${sayMs(longestMs)}`)]
 }

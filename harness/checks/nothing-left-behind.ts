@@ -144,15 +144,13 @@ const units: Section<string[]> = {
 
 function compare(
   view: ScenarioView,
-  { node, before, after }: Audit,
+  audit: Audit,
   { moves, sections }: ResidueFacts,
 ): { broken: Finding[]; missing: Finding[] } {
   const broken: Finding[] = []
   const missing: Finding[] = []
-  if (!before || !after) {
-    const absent = [...(before ? [] : ['before']), ...(after ? [] : ['after'])].join(' and ')
-    return { broken, missing: [finding(`${node} was not looked at ${absent} the scenario`)] }
-  }
+  const { node, before, after } = audit
+  if (!before || !after) return { broken, missing: missingSnapshots(view, audit) }
   const look = <T>(field: string, { read, problem }: Section<T>): void => {
     const was = read(before.fields[field])
     const is = read(after.fields[field])
@@ -201,6 +199,14 @@ function compare(
   look('power', sameWord('power'))
   look('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }
+}
+
+function missingSnapshots({ end }: ScenarioView, audit: Audit): Finding[] {
+  const causes = { ...(end?.error !== undefined && { after: 'the scenario ended early' }), ...audit.errors }
+  const absent = (['before', 'after'] as const).filter(at => !audit[at])
+  return [...Map.groupBy(absent, at => causes[at])].map(([cause, ats]) =>
+    finding(`no snapshot of ${audit.node} was taken ${listed(ats, 'or')} the scenario${cause ? `: ${cause}` : ''}`),
+  )
 }
 
 function changed(what: string, was: string[], is: string[]): string | undefined {

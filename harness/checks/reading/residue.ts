@@ -1,6 +1,6 @@
 // What each node looked like before the first fault and after the last heal.
 import type { ScenarioView } from '../../check.ts'
-import { isRecord, nodesOf, readingsOf } from './evidence.ts'
+import { evidenceOf, isRecord, nodesOf, readingsOf, type Reading } from './evidence.ts'
 import type { Finding } from './findings.ts'
 
 export interface Residue {
@@ -13,6 +13,8 @@ export interface Audit {
   before: (Residue & { t: number }) | undefined
   after: (Residue & { t: number }) | undefined
   odd: Finding[]
+  /** the error of the last snapshot that failed before the first fault, and of the last that failed later */
+  errors?: Partial<Record<Residue['at'], string>>
 }
 
 /** The first look before, and the last look after, for each node. */
@@ -25,6 +27,7 @@ export function auditsOf(view: ScenarioView): Audit[] {
       before: looks.find(({ at }) => at === 'before'),
       after: looks.findLast(({ at }) => at === 'after'),
       odd,
+      errors: errorsIn(view, readings),
     }
   })
 }
@@ -38,6 +41,14 @@ export function clockSkew(view: ScenarioView): number {
   return readings.reduce(
     (most, { value }) => Math.max(most, typeof value?.clockErrorMs === 'number' ? value.clockErrorMs : 0),
     0,
+  )
+}
+
+/** A failed snapshot does not record whether it was the one before or after, so its time decides. */
+function errorsIn(view: ScenarioView, readings: Reading<Residue>[]): Partial<Record<Residue['at'], string>> {
+  const beforeUntil = evidenceOf(view).faults[0]?.t ?? readings[0]?.t ?? 0
+  return Object.fromEntries(
+    readings.flatMap(({ t, error }) => (error === undefined ? [] : [[t <= beforeUntil ? 'before' : 'after', error]])),
   )
 }
 

@@ -1,6 +1,7 @@
 // What the survivors show while a node is lost, and the service's clock afterwards: pass, fail, unknown and each edge.
 import { describe, expect, test } from 'vitest'
 import type { Check, ScenarioView } from '../../../harness/check.ts'
+import { judgeBy } from '../../../harness/checks/judge.ts'
 import { listsAreCurrent } from '../../../harness/checks/lists-are-current.ts'
 import { lostNodesAreTold } from '../../../harness/checks/lost-nodes-are-told.ts'
 import { readingsOf } from '../../../harness/checks/reading/evidence.ts'
@@ -130,6 +131,28 @@ describe('lost-nodes-are-told', () => {
     ['no limit, and unnoticed for 21 s', unstated(loss(31.5, () => true)), ['unknown', 'time-to-notice']],
     ['nobody asked', during('power-off'), ['unknown']],
   ])('%s', (_, view, expected) => expect(outcome(check().judge(view))).toEqual(expected))
+
+  const unsampled = (healed: number) =>
+    begun(viewOf({ toldMs: 15_000 }, fault(10, 'off', 'power-off'), heal(healed, 'off', 'power-off')), {
+      promises: ['lost-nodes-are-told'],
+    })
+
+  test('a loss that was too short to be sampled is not checked, and never a pass', () => {
+    const why = 'no status was sampled while a node was lost; the longest loss lasted only 30 s'
+    expect(check().unwatched?.(unsampled(40))).toBe(why)
+    expect(check().judge(unsampled(40))).toEqual({ verdict: 'unknown', why, at: [] })
+    expect(judgeBy([check()], unsampled(40))).toEqual([])
+  })
+
+  test('a longer loss without a sample is unknown', () => {
+    expect(check().unwatched?.(unsampled(40.1))).toBeUndefined()
+    expect(check().judge(unsampled(40.1)).verdict).toBe('unknown')
+  })
+
+  test('a short loss with a sample is checked, and a scenario without a loss is not', () => {
+    expect(check().unwatched?.(loss(12, () => true))).toBeUndefined()
+    expect(check().unwatched?.(viewOf({ toldMs: 15_000 }))).toBe('no node was lost')
+  })
 
   test('a summary may fail for another reason first', () => {
     expect(check(true).judge(flickers).verdict).toBe('pass')
