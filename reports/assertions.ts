@@ -1,41 +1,56 @@
-// What a scenario's own assertions say for a check: how many held, or the one that failed first. Told one by one, some
-// dozens of them are a wall of text.
-import { sayMs } from '../harness/duration.ts'
-import type { StepReport } from './model.ts'
+// Summarizes the assertions behind a check's verdict: how many passed, or which one failed first.
+import { milliseconds, sayMs } from '../harness/duration.ts'
+import type { CheckReport, StepReport } from './model.ts'
 import { count } from './say.ts'
 
 export interface Assertions {
-  /** `22 assertions held`, or what the first one has seen that did not hold */
-  said: string
+  /** `22 assertions passed`, or what the first one that did not pass expected and observed */
+  summary: string
+  /** the first one that did not pass */
   first: StepReport | undefined
-  /** all but the first that did not hold */
   others: StepReport[]
 }
 
-/** Undefined where the check has seen by itself what is told of it. */
-export function assertionsOf(check: string, told: string, steps: StepReport[]): Assertions | undefined {
-  const own = steps.filter(step => step.check === check && step.outcome !== undefined)
-  if (/^(?:all \d+ assertions|its one assertion) held: /.test(told))
-    return { said: `${count(own.length, 'assertion')} held`, first: undefined, others: own }
-  const first = own.find(({ title, expected }) => told.startsWith(`${title}: expected ${expected};`))
-  return first && { said: saidOf(first), first, others: own.filter(step => step !== first) }
+/**
+ * Undefined if the verdict comes from the check's own analysis. A verdict that comes from assertions cites the times at
+ * which they ended, in histories of every version.
+ */
+export function assertionsOf(
+  { name, verdict, undecided, at }: Pick<CheckReport, 'name' | 'verdict' | 'undecided' | 'at'>,
+  steps: StepReport[],
+): Assertions | undefined {
+  const own = steps.filter(step => step.check === name && step.outcome !== undefined)
+  const passed = verdict === 'pass' || undecided === 'ended early'
+  const citesAll =
+    own.every(({ outcome, to }) => outcome === 'pass' && to !== undefined && at.includes(to)) &&
+    at.every(t => own.some(({ to }) => to === t))
+  if (passed && own.length > 0 && citesAll)
+    return { summary: `${count(own.length, 'assertion')} passed`, first: undefined, others: own }
+  // If the test host was overloaded, the times of the overload come first.
+  const cited = undecided === 'late host' ? at : at.slice(0, 1)
+  const first = own.find(
+    ({ outcome, to }) => outcome !== 'pass' && outcome === verdict && to !== undefined && cited.includes(to),
+  )
+  return first && { summary: summaryOf(first), first, others: own.filter(step => step !== first) }
 }
 
-/** `1 more failed, 12 held` */
+/** `1 more failed, 12 passed` */
 export function sayOthers({ first, others }: Assertions): string {
-  const said = { fail: first ? 'more failed' : 'failed', unknown: 'not known', pass: 'held' } as const
+  const said = { fail: first ? 'more failed' : 'failed', unknown: 'inconclusive', pass: 'passed' } as const
   return (['fail', 'unknown', 'pass'] as const)
     .map(outcome => ({ outcome, steps: others.filter(step => step.outcome === outcome).length }))
     .flatMap(({ outcome, steps }) => (steps === 0 ? [] : [`${steps} ${said[outcome]}`]))
     .join(', ')
 }
 
-/** In one line: a wait has seen the same again and again. */
-function saidOf({ title, expected, observed = '', seenLast }: StepReport): string {
-  const [wait = ''] = observed.split('\n')
-  const seen =
-    seenLast === undefined
-      ? observed
-      : `${wait.replace(`: ${title}`, '').replace(/(\d+)ms$/, (_, ms) => sayMs(Number(ms)))}, seen last: ${seenLast}`
-  return `${title}: expected ${expected}; ${seen}`
+/** One line: of a step that polls, only the last observation is shown. */
+function summaryOf(step: StepReport): string {
+  const { title, expected, observed = '', seenLast } = step
+  return `${title}: expected ${expected}; ${seenLast === undefined ? observed : `${sayWait(step)} ${seenLast}`}`
+}
+
+function sayWait({ within, for: duration, from, to = from }: StepReport): string {
+  if (duration !== undefined)
+    return `had to last ${sayMs(milliseconds(duration))}, but after ${sayMs(to - from)} observed:`
+  return within === undefined ? 'observed:' : `timed out after ${sayMs(milliseconds(within))}, last observed:`
 }

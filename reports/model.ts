@@ -13,7 +13,6 @@ import { reasonsOf, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
 import { checkedIn, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
-import { limitName } from '../harness/limit-names.ts'
 
 export { together } from './verdict/figures.ts'
 export type { Glossary, Reason }
@@ -117,6 +116,8 @@ export interface StepReport {
   observed?: string
   /** of a wait in vain */
   seenLast?: string
+  within?: string
+  for?: string
   outcome?: Outcome
   evidence: Evidence[]
 }
@@ -254,7 +255,7 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
   const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === id))
   const judged = checksOf(checkedIn(view, verdicts), { bounds, known: [...customChecksIn(view), ...known.checks] })
   const steps = stepsOf(view.events, judged)
-  const checks = judged.map(check => ({ ...check, assertions: assertionsOf(check.name, check.told, steps) }))
+  const checks = judged.map(check => ({ ...check, assertions: assertionsOf(check, steps) }))
   const faults = faultsOf(view.events, glossary)
   return {
     id,
@@ -295,7 +296,7 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
 function readable(reason: Reason, checks: CheckReport[], bounds: BoundReport[]): Reason {
   const { assertions, undecided } = checks.find(({ name }) => name === reason.check) ?? {}
   const why =
-    assertions && !undecided ? [assertions.said, sayOthers(assertions)].filter(Boolean).join('\n') : reason.why
+    assertions && !undecided ? [assertions.summary, sayOthers(assertions)].filter(Boolean).join('\n') : reason.why
   const short = reason.short && withoutSources(reason.short, bounds)
   return { ...reason, why: withoutSources(why, bounds), ...(short && { short }) }
 }
@@ -332,10 +333,8 @@ function stepsOf(events: History, checks: CheckReport[]): StepReport[] {
   return [...steps.values()].sort((a, b) => a.from - b.from)
 }
 
-function stepReport(
-  { t, step, title, stage, check, rows, expected, observed, seenLast, outcome, evidence }: StepEvent,
-  to: number | undefined,
-): StepReport {
+function stepReport(event: StepEvent, to: number | undefined): StepReport {
+  const { t, step, title, stage, check, rows, expected, observed, seenLast, outcome, evidence } = event
   return {
     step,
     title,
@@ -347,6 +346,8 @@ function stepReport(
     expected,
     observed,
     seenLast,
+    within: event.within,
+    for: event.for,
     outcome,
     evidence: evidence ?? [],
   }
@@ -404,11 +405,12 @@ function checksOf(
   })
 }
 
-/** Where a limit comes from is told once: `allowed are 15 s (outage: promotion 5 s, and slack)`. */
+/** Drops each parenthesis that cites the recorded source of a limit, because the report lists the sources once. */
 function withoutSources(text: string, bounds: BoundReport[]): string {
-  // Verdicts of older runs name a limit by its id.
-  const sources = bounds.flatMap(({ name, source }) => [name, limitName(name)].map(one => ` (${one}: ${source})`))
-  return sources.reduce((left, source) => left.replaceAll(source, ''), text)
+  return bounds
+    .filter(({ source }) => source !== '')
+    .map(({ source }) => new RegExp(String.raw` \((?:[^():]*: )?${RegExp.escape(source)}\)`, 'g'))
+    .reduce((left, citation) => left.replaceAll(citation, ''), text)
 }
 
 function boundsOf(bounds: Bounds, sources: Record<string, string>): BoundReport[] {

@@ -157,9 +157,9 @@ function checkRow(
 
 /** One that did not hold is told; the others are listed for who wants to see them. */
 function assertionPart(assertions: Assertions, anchors: Map<string, string>): Markup {
-  const { said, first, others } = assertions
+  const { summary, first, others } = assertions
   const link = ({ step, title }: StepReport): Markup => html`<a href="#${anchors.get(step) ?? ''}">${title}</a>`
-  return html`${first && html`${link(first)}${said.slice(first.title.length)}\n`}${others.length > 0 && html`<details><summary>${first ? sayOthers(assertions) : said}</summary><ul>${others.map(step => html`<li class="${step.outcome ?? 'none'}">${icon(step.outcome ?? 'none')} ${link(step)}</li>`)}</ul></details>`}`
+  return html`${first && html`${link(first)}${summary.slice(first.title.length)}\n`}${others.length > 0 && html`<details><summary>${first ? sayOthers(assertions) : summary}</summary><ul>${others.map(step => html`<li class="${step.outcome ?? 'none'}">${icon(step.outcome ?? 'none')} ${link(step)}</li>`)}</ul></details>`}`
 }
 
 function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]): Markup {

@@ -173,8 +173,16 @@ function notCheckedIn(
     ...unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index),
     ...steps
       .filter(({ check = '' }) => judged.has(check))
-      .map(({ title, unwatched }) => ({ assertion: title.replace(/ \(not watched\)$/, ''), why: unwatched })),
+      .map(step => ({ assertion: assertionTitle(step), why: step.unwatched })),
   ]
+}
+
+/** The title of a step that was not checked, without the suffix that says so. */
+function assertionTitle({ title, messages }: StepEvent): string {
+  // Histories from before message ids have only the finished text, always with this suffix.
+  if (!messages) return title.replace(/ \(not watched\)$/, '')
+  const step = messages.find(({ id }) => id === 'step.not-checked')?.values?.step
+  return typeof step === 'object' ? step.text : title
 }
 
 function isLeftOut(event: ScenarioView['events'][number]): event is StepEvent & { unwatched: string } {

@@ -1,4 +1,4 @@
-// A check that speaks for many assertions says how many held, or which failed first, and lists the others folded away.
+// A check with many assertions shows how many passed, or which failed first, and collapses the others.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { stepsVerdict } from '../../harness/checks/reading/steps.ts'
@@ -10,8 +10,8 @@ import { begin, ended, report, temporaryFolder, verdict } from './literal.ts'
 
 const check = 'alarms-as-documented'
 
-/** As the check itself judges them: the report reads its sentences. */
-function told(...outcomes: Outcome[]): { history: HistoryEvent[]; html: string; shown: ReturnType<typeof report> } {
+/** The check supplies the verdict and its times. The text is replaced, because the report must not depend on it. */
+function reported(...outcomes: Outcome[]): { history: HistoryEvent[]; html: string; shown: ReturnType<typeof report> } {
   const asserted = outcomes.map((outcome, index): HistoryEvent => {
     const title = `expc0${index + 1} has the alarm`
     return {
@@ -22,6 +22,7 @@ function told(...outcomes: Outcome[]): { history: HistoryEvent[]; html: string; 
       title,
       check,
       expected: '20004',
+      within: '65000ms',
       outcome,
       ...(outcome === 'pass'
         ? { observed: '20004 (after 3 ms)' }
@@ -30,29 +31,29 @@ function told(...outcomes: Outcome[]): { history: HistoryEvent[]; html: string; 
   })
   const events = [...begin, ...asserted, ended]
   const judged = scenariosOf(events).flatMap(view => stepsVerdict(view, check) ?? [])[0]
-  const history = [...events, verdict(check, judged?.verdict ?? 'unknown', judged?.why ?? '', { at: judged?.at ?? [] })]
+  const history = [...events, verdict(check, judged?.verdict ?? 'unknown', 'in any words', { at: judged?.at ?? [] })]
   const shown = report(history, judged?.verdict === 'fail' ? 'fail' : 'pass')
   return { history, shown, html: htmlReport(shown, history, new Exhibits(temporaryFolder())) }
 }
 
-test('all held', () => {
-  const { shown, html } = told('pass', 'pass', 'pass')
-  expect(shown.scenarios[0]?.checks[0]?.assertions).toMatchObject({ said: '3 assertions held', first: undefined })
-  expect(html).toContain('<details><summary>3 assertions held</summary><ul><li class="pass">')
+test('assertions that all passed are counted', () => {
+  const { shown, html } = reported('pass', 'pass', 'pass')
+  expect(shown.scenarios[0]?.checks[0]?.assertions).toMatchObject({ summary: '3 assertions passed', first: undefined })
+  expect(html).toContain('<details><summary>3 assertions passed</summary><ul><li class="pass">')
   expect(html).toContain('<a href="#s1-2">expc02 has the alarm</a></li>')
 })
 
-test('the one that failed first is told in one line, the others are counted', () => {
-  const { shown, html } = told('pass', 'fail', 'fail', 'pass')
+test('the first failure is shown in one line, and the others are counted', () => {
+  const { shown, html } = reported('pass', 'fail', 'fail', 'pass')
   const { assertions } = shown.scenarios[0]?.checks[0] ?? {}
-  const said = 'expc02 has the alarm: expected 20004; not within 65 s, seen last: none'
-  expect(assertions?.said).toBe(said)
-  expect(assertions && sayOthers(assertions)).toBe('1 more failed, 2 held')
-  expect(shown.reasons).toEqual([{ check, why: `${said}\n1 more failed, 2 held` }])
-  expect(html).toContain('<a href="#s1-2">expc02 has the alarm</a>: expected 20004; not within 65 s')
+  const said = 'expc02 has the alarm: expected 20004; timed out after 65 s, last observed: none'
+  expect(assertions?.summary).toBe(said)
+  expect(assertions && sayOthers(assertions)).toBe('1 more failed, 2 passed')
+  expect(shown.reasons).toEqual([{ check, why: `${said}\n1 more failed, 2 passed` }])
+  expect(html).toContain('<a href="#s1-2">expc02 has the alarm</a>: expected 20004; timed out after 65 s')
 })
 
-test('what a check has seen by itself is told as it says it', () => {
+test('a verdict from the analysis of the check itself is shown unchanged', () => {
   const history = [...begin, ended, verdict('one-active-at-a-time', 'pass', 'never two')]
   expect(report(history, 'pass').scenarios[0]?.checks[0]).toMatchObject({ told: 'never two', assertions: undefined })
 })
