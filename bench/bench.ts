@@ -1,7 +1,7 @@
 // What every benchmark gets: a running twin, access to its nodes, and its endpoint.
 import type { Access } from '../harness/access.ts'
 import type { EngineSettings } from '../harness/access/power/engine.ts'
-import type { Door } from '../harness/door.ts'
+import type { Endpoint } from '../harness/endpoints/endpoint.ts'
 import { dockerContainers, type Containers } from '../harness/engine/power.ts'
 import { systemOf } from '../harness/systems/index.ts'
 import type { Target } from '../harness/target.ts'
@@ -13,18 +13,18 @@ export interface Bench {
 }
 
 /** The endpoint on the virtual IP. */
-export function mainDoor({ target }: Pick<Bench, 'target'>): Door {
-  const door = systemOf(target)
+export function mainEndpoint({ target }: Pick<Bench, 'target'>): Endpoint {
+  const endpoint = systemOf(target)
     .doors(target)
     .find(({ node }) => node === undefined)
-  if (!door) throw new Error(`${target.system} has no endpoint on a virtual IP`)
-  return door
+  if (!endpoint) throw new Error(`${target.system} has no endpoint on a virtual IP`)
+  return endpoint
 }
 
 /** Finds the node that has the endpoint's address, and the one that would take over. */
 export async function roles(bench: Bench): Promise<{ active: string; standby: string }> {
   const { target, access, signal } = bench
-  const { host } = mainDoor(bench)
+  const { host } = mainEndpoint(bench)
   const names = target.nodes.map(({ name }) => name)
   const addresses = await Promise.all(names.map(name => access.root(name).run('ip -o addr', { signal })))
   const active = names.find((_, index) => addresses[index]?.stdout.includes(` ${host}/`))

@@ -1,6 +1,6 @@
 // Measures how long it takes to isolate a node and prove it, compared with plain nft and the same rules.
 import type { FaultContext } from '../harness/fault.ts'
-import { ruleset, table } from '../harness/faults/cut/nft.ts'
+import { ruleset, nftTable } from '../harness/faults/cut/nft.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
 import { roles, type Bench } from './bench.ts'
 import type { Figure } from './figure.ts'
@@ -48,7 +48,7 @@ async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ pro
   if (!plan) throw new Error(`the links of ${node} are not known`)
   const { asked, inForce } = await tableOn(
     node,
-    { name: table(lease, 'drop'), rules: ruleset({ lease, direction, manner: 'drop', plan }), lengthMs: 0 },
+    { name: nftTable(lease, 'drop'), rules: ruleset({ lease, direction, manner: 'drop', plan }), lengthMs: 0 },
     bench,
   )
   return { provenMs, nftMs: Number(inForce - asked) / 1e6 }

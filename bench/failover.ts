@@ -1,24 +1,24 @@
 // Powers off the primary and measures the outage until the standby takes over, compared with `fping -o`.
-import { sightings } from '../harness/systems/checks.ts'
+import { scenarioOutagesByObserver } from '../harness/systems/checks.ts'
 import { powerOff } from '../harness/faults/power-off.ts'
 import { Leases } from '../harness/leases/lease.ts'
 import { faultKinds } from '../harness/systems/index.ts'
 import { now } from '../harness/time/clock.ts'
-import { mainDoor, roles } from './bench.ts'
+import { mainEndpoint, roles } from './bench.ts'
 import type { Figure } from './figure.ts'
 import { fping } from './fping.ts'
 import type { Watched } from './watched.ts'
 
 export async function failover(run: Watched): Promise<Figure> {
-  const door = mainDoor(run)
+  const endpoint = mainEndpoint(run)
   const { active } = await roles(run)
   const beganAt = now(run.clock)
-  const ping = fping(door, run.clock)
+  const ping = fping(endpoint, run.clock)
   await using _loss = await new Leases({ ...run, kinds: faultKinds }).inject(powerOff(active))
   await run.untilDoor(true, '60s')
   const view = await run.seenSince(beganAt)
   const pingSaidMs = await ping.stop()
-  const seen = sightings(view).find(({ seenBy }) => seenBy === `${door.name}-tcp from harness`)
+  const seen = scenarioOutagesByObserver(view).find(({ seenBy }) => seenBy === `${endpoint.name}-tcp from harness`)
   if (!seen) throw new Error('the failover was not seen at all')
   return {
     name: 'failover after a power loss: time without service',

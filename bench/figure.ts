@@ -1,7 +1,7 @@
 // A benchmark figure: Haywire's time next to that of a basic tool on the same host. The ratio varies less between hosts
 // than the times do.
-import { quantile } from '../reports/spread.ts'
-import { table } from '../reports/summary.ts'
+import { quantile } from '../reports/trends/spread.ts'
+import { textTable } from '../reports/trends/summary.ts'
 
 export interface Figure {
   /** what is measured, from start to end */
@@ -46,7 +46,7 @@ export function measured({ name, samplesMs, shown, primitive, mostRatio }: Figur
 }
 
 export function figureTable(figures: Measured[]): string {
-  return table([
+  return textTable([
     ['figure', 'value', 'primitive', 'ratio', 'at most'],
     ...figures.map(({ name, samples, shown, ms, primitive, ratio, mostRatio, met }) => [
       `${name}${samples === 1 ? '' : ` (${sayShown(shown)} of ${samples})`}`,

@@ -6,7 +6,7 @@ import { apply } from '../app/cli/doctor/fix.ts'
 import { findProgram } from '../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../app/exit.ts'
 import { now, type RunClock } from '../harness/time/clock.ts'
-import type { Door } from '../harness/door.ts'
+import type { Endpoint } from '../harness/endpoints/endpoint.ts'
 
 /** The same timeout that the probes use for a connection. */
 const answerLimitMs = 250
@@ -24,7 +24,7 @@ interface Fping {
   stop(): Promise<number>
 }
 
-export function fping({ host, everyMs }: Pick<Door, 'host' | 'everyMs'>, clock: RunClock): Fping {
+export function fping({ host, everyMs }: Pick<Endpoint, 'host' | 'everyMs'>, clock: RunClock): Fping {
   const child = spawn(
     findProgram('fping') ?? 'fping',
     ['--loop', '--outage', `--period=${everyMs}`, `--timeout=${answerLimitMs}`, host],

@@ -1,8 +1,8 @@
 // Causes outages of known length, and measures Haywire's error and how soon a wait ends afterwards, compared with
 // fping.
-import { sightings } from '../harness/systems/checks.ts'
+import { scenarioOutagesByObserver } from '../harness/systems/checks.ts'
 import { now, sinceStart } from '../harness/time/clock.ts'
-import { mainDoor, roles } from './bench.ts'
+import { mainEndpoint, roles } from './bench.ts'
 import type { Figure } from './figure.ts'
 import { fping } from './fping.ts'
 import { tableOn } from './nft-table.ts'
@@ -44,10 +44,10 @@ interface Round {
 /** The primary drops all packets to the endpoint's address. Its own health checks use lo and keep working. */
 async function outage(active: string, id: string, run: Watched): Promise<Round> {
   const { clock, history } = run
-  const door = mainDoor(run)
-  const rules = `table inet haywire_bench { chain in { type filter hook input priority -300; iif != lo ip daddr ${door.host} drop; }; }\n`
+  const endpoint = mainEndpoint(run)
+  const rules = `table inet haywire_bench { chain in { type filter hook input priority -300; iif != lo ip daddr ${endpoint.host} drop; }; }\n`
   const beganAt = now(clock)
-  const ping = fping(door, clock)
+  const ping = fping(endpoint, clock)
   const wokenAfterSilence = async (): Promise<number> => {
     await run.untilDoor(false, '10s')
     await run.untilDoor(true, '10s')
@@ -62,7 +62,9 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
   history.append({ ...fault, t: from, phase: 'requested', effect: 'cut-off' }, { ...fault, t: to, phase: 'healed' })
   const view = await run.seenSince(beganAt)
   const pingSaidMs = await ping.stop()
-  const seen = sightings(view).find(({ seenBy, ms }) => seenBy === `${door.name}-tcp from harness` && ms > 0)
+  const seen = scenarioOutagesByObserver(view).find(
+    ({ seenBy, ms }) => seenBy === `${endpoint.name}-tcp from harness` && ms > 0,
+  )
   const pingedAt = ping.answers.find(t => t > (from + to) / 2)
   if (!seen || pingedAt === undefined) throw new Error(`an outage of ${lengthMs} ms was not seen at all`)
   return {

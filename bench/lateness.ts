@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { now } from '../harness/time/clock.ts'
-import { mainDoor } from './bench.ts'
+import { mainEndpoint } from './bench.ts'
 import type { Figure } from './figure.ts'
 import type { Watched } from './watched.ts'
 
@@ -12,7 +12,7 @@ export async function lateness<T>(
   run: Watched,
   during: () => Promise<T>,
 ): Promise<{ result: T; figure: Figure }> {
-  const { name, everyMs } = mainDoor(run)
+  const { name, everyMs } = mainEndpoint(run)
   const timer = spawn(process.execPath, [join(import.meta.dirname, 'bare-timer.ts'), String(everyMs)], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })

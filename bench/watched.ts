@@ -3,16 +3,16 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { scenariosOf, type ScenarioView } from '../harness/check.ts'
-import type { Duration } from '../harness/duration.ts'
-import { followFacts, type Facts } from '../harness/facts.ts'
-import { endOfHistory, readHistory, type HistoryWriter, type SampleEvent } from '../harness/history.ts'
+import type { Duration } from '../harness/time/duration.ts'
+import { followFacts, type Facts } from '../harness/history/facts.ts'
+import { endOfHistory, readHistory, type HistoryWriter, type SampleEvent } from '../harness/history/history.ts'
 import { Journal } from '../harness/leases/journal.ts'
 import { beginRun } from '../app/run/begin.ts'
 import { startProbes } from '../app/run/probes.ts'
 import { systemOf } from '../harness/systems/index.ts'
 import { now, startClock, type RunClock } from '../harness/time/clock.ts'
 import { eventually } from '../harness/time/eventually.ts'
-import { mainDoor, type Bench } from './bench.ts'
+import { mainEndpoint, type Bench } from './bench.ts'
 
 /** How long the browser and the consoles may take to start on a busy host. */
 const readyWithin: Duration = '60s'
@@ -46,7 +46,7 @@ export async function watched<T>(bench: Bench, measure: (run: Watched) => Promis
   const facts = followFacts(context.historyPath, [])
   const probes = await startProbes({ contextPath, journal })
   try {
-    await allLooked(bench, facts)
+    await allSampled(bench, facts)
     return await measure({
       ...bench,
       runDir,
@@ -63,7 +63,7 @@ export async function watched<T>(bench: Bench, measure: (run: Watched) => Promis
 }
 
 /** Waits for slow probes, whose start would otherwise use CPU during a measurement. */
-async function allLooked({ target, signal }: Bench, { changed, lastLook }: Facts): Promise<void> {
+async function allSampled({ target, signal }: Bench, { changed, lastLook }: Facts): Promise<void> {
   await eventually(
     'every probe has a sample',
     async () => {
@@ -87,19 +87,19 @@ function seeing(
   clock: RunClock,
 ): Pick<Watched, 'untilDoor' | 'seenSince'> {
   const { signal } = bench
-  const probe = `${mainDoor(bench).name}-tcp`
+  const probe = `${mainEndpoint(bench).name}-tcp`
   return {
     async untilDoor(answers, within) {
       const after = endOfHistory(historyPath)
       await eventually(
         `the endpoint is ${answers ? 'up' : 'down'}`,
         async () => {
-          const looks = readHistory(historyPath, { after }).filter(
+          const samples = readHistory(historyPath, { after }).filter(
             (event): event is SampleEvent =>
               event.type === 'sample' && event.probe === probe && event.from === 'harness',
           )
           // Events are ordered by start time, but a sample that timed out is written after later ones.
-          const last = looks.at(-1)
+          const last = samples.at(-1)
           return {
             value: last,
             satisfied: last !== undefined && (last.error === undefined) === answers,

@@ -8,8 +8,8 @@ import { latestTag } from '../harness/engine/images.ts'
 import { hostOf } from '../harness/engine/subnets.ts'
 import { allTwins } from './index.ts'
 import { ownDiskFile } from './own-disk.ts'
-import { addressIn, demonstrationOf, unbuilt } from './twin-lab.ts'
-import { firstDemonstration, shortName, type Demonstration, type Lab, type LabFile, type Twin } from './twin.ts'
+import { addressIn, variantOf, unbuilt } from './twin-lab.ts'
+import { firstVariant, shortName, type Variant, type Lab, type LabFile, type Twin } from './twin.ts'
 
 const password = 'Haywire-1'
 /** Starts without being asked for by name. */
@@ -38,13 +38,13 @@ export function composeFile(): string {
 interface Stand {
   twin: Twin
   lab: Lab
-  demonstration: Demonstration
+  demonstration: Variant
   subnets: Record<string, string>
 }
 
 function stand(twin: Twin, index: number): Stand {
-  const name = firstDemonstration(twin)
-  const demonstration = demonstrationOf(twin, name)
+  const name = firstVariant(twin)
+  const demonstration = variantOf(twin, name)
   // Outside of what labs take for themselves, with room for ten networks each.
   const subnets = Object.fromEntries(
     Object.keys(demonstration.networks).map((network, place) => [

@@ -27,8 +27,8 @@ export async function lackingOwnDisk(
 ): Promise<Map<string, string>> {
   if (!lab.wants('database-disk')) return new Map()
   for (const node of nodes) {
-    const look = `mountpoint -q ${path} || { cat /run/no-own-disk; exit 1; }`
-    const { code, output } = await lab.execute(node, ['sh', '-c', look])
+    const script = `mountpoint -q ${path} || { cat /run/no-own-disk; exit 1; }`
+    const { code, output } = await lab.execute(node, ['sh', '-c', script])
     if (code !== 0) return new Map([['database-disk', `${node}: ${output.trim()}`]])
   }
   return new Map()

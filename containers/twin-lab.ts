@@ -8,13 +8,13 @@ import ssh2 from 'ssh2'
 import type { Engine, InjectedFile } from '../harness/engine/engine.ts'
 import { freeSubnets, hostOf, hostSubnets } from '../harness/engine/subnets.ts'
 import { EngineUnfit } from '../harness/engine/unfit.ts'
-import type { Demonstration, Lab, LabFile, Twin, TwinNetwork } from './twin.ts'
+import type { Variant, Lab, LabFile, Twin, TwinNetwork } from './twin.ts'
 
 /** Of a twin's networks by name, each of the form a.b.c.0/24. */
 export type Subnets = Record<string, string>
 
 /** What is the same for a network that a twin names and one that docker-compose.yml does. */
-export function addressIn({ networks }: Demonstration, subnets: Subnets): (of: string, network?: string) => string {
+export function addressIn({ networks }: Variant, subnets: Subnets): (of: string, network?: string) => string {
   const [first = ''] = Object.keys(networks)
   return (of, network = first) => {
     const host = networks[network]?.hosts[of]
@@ -23,7 +23,7 @@ export function addressIn({ networks }: Demonstration, subnets: Subnets): (of: s
   }
 }
 
-export function demonstrationOf(twin: Twin, name: string): Demonstration {
+export function variantOf(twin: Twin, name: string): Variant {
   const found = twin.demonstrations[name]
   if (!found) throw new Error(`${twin.name} has no demonstration ${name}`)
   return found
@@ -48,7 +48,7 @@ export function unbuilt({ name, extras }: Twin, demonstration: string): Lab {
 export async function makeNetworks(
   engine: Engine,
   lab: string,
-  { networks }: Demonstration,
+  { networks }: Variant,
   own: Record<string, string>,
 ): Promise<Subnets> {
   const taken = [...hostSubnets(), ...(await engine.subnets())]

@@ -13,7 +13,7 @@ import { weigh } from '../harness/engine/share.ts'
 import type { ProcessIdentity } from '../harness/host/process-identity.ts'
 import type { PowerDriver, Target } from '../harness/target.ts'
 import { applied, applyFile, applyNow, defectFiles, defectsOn, type TwinDefect } from './twin-defects.ts'
-import { addressIn, certify, contentsOf, demonstrationOf, makeKeys, makeNetworks, unbuilt } from './twin-lab.ts'
+import { addressIn, certify, contentsOf, variantOf, makeKeys, makeNetworks, unbuilt } from './twin-lab.ts'
 import { DidNotForm, shortName, type Forming, type Lab, type TwinNode, type SmallMachine, type Twin } from './twin.ts'
 
 interface TwinOptions {
@@ -46,7 +46,7 @@ const ownMemory = 'own-memory'
 const memoryMiB = 1024
 
 /** Between two looks whether it has formed, in ms. */
-const lookEveryMs = 250
+const pollEveryMs = 250
 /** Between two words on what a cluster still lacks: most have formed by the first. */
 const tellEveryMs = 30_000
 /** How long a twin with a planted defect, which serves, is given to become whole, in ms: it need never. */
@@ -68,9 +68,9 @@ export async function ensureTwinImage(engine: Engine, twin: Twin, say: (line: st
 }
 
 /** The twin as a target, as far as that is known before it is up. */
-export function describedTarget(twin: Twin, demonstration: string): Target {
+export function describedTarget(twin: Twin, variant: string): Target {
   return {
-    ...twin.target(unbuilt(twin, demonstration)),
+    ...twin.target(unbuilt(twin, variant)),
     ownMemory: true,
     power: { driver: 'engine', socket: '', containers: {} },
   }
@@ -106,7 +106,7 @@ export async function downTwin(
 async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<{ target: Target; kept: boolean }> {
   const { name, image, defects, say, signal } = options
   signal.throwIfAborted()
-  const { nodes } = demonstrationOf(twin, options.demonstration)
+  const { nodes } = variantOf(twin, options.demonstration)
   const keptAs = new Map(nodes.map(node => [node, keptTag(twin, options, node)]))
   const kept = twin.rest !== undefined && (await hasAll(engine, [...keptAs.values()]))
   const toBeKept = twin.rest !== undefined && !kept
@@ -175,7 +175,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
 
 async function makeLab(engine: Engine, twin: Twin, options: TwinOptions): Promise<Lab> {
   const { name, demonstration, dir, signal, wanted } = options
-  const described = demonstrationOf(twin, demonstration)
+  const described = variantOf(twin, demonstration)
   const { hostKey, password } = makeKeys(dir)
   const address = addressIn(described, await makeNetworks(engine, name, described, ownLabels(options)))
   const lab: Lab = {
@@ -261,7 +261,7 @@ async function makeVolumes(engine: Engine, lab: Lab, machines: TwinNode[], own: 
 /** Waits until the cluster has formed; one with a planted defect may do with serving. */
 async function formed(
   lab: Lab,
-  { expected, limitMs, look }: Forming,
+  { expected, limitMs, inspect }: Forming,
   { defective, say }: { defective: boolean; say(text: string): void },
 ): Promise<void> {
   const started = performance.now()
@@ -269,7 +269,7 @@ async function formed(
   let servesSince: number | undefined
   for (;;) {
     lab.signal.throwIfAborted()
-    const { state, seen } = await look()
+    const { state, seen } = await inspect()
     if (state === 'formed') return
     if (state === 'serves') {
       servesSince ??= performance.now()
@@ -283,7 +283,7 @@ async function formed(
       told = performance.now()
       say(`still forming after ${Math.round((told - started) / 1000)} s: ${stripVTControlCharacters(seen)}`)
     }
-    await pause(lookEveryMs, undefined, { signal: lab.signal })
+    await pause(pollEveryMs, undefined, { signal: lab.signal })
   }
 }
 
@@ -309,7 +309,7 @@ async function keep(engine: Engine, { name, image }: TwinOptions, keptAs: Map<st
 
 /** Of the nodes together: one of two is another than one of three. */
 function keptTag(twin: Twin, { demonstration, image }: TwinOptions, node: string): string {
-  const { nodes } = demonstrationOf(twin, demonstration)
+  const { nodes } = variantOf(twin, demonstration)
   return `haywire/${shortName(twin)}-kept:${image.content}-${node}-of-${nodes.length}`
 }
 

@@ -13,7 +13,7 @@ export interface Twin {
   /** the folder of the image on which its own is built; absent where that is plain Debian */
   builtOn?: string
   /** what it can be: the first by default */
-  demonstrations: Readonly<Record<string, Demonstration>>
+  demonstrations: Readonly<Record<string, Variant>>
   /** capabilities that it has only where somebody wants them, because each takes its time */
   extras: readonly string[]
   /** of this host, while its scenarios run: with that, another one can stand beside it */
@@ -50,7 +50,7 @@ export interface Twin {
 }
 
 /** Which nodes and networks there are. */
-export interface Demonstration {
+export interface Variant {
   nodes: readonly string[]
   /** by name; each is a /24 that is free on this host */
   networks: Readonly<Record<string, TwinNetwork>>
@@ -121,7 +121,7 @@ export interface Forming {
   expected: string
   /** longest that it may take; generous, because a busy host is slow */
   limitMs: number
-  look(): Promise<Progress>
+  inspect(): Promise<Progress>
 }
 
 export interface Progress {
@@ -131,7 +131,7 @@ export interface Progress {
   seen: string
 }
 
-export function firstDemonstration({ name, demonstrations }: Twin): string {
+export function firstVariant({ name, demonstrations }: Twin): string {
   const [first] = Object.keys(demonstrations)
   if (first === undefined) throw new Error(`${name} has no demonstration`)
   return first

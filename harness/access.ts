@@ -10,7 +10,7 @@ export interface CommandResult {
   tookMs: number
 }
 
-export interface RunOptions {
+export interface CommandOptions {
   stdin?: string
   /** what is typed, as a line, when that is asked */
   answer?: { question: string; text: string }
@@ -21,7 +21,7 @@ export interface RunOptions {
 
 /** Where a command is run: a shell of root, or the product's own console, over SSH. */
 export interface Shell {
-  run(command: string, options?: RunOptions): Promise<CommandResult>
+  run(command: string, options?: CommandOptions): Promise<CommandResult>
   /** A long-lived command: lines of stdout as they come, and a way to feed and end it. */
   stream(command: string, options: { onLine: (line: string) => void; signal: AbortSignal }): Promise<StreamHandle>
 }

@@ -1,5 +1,13 @@
 // A check is a pure function of the history: pass, fail or unknown, and why. Unknown is never green.
-import type { Bounds, History, HistoryEvent, Outcome, RunEvent, ScenarioEvent, VerdictEvent } from './history.ts'
+import type {
+  LimitValues,
+  History,
+  HistoryEvent,
+  Outcome,
+  RunEvent,
+  ScenarioEvent,
+  VerdictEvent,
+} from './history/history.ts'
 import type { Need } from './needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
@@ -101,7 +109,7 @@ export interface ScenarioView {
   run: RunEvent | undefined
   begin: ScenarioEvent | undefined
   end: ScenarioEvent | undefined
-  bounds: Bounds
+  bounds: LimitValues
   events: History
 }
 

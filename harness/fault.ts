@@ -1,7 +1,7 @@
 // A fault is a value; injecting it gives a lease. A fault kind knows how to do, prove, undo and prove the undoing, from
 // its journal line alone.
 import type { Access } from './access.ts'
-import type { Dropped, Effect } from './history.ts'
+import type { Dropped, Effect } from './history/history.ts'
 import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
 

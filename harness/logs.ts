@@ -9,7 +9,7 @@ export interface LogPattern {
 }
 
 /** Bad news whatever is done to the product; `why` says what it means. */
-export interface BadNews extends LogPattern {
+export interface FatalLogPattern extends LogPattern {
   /** the program's own code or documentation, where the line comes from */
   source: string
 }
@@ -21,7 +21,7 @@ export interface ExpectedLine extends LogPattern {
 }
 
 export interface LogLists {
-  badNews: BadNews[]
+  badNews: FatalLogPattern[]
   expected: ExpectedLine[]
 }
 
@@ -68,7 +68,7 @@ export interface ProductLog {
 export const errorPriority = 3
 
 /** Of the kernel, on whatever node: the machine is in trouble, or the file system under the product. */
-const kernelNews: BadNews[] = [
+const fatalKernelLines: FatalLogPattern[] = [
   {
     program: 'kernel',
     pattern:
@@ -79,8 +79,11 @@ const kernelNews: BadNews[] = [
 ]
 
 /** What makes that line bad news, if it is. */
-export function badNewsIn({ badNews }: LogLists, line: { program: string; text: string }): BadNews | undefined {
-  return [...badNews, ...kernelNews].find(news => matches(news, line))
+export function fatalPatternIn(
+  { badNews }: LogLists,
+  line: { program: string; text: string },
+): FatalLogPattern | undefined {
+  return [...badNews, ...fatalKernelLines].find(pattern => matches(pattern, line))
 }
 
 const compiled = new Map<string, RegExp>()

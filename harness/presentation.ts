@@ -1,7 +1,7 @@
 // How a system speaks of itself in the reports and in the live view. Both draw lanes and count things; neither knows a
 // product.
-import { isServed, type HttpAnswer, type Reply } from './door.ts'
-import type { RunEvent, SampleEvent } from './history.ts'
+import { isServed, type HttpAnswer, type Reply } from './endpoints/endpoint.ts'
+import type { RunEvent, SampleEvent } from './history/history.ts'
 import { message } from './message.ts'
 
 /**
@@ -61,10 +61,10 @@ export interface Presentation {
  * How a door's probes show, `vip-tcp` and `vip-https`, where `called` is `{ vip: 'VIP' }`; undefined for any other
  * probe. A door of one node is called by the node as well.
  */
-export function presentDoor(sample: SampleEvent, called: Readonly<Record<string, string>>): Lane | undefined {
+export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<string, string>>): Lane | undefined {
   const { probe, node, from, value, error } = sample
-  const [, door = '', protocol = ''] = endpointProbe.exec(probe) ?? []
-  const named = Object.hasOwn(called, door) ? called[door] : undefined
+  const [, endpoint = '', protocol = ''] = endpointProbe.exec(probe) ?? []
+  const named = Object.hasOwn(called, endpoint) ? called[endpoint] : undefined
   if (named === undefined) return undefined
   const lane = {
     about: 'door' as const,

@@ -1,8 +1,8 @@
 // A scenario as a run gets it: its checks and limits, the requirements it covers, and the body that injects faults.
 import type { Check } from './check.ts'
 import type { Disruption } from './disruption.ts'
-import { milliseconds, type Duration } from './duration.ts'
-import type { Bounds, MayDiffer } from './history.ts'
+import { milliseconds, type Duration } from './time/duration.ts'
+import type { LimitValues, MayDiffer } from './history/history.ts'
 import { bootLimitMs } from './leases/limits.ts'
 import type { ExpectedLine } from './logs.ts'
 import type { Need } from './needs.ts'
@@ -15,7 +15,7 @@ export interface Limit {
   source: string
 }
 
-export interface Bound extends Limit {
+export interface ScenarioLimit extends Limit {
   /**
    * The limit on a real cluster, from a document or the vendor's tests. Without one, the time is only measured there,
    * and a cluster fails only if it never recovers.
@@ -24,12 +24,12 @@ export interface Bound extends Limit {
 }
 
 /** The same limit for twins and real clusters, as its source is about the product. */
-export function stated(limit: Limit): Bound {
+export function stated(limit: Limit): ScenarioLimit {
   return { ...limit, real: limit }
 }
 
 /** How long Haywire waits for a real cluster if no limit is stated, in ms. */
-export const patienceMs = 600_000
+export const defaultTimeoutMs = 600_000
 export const nobodyStates = 'no document and no target file states a limit; this is how long Haywire waits'
 
 /** For what must not interrupt clients at all. It needs no stated limit, and a target file may set another. */
@@ -45,7 +45,7 @@ export const noMoment: Limit = {
 }
 
 /** How long 50 ms of work may wait for a CPU of this host. Beyond that, the cluster is not blamed for delays. */
-export const hostCrowded: Bound = {
+export const hostCrowded: ScenarioLimit = {
   limit: 150,
   source: 'a twin crowds the host by itself, and its limits allow for that',
   real: { limit: 50, source: 'a cluster elsewhere leaves this host its processors, so our own looks are late' },
@@ -82,7 +82,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   /** checks that do not apply here according to the product's documents, each with the reason for the report */
   waived?: Record<string, string>
   /** its own limits, by name; a target may override them */
-  bounds: Record<string, Bound>
+  bounds: Record<string, ScenarioLimit>
   /** its timeout: a scenario that hangs is inconclusive */
   limit: Duration
   /** It is skipped on a target without these. The workload and recorders run only if it needs or uses them. */
@@ -99,24 +99,24 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
 }
 
 /** What a target says of limits. */
-export type Limits = Pick<Target, 'twin' | 'bounds' | 'workload'>
+export type TargetLimits = Pick<Target, 'twin' | 'bounds' | 'workload'>
 
 /** A scenario's own limits with the target's in their place where it has them. */
-export function boundsFor(
+export function limitsFor(
   { bounds: own }: Pick<Scenario, 'bounds'>,
-  { twin, bounds: overrides, workload }: Limits,
-): { bounds: Bounds; boundSources: Record<string, string> } {
-  const bounds: Bounds = {}
+  { twin, bounds: overrides, workload }: TargetLimits,
+): { bounds: LimitValues; boundSources: Record<string, string> } {
+  const limits: LimitValues = {}
   const boundSources: Record<string, string> = {}
-  for (const [name, bound] of Object.entries(own)) {
-    const { limit, source } = twin ? bound : realLimit(name, bound, workload)
-    bounds[name] = overrides[name] ?? limit
+  for (const [name, appliedLimit] of Object.entries(own)) {
+    const { limit, source } = twin ? appliedLimit : realLimit(name, appliedLimit, workload)
+    limits[name] = overrides[name] ?? limit
     boundSources[name] = name in overrides ? 'the target file' : source
   }
-  return { bounds, boundSources }
+  return { bounds: limits, boundSources }
 }
 
-function realLimit(name: string, { real, limit, source }: Bound, workload: Target['workload']): Limit {
+function realLimit(name: string, { real, limit, source }: ScenarioLimit, workload: Target['workload']): Limit {
   if (name.endsWith('PerSecond') && workload) {
     const share = workload.perSecond / 3
     return share < limit ? { limit: share, source: 'a third of what the workload asks for' } : { limit, source }
@@ -125,16 +125,16 @@ function realLimit(name: string, { real, limit, source }: Bound, workload: Targe
   if (name === 'readGapMs' || name === 'recoveryGapMs') return noOutage
   // How late this host may be says the harness, not the product.
   if (!name.endsWith('Ms') || name === 'hostLateMs') return { limit, source }
-  return { limit: Math.max(limit, patienceMs), source: nobodyStates }
+  return { limit: Math.max(limit, defaultTimeoutMs), source: nobodyStates }
 }
 
 /** How long its body may take on that target, in ms: stretched by as much as the target's own bounds are longer. */
 export function limitFor(
-  { limit, bounds, needs = [] }: Pick<Scenario, 'limit' | 'bounds'> & Partial<Pick<Scenario, 'needs'>>,
-  target: Limits & Pick<Target, 'power'>,
+  { limit, bounds: limits, needs = [] }: Pick<Scenario, 'limit' | 'bounds'> & Partial<Pick<Scenario, 'needs'>>,
+  target: TargetLimits & Pick<Target, 'power'>,
 ): number {
-  const there = boundsFor({ bounds }, target).bounds
-  const waitedFor = Object.entries(bounds).filter(([name]) => name.endsWith('Ms') && name !== 'hostLateMs')
+  const there = limitsFor({ bounds: limits }, target).bounds
+  const waitedFor = Object.entries(limits).filter(([name]) => name.endsWith('Ms') && name !== 'hostLateMs')
   const sum = (of: (name: string, usual: number) => number): number =>
     waitedFor.reduce((total, [name, { limit: usual }]) => total + of(name, usual), 0)
   const usually = sum((_, usual) => usual)

@@ -1,6 +1,6 @@
 // A target says where a cluster is and how to reach it. Its fields are stored in run folders, so some keep older names
 // than the keys of a target file.
-import type { Bounds } from './history.ts'
+import type { LimitValues } from './history/history.ts'
 
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
@@ -135,7 +135,7 @@ export interface Target {
   netem?: true
   /** detected when a run starts: scenarios with these faults are skipped */
   hazards?: Hazard[]
-  bounds: Bounds
+  bounds: LimitValues
   /** `labels`: the texts that differ on this cluster from the product's documentation */
   words?: Record<string, string>
   /** `notChecked`: the readings that fail even on the healthy cluster, each with the reason; no check uses them */

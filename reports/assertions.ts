@@ -1,5 +1,5 @@
 // Summarizes the assertions behind a check's verdict: how many passed, or which one failed first.
-import { milliseconds, sayMs } from '../harness/duration.ts'
+import { milliseconds, sayMs } from '../harness/time/duration.ts'
 import type { CheckReport, StepReport } from './model.ts'
 import { count } from './say.ts'
 

@@ -2,7 +2,7 @@
 // the report.
 import { closeSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
 import { resolve, sep } from 'node:path'
-import type { Evidence } from '../harness/history.ts'
+import type { Evidence } from '../harness/history/history.ts'
 import { passagesAround, type Passage } from './log-passages.ts'
 
 export type Exhibit = { title: string; path: string; bytes: number } &

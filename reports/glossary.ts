@@ -2,7 +2,7 @@
 import type { Check, Measures, ScenarioView } from '../harness/check.ts'
 import type { Presentation } from '../harness/presentation.ts'
 
-export type KnownCheck = Pick<Check, 'name' | 'title' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
+export type GlossaryCheck = Pick<Check, 'name' | 'title' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
 
 export interface Glossary {
   /** by the fault's kind: one sentence, with what it cannot show */
@@ -10,7 +10,7 @@ export interface Glossary {
   /** by the acceptance row's id */
   rows: Record<string, { statement: string; source: string }>
   /** by the system's name */
-  systems: Record<string, Presentation & { checks: readonly KnownCheck[] }>
+  systems: Record<string, Presentation & { checks: readonly GlossaryCheck[] }>
   /** the figures that the checks measure in a scenario */
   measure(view: ScenarioView): Measures
   /** the ways in which a scenario's evidence is weaker than its checks suggest, one sentence each */

@@ -1,6 +1,6 @@
 // What those who follow a run know of its faults, doors and nodes, from the events so far: on a terminal and on the
 // board.
-import type { FaultEvent, SampleEvent } from '../harness/history.ts'
+import type { FaultEvent, SampleEvent } from '../harness/history/history.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
 
 export interface OpenFault extends Pick<FaultEvent, 'node' | 'phase' | 'effect'> {
@@ -13,7 +13,7 @@ export interface OpenFault extends Pick<FaultEvent, 'node' | 'phase' | 'effect'>
 }
 
 /** What a witness said last, and since when it has said so. */
-export interface Word extends Lane {
+export interface LatestState extends Lane {
   t: number
   sinceT: number
 }
@@ -21,7 +21,7 @@ export interface Word extends Lane {
 /** by id; one that is undone is no longer here */
 export type Faults = Map<string, OpenFault>
 /** by thing and witness */
-export type Words = Map<string, Word>
+export type LatestStates = Map<string, LatestState>
 /** by door, since when it has not answered */
 export type Silent = Map<string, number>
 
@@ -53,7 +53,7 @@ const silenceMs = 1000
 
 /** Returns what is news: a witness who says something else, a door that fell silent, and one that answers again. */
 export function takeSample(
-  { words, silent, t: now }: { words: Words; silent: Silent; t: number },
+  { words, silent, t: now }: { words: LatestStates; silent: Silent; t: number },
   sample: SampleEvent,
   present: Presentation['present'],
 ): { about: Pick<Lane, 'about' | 'name'>; back?: { name: string; afterMs: number } } | undefined {

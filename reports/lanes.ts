@@ -1,5 +1,5 @@
 // The rows of a timeline: what each witness said, as its system tells it, in the order in which a reader looks for them.
-import type { History, SampleEvent } from '../harness/history.ts'
+import type { History, SampleEvent } from '../harness/history/history.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
 import { oneLine } from './redact.ts'
 
@@ -108,9 +108,11 @@ function longestPause(samples: SampleEvent[]): number {
 }
 
 /** Who served, one after the other, by the first row that knows: `{ name: 'VIP', nodes: ['a', 'b', 'a'] }`. */
-export function holdersIn(rows: Row[]): { name: string; nodes: string[] } | undefined {
+export function primariesIn(rows: Row[]): { name: string; nodes: string[] } | undefined {
   for (const { name, stretches } of rows) {
-    const nodes = stretches.flatMap(({ holder }) => holder ?? []).filter((node, index, all) => node !== all[index - 1])
+    const nodes = stretches
+      .flatMap(({ holder: primary }) => primary ?? [])
+      .filter((node, index, all) => node !== all[index - 1])
     if (nodes.length > 0) return { name, nodes }
   }
   return undefined

@@ -1,11 +1,19 @@
 // What every report shows, worked out once from the history and its verdict; no report interprets events by itself.
 import { customChecksIn, scenariosOf, worst, type ScenarioView } from '../harness/check.ts'
-import type { Bounds, Evidence, FaultPhase, History, Outcome, RunEvent, StepEvent } from '../harness/history.ts'
+import type {
+  LimitValues,
+  Evidence,
+  FaultPhase,
+  History,
+  Outcome,
+  RunEvent,
+  StepEvent,
+} from '../harness/history/history.ts'
 import type { Tally, Presentation } from '../harness/presentation.ts'
-import { holdersIn, rowsOf, type Row } from './lanes.ts'
+import { primariesIn, rowsOf, type Row } from './lanes.ts'
 import { assertionsOf, sayOthers, type Assertions } from './assertions.ts'
-import type { Glossary, KnownCheck } from './glossary.ts'
-import type { Ending, Outage } from './run-file.ts'
+import type { Glossary, GlossaryCheck } from './glossary.ts'
+import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
@@ -77,10 +85,10 @@ export interface ScenarioReport {
   faults: FaultReport[]
   outages: OutageReport[]
   made: Tally[]
-  bounds: BoundReport[]
+  bounds: LimitReport[]
 }
 
-interface BoundReport {
+interface LimitReport {
   name: string
   limit: number
   source: string
@@ -136,7 +144,7 @@ export interface CheckReport {
   /** why `told` decides nothing */
   undecided?: 'ended early' | 'late host'
   at: number[]
-  bounds: BoundReport[]
+  bounds: LimitReport[]
 }
 
 export interface FaultReport {
@@ -150,11 +158,11 @@ export interface FaultReport {
   phases: Partial<Record<FaultPhase, { t: number; detail: string }>>
 }
 
-export interface OutageReport extends Outage {
+export interface OutageReport extends RecordedOutage {
   title: string
   boundMs: number | undefined
   /** as each place and protocol saw it */
-  sightings: Outage[]
+  sightings: RecordedOutage[]
   /** `reads 3.80 s, writes 16.00 s`; empty if they do not differ */
   breakdown: string
 }
@@ -203,7 +211,7 @@ export function reportOf(history: History, run: JudgedRun, glossary: Glossary): 
     leftOut: run.leftOut ?? [],
     scenarios: all,
     made: run.made,
-    holders: holdersIn(rows),
+    holders: primariesIn(rows),
     rows,
     presentation: {
       product: presentation?.product,
@@ -244,16 +252,19 @@ interface Known {
   run: JudgedRun
   glossary: Glossary
   rows: Row[]
-  checks: readonly KnownCheck[]
+  checks: readonly GlossaryCheck[]
 }
 
 function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known): ScenarioReport {
   const { history, begin, run, glossary, rows } = known
   const { id, scope } = inRun
-  const bounds = boundsOf(view.bounds, { ...begin?.boundSources, ...view.begin?.boundSources })
+  const limits = limitsOf(view.bounds, { ...begin?.boundSources, ...view.begin?.boundSources })
   const error = view.end?.error
   const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === id))
-  const judged = checksOf(checkedIn(view, verdicts), { bounds, known: [...customChecksIn(view), ...known.checks] })
+  const judged = checksOf(checkedIn(view, verdicts), {
+    bounds: limits,
+    known: [...customChecksIn(view), ...known.checks],
+  })
   const steps = stepsOf(view.events, judged)
   const checks = judged.map(check => ({ ...check, assertions: assertionsOf(check, steps) }))
   const faults = faultsOf(view.events, glossary)
@@ -263,7 +274,7 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
     title: inRun.title,
     ending: inRun.verdict,
     why: inRun.why,
-    reasons: reasonsOf(inRun).map(reason => readable(reason, checks, bounds)),
+    reasons: reasonsOf(inRun).map(reason => readable(reason, checks, limits)),
     endedEarly: error,
     ...(inRun.causes && { causes: inRun.causes }),
     from: view.begin?.t ?? view.events[0]?.t ?? 0,
@@ -288,17 +299,17 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
     faults,
     outages: outagesOf(run, faults, rows),
     made: inRun.made ?? [],
-    bounds,
+    bounds: limits,
   }
 }
 
 /** Many assertions are told as the first that failed, and the sources of limits have their own place. */
-function readable(reason: Reason, checks: CheckReport[], bounds: BoundReport[]): Reason {
+function readable(reason: Reason, checks: CheckReport[], limits: LimitReport[]): Reason {
   const { assertions, undecided } = checks.find(({ name }) => name === reason.check) ?? {}
   const why =
     assertions && !undecided ? [assertions.summary, sayOthers(assertions)].filter(Boolean).join('\n') : reason.why
-  const short = reason.short && withoutSources(reason.short, bounds)
-  return { ...reason, why: withoutSources(why, bounds), ...(short && { short }) }
+  const short = reason.short && withoutSources(reason.short, limits)
+  return { ...reason, why: withoutSources(why, limits), ...(short && { short }) }
 }
 
 /** If there are several scenarios, each has one line here and the rest in its own section. */
@@ -321,13 +332,13 @@ function systemOf(id: string): string {
 
 /** An assertion whose check was excused shows no more than the check does. */
 function stepsOf(events: History, checks: CheckReport[]): StepReport[] {
-  const excused = new Set(checks.flatMap(({ name, verdict }) => (verdict === 'unknown' ? name : [])))
+  const tolerated = new Set(checks.flatMap(({ name, verdict }) => (verdict === 'unknown' ? name : [])))
   const steps = new Map<string, StepReport>()
   for (const event of events) {
     if (event.type !== 'step') continue
     const known = steps.get(event.step)
     const step = stepReport(event, event.phase === 'begin' ? undefined : event.t)
-    if (step.outcome === 'fail' && step.check !== undefined && excused.has(step.check)) step.outcome = 'unknown'
+    if (step.outcome === 'fail' && step.check !== undefined && tolerated.has(step.check)) step.outcome = 'unknown'
     steps.set(event.step, event.phase === 'begin' ? step : { ...step, from: known?.from ?? event.t })
   }
   return [...steps.values()].sort((a, b) => a.from - b.from)
@@ -385,7 +396,7 @@ function rowsProven(ids: string[], steps: StepReport[], glossary: Glossary): Row
 
 function checksOf(
   verdicts: CheckVerdict[],
-  { bounds, known }: { bounds: BoundReport[]; known: Known['checks'] },
+  { bounds: limits, known }: { bounds: LimitReport[]; known: Known['checks'] },
 ): CheckReport[] {
   return verdicts.map(event => {
     const { check, verdict, why, short, at } = event
@@ -396,25 +407,25 @@ function checksOf(
       statement,
       verdict,
       why,
-      ...(short === undefined ? {} : { short: withoutSources(short, bounds) }),
-      told: withoutSources(told, bounds),
+      ...(short === undefined ? {} : { short: withoutSources(short, limits) }),
+      told: withoutSources(told, limits),
       ...(undecided === undefined ? {} : { undecided }),
       at,
-      bounds: bounds.filter(({ name }) => names.includes(name)),
+      bounds: limits.filter(({ name }) => names.includes(name)),
     }
   })
 }
 
 /** Drops each parenthesis that cites the recorded source of a limit, because the report lists the sources once. */
-function withoutSources(text: string, bounds: BoundReport[]): string {
-  return bounds
+function withoutSources(text: string, limits: LimitReport[]): string {
+  return limits
     .filter(({ source }) => source !== '')
     .map(({ source }) => new RegExp(String.raw` \((?:[^():]*: )?${RegExp.escape(source)}\)`, 'g'))
     .reduce((left, citation) => left.replaceAll(citation, ''), text)
 }
 
-function boundsOf(bounds: Bounds, sources: Record<string, string>): BoundReport[] {
-  return Object.entries(bounds).map(([name, limit]) => ({ name, limit, source: sources[name] ?? '' }))
+function limitsOf(limits: LimitValues, sources: Record<string, string>): LimitReport[] {
+  return Object.entries(limits).map(([name, limit]) => ({ name, limit, source: sources[name] ?? '' }))
 }
 
 function faultsOf(events: History, glossary: Glossary): FaultReport[] {
@@ -443,18 +454,21 @@ function outagesOf(run: JudgedRun, faults: FaultReport[], rows: Row[]): OutageRe
       `${name} ${by}`,
     ]),
   )
-  const named = (outage: Outage): Outage => ({ ...outage, seenBy: called.get(outage.seenBy ?? '') ?? outage.seenBy })
+  const named = (outage: RecordedOutage): RecordedOutage => ({
+    ...outage,
+    seenBy: called.get(outage.seenBy ?? '') ?? outage.seenBy,
+  })
   return run.outages.flatMap(outage => {
     const fault = faults.find(({ id }) => id === outage.id)
     if (!fault) return []
-    const sightings = run.sightings.filter(({ id }) => id === outage.id)
+    const observations = run.sightings.filter(({ id }) => id === outage.id)
     const simultaneous = faults.filter(({ id }) => outage.alsoFaults?.includes(id))
     return {
       ...named(outage),
       title: [fault, ...simultaneous].map(({ title }) => title).join(' + '),
       boundMs: outage.boundMs,
-      sightings: sightings.map(named),
-      breakdown: sayBreakdown(sightings),
+      sightings: observations.map(named),
+      breakdown: sayBreakdown(observations),
     }
   })
 }

@@ -2,18 +2,18 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Convergence as Converged, Outage as Measured } from '../harness/check.ts'
-import type { Ending, VerdictEvent } from '../harness/history.ts'
+import type { Ending, VerdictEvent } from '../harness/history/history.ts'
 import type { Tally } from '../harness/presentation.ts'
-import { decoded } from '../harness/saved-text.ts'
+import { decoded } from '../harness/text/saved-text.ts'
 import type { Scope } from './verdict/scope.ts'
 
 export type { Ending }
 
 /** Time without service after a fault; 0 ms: none was seen. The first version's runs hold no more than is required. */
-export type Outage = Pick<Measured, 'fault' | 'ms' | 'errorMs'> & Partial<Measured> & InScenario
+export type RecordedOutage = Pick<Measured, 'fault' | 'ms' | 'errorMs'> & Partial<Measured> & InScenario
 
 /** From the heal of a fault to a whole cluster. */
-export type Convergence = Pick<Converged, 'fault' | 'ms'> & Partial<Converged> & InScenario
+export type RecordedConvergence = Pick<Converged, 'fault' | 'ms'> & Partial<Converged> & InScenario
 
 export interface InScenario {
   /** in which it was measured */
@@ -34,10 +34,10 @@ export interface RunFile {
   endedAt?: string
   versions: Record<string, string>
   scenarios: ScenarioEnd[]
-  outages: Outage[]
+  outages: RecordedOutage[]
   /** the same outages as each place and protocol saw them */
-  sightings?: Outage[]
-  convergences?: Convergence[]
+  sightings?: RecordedOutage[]
+  convergences?: RecordedConvergence[]
   /** what clients made; the most important first */
   made?: Tally[]
   /** the first of `made`: all that runs of version 0.1.0 tell of it */

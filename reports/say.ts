@@ -1,5 +1,5 @@
 // Figures and counts in words, the same in every report.
-import { sayMs } from '../harness/duration.ts'
+import { sayMs } from '../harness/time/duration.ts'
 import { message } from '../harness/message.ts'
 import type { Tally } from '../harness/presentation.ts'
 
@@ -31,7 +31,7 @@ export function triedIn({ acknowledged, refused, unknown }: Tally): number {
 }
 
 /** A limit of a run, in the unit that its name ends in. */
-export function sayBound(name: string, limit: number): string {
+export function sayLimit(name: string, limit: number): string {
   if (name.endsWith('Ms')) return sayMs(limit)
   const figure = Number(limit.toPrecision(3))
   return name.endsWith('PerSecond')

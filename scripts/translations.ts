@@ -1,7 +1,7 @@
 // `npm run translations` lists what is not translated, and exits 1 if anything is. With `extract`, it prints the English
 // source catalogue.
 import { catalogue } from '../app/catalogue/catalogue.ts'
-import { rehearse } from '../app/catalogue/rehearse.ts'
+import { dryRun } from '../app/catalogue/dry-run.ts'
 import { twins } from '../app/targets/twins.ts'
 import { messageBehind } from '../harness/message.ts'
 import { catalogueOf, languages } from '../reports/language/language.ts'
@@ -49,7 +49,7 @@ async function titlesWithoutId(): Promise<string[]> {
   for (const scenario of await catalogue()) {
     const twin = Object.values(twins).find(({ system }) => system === scenario.system)
     if (!twin) continue
-    await rehearse(twin.described(), scenario, step => {
+    await dryRun(twin.described(), scenario, step => {
       const title = step.does === 'fault' ? step.fault.title : 'title' in step ? step.title : undefined
       if (title !== undefined && !messageBehind(title)) scenarioByTitle.set(title, scenario.id)
     })

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { $ } from 'zx/core'
 import { entryPoints } from '../app/catalogue/library-paths.ts'
-import { contentOf } from '../harness/engine/engine.ts'
+import { folderDigest } from '../harness/engine/engine.ts'
 import { importsOfReleases } from '../test/released/exports.ts'
 import { importFromPackage } from '../test/released/since.ts'
 
@@ -28,8 +28,8 @@ try {
   const images = globSync('{containers/*,containers/*/machine,clusters/*}/Dockerfile').map(dirname)
   const dist = join(folder, 'node_modules/haywire/dist')
   deepEqual(
-    images.map(image => contentOf(join(dist, image))),
-    images.map(image => contentOf(image)),
+    images.map(image => folderDigest(join(dist, image))),
+    images.map(image => folderDigest(image)),
   )
 
   // A shipped scenario, unchanged, and one that imports released paths.

@@ -2,7 +2,7 @@
 // where one is given.
 import { commandPorts } from '../harness/access/ports.ts'
 import { AccessError, type Access, type Ports, type PowerState, type Shell } from '../harness/access.ts'
-import type { Duration } from '../harness/duration.ts'
+import type { Duration } from '../harness/time/duration.ts'
 import type { Target } from '../harness/target.ts'
 
 const login = {

@@ -1,7 +1,7 @@
 // A message is a plain English string to its callers, and an id with values in the history.
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { HistoryWriter, readHistory } from '../harness/history.ts'
+import { HistoryWriter, readHistory } from '../harness/history/history.ts'
 import { message, nested } from '../harness/message.ts'
 import { startClock } from '../harness/time/clock.ts'
 import { notDescribed } from '../scripts/described.ts'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { startClock } from '../harness/time/clock.ts'
-import { HistoryWriter, readHistory, type FaultEvent } from '../harness/history.ts'
+import { HistoryWriter, readHistory, type FaultEvent } from '../harness/history/history.ts'
 import { Journal } from '../harness/leases/journal.ts'
 
 export interface RunFiles {

@@ -26,7 +26,8 @@ function partOf(file: string): string {
   const [top, folder, rest] = file.split('/')
   if (top === 'app') return rest === undefined ? 'app' : `app/${folder}`
   if (top !== 'harness') return top ?? file
-  return rest === undefined || ['leases', 'time', 'host'].includes(folder ?? '') ? 'harness core' : `harness/${folder}`
+  const core = ['leases', 'time', 'host', 'endpoints', 'history', 'steps', 'text', 'workload']
+  return rest === undefined || core.includes(folder ?? '') ? 'harness core' : `harness/${folder}`
 }
 
 const library = [
@@ -119,7 +120,7 @@ describe('arrows', () => {
   })
 })
 
-test('time limits are those of harness/time/limit.ts: the ones of the platform may never end', () => {
+test('time limits are those of harness/time/deadline.ts: the ones of the platform may never end', () => {
   const page = 'harness/systems/ssm/page.ts' // runs in the browser
   expect(
     sources.filter(
@@ -157,7 +158,7 @@ const mayNameProducts: Record<string, string> = {
   'harness/systems/checks.ts': 'lists the checks',
   'app/catalogue/library-paths.ts': 'lists the entry points',
   'harness/needs.ts': 'lists the needs, as one union type',
-  'harness/history.ts': 'a released field of a history: vip',
+  'harness/history/history.ts': 'a released field of a history: vip',
 }
 
 test('no product is named outside its own folders', () => {

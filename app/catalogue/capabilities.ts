@@ -5,7 +5,7 @@ import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
 import { message, nested } from '../../harness/message.ts'
 import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import { readingsOf, systemOf } from '../../harness/systems/index.ts'
+import { targetReadings, systemOf } from '../../harness/systems/index.ts'
 import type { Capability } from '../../harness/systems/capability.ts'
 import type { Target } from '../../harness/target.ts'
 
@@ -81,7 +81,7 @@ function unnamed(nodes: string[]): string {
 }
 
 /** A scenario may switch whichever node holds the service: `power` that does not name all of them is of no use. */
-export function withWholePower(target: Target): Target {
+export function withFullPowerControl(target: Target): Target {
   const { power, ...rest } = target
   const unswitched = power ? target.nodes.map(({ name }) => name).filter(name => !machineOf(power, name)) : []
   return unswitched.length === 0 ? target : { ...rest, unswitched }
@@ -91,7 +91,7 @@ export function withWholePower(target: Target): Target {
 export function lackingFor(target: Target, { needs }: { needs: readonly string[] }): string | undefined {
   const { capabilities } = systemOf(target)
   const known = { ...general, ...capabilities }
-  const read = new Map(readingsOf(target).map(({ name, called }) => [name, called]))
+  const read = new Map(targetReadings(target).map(({ name, called }) => [name, called]))
   const lacking = new Set(
     needs.flatMap(need => {
       const { has, called = need } = known[need] ?? {}
@@ -135,12 +135,16 @@ export function lackedBy(target: Target): string[] {
 /** The promises that nobody can judge there, by name, with why; the scenario is run for the others. */
 export function unseenOn(
   target: Target,
-  { promises, needs = [], waived = {} }: Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>,
+  {
+    promises: checkNames,
+    needs = [],
+    waived = {},
+  }: Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>,
 ): Map<string, string> {
   const { checks } = systemOf(target)
   const changesNodes = upgradesForGood(target, { needs })
   return new Map(
-    promises.flatMap(check => {
+    checkNames.flatMap(check => {
       const lacking =
         changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
           ? 'what a new version has changed cannot be told from what a fault has left'

@@ -2,7 +2,7 @@
 import { globSync } from 'node:fs'
 import { basename, isAbsolute, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { codeEnding } from '../../harness/code-ending.ts'
+import { codeEnding } from '../../harness/host/code-ending.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -17,7 +17,7 @@ export interface CatalogueEntry extends Scenario {
 }
 
 /** The name by which `loadNamed` finds it from any folder. */
-export function nameOf({ id, file }: CatalogueEntry): string {
+export function loadableName({ id, file }: CatalogueEntry): string {
   return isAbsolute(file) ? file : id
 }
 
@@ -113,7 +113,7 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
  * Throws ExitError 2 for a name that no scenario of that system has a bound by: it would silently be the scenarios'
  * own.
  */
-export async function requireBounds(names: string[], system: string): Promise<void> {
+export async function requireKnownLimits(names: string[], system: string): Promise<void> {
   const known = [
     ...new Set([
       // Of every scenario: how busy this host may be, and how long a recovered cluster is watched.
@@ -121,7 +121,7 @@ export async function requireBounds(names: string[], system: string): Promise<vo
       'recoveryWatchMs',
       ...(await catalogue())
         .filter(scenario => scenario.system === system)
-        .flatMap(({ bounds }) => Object.keys(bounds)),
+        .flatMap(({ bounds: limits }) => Object.keys(limits)),
     ]),
   ]
   const strange = names.find(name => !known.includes(name))

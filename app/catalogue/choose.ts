@@ -3,7 +3,7 @@
 import { catalogue, chooseScenarios, type CatalogueEntry } from './catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
-export interface Asked {
+export interface ScenarioSelection {
   handBack?: boolean
   destroy?: boolean
   /** only those that every change is tested with */
@@ -22,7 +22,7 @@ export interface Asked {
 export async function chooseFor(
   names: string[],
   { system, real }: { system: string; real: string | undefined },
-  { handBack = false, destroy = false, short = false, keep = false, repeat = 1, queued = false }: Asked,
+  { handBack = false, destroy = false, short = false, keep = false, repeat = 1, queued = false }: ScenarioSelection,
 ): Promise<CatalogueEntry[]> {
   if (handBack && destroy)
     throw new ExitError(
@@ -82,7 +82,7 @@ async function handingBack(system: string): Promise<CatalogueEntry> {
 export async function leftOut(
   chosen: CatalogueEntry[],
   system: string,
-  { short = false }: Pick<Asked, 'short'> = {},
+  { short = false }: Pick<ScenarioSelection, 'short'> = {},
 ): Promise<{ id: string; why: string }[]> {
   const others = (await chooseScenarios([], system)).filter(({ id }) => !chosen.some(scenario => scenario.id === id))
   return others.map(({ id, smoke }) => ({

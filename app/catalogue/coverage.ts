@@ -4,9 +4,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { worst } from '../../harness/check.ts'
-import type { History, StepEvent } from '../../harness/history.ts'
+import type { History, StepEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import type { SourceDocument } from '../../reports/book/book.ts'
+import type { SourceDocument } from '../../reports/acceptance/report.ts'
 import { projectRoot } from '../project.ts'
 
 interface AcceptanceRow {

@@ -4,7 +4,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { codeEnding } from '../../harness/code-ending.ts'
+import { codeEnding } from '../../harness/host/code-ending.ts'
 import { projectRoot } from '../project.ts'
 import { entryPoints, forwardingModule, releasedPaths } from './library-paths.ts'
 

@@ -1,17 +1,17 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
 import { disruptionValues, withDefaults, type Disruption } from '../../harness/disruption.ts'
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
-import type { Effect } from '../../harness/history.ts'
+import type { Effect } from '../../harness/history/history.ts'
 import { knownNeeds } from '../../harness/needs.ts'
-import type { Rehearsed } from '../../harness/rehearsal.ts'
+import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { ScenarioDefinition, ScenarioOptions } from '../../harness/systems/any-cluster.ts'
 import { faultKinds, systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { nearName } from '../input/near.ts'
 import { lackingFor } from './capabilities.ts'
-import { ClusterUsedInDryRun, rehearse } from './rehearse.ts'
+import { ClusterUsedInDryRun, dryRun } from './dry-run.ts'
 
 /** A message for each of `names` that is not among `known`. */
 export function unknownAmong(what: string, names: readonly unknown[], known: readonly unknown[]): string[] {
@@ -55,20 +55,20 @@ export function mistakesInOptions({ options, body }: ScenarioDefinition): string
 
 /** The mistakes that show on a target: in what the scenario names, and in a dry run of its body. */
 export async function mistakesOn(target: Target, scenario: Scenario): Promise<string[]> {
-  const steps: Rehearsed[] = []
-  const failed = await rehearse(target, scenario, step => steps.push(step)).then(
+  const steps: DryRunEvent[] = []
+  const failed = await dryRun(target, scenario, step => steps.push(step)).then(
     () => undefined,
     (error: unknown) => ({ error }),
   )
   const faults = steps.flatMap(step => (step.does === 'fault' ? [step.fault] : []))
   const asserted = steps.flatMap(step => (step.does === 'expect' ? [step.check] : []))
-  const { needs, uses = [], promises, customChecks = [], disruption } = scenario
+  const { needs, uses = [], promises: checkNames, customChecks = [], disruption } = scenario
   const checks = [...systemOf(target).checks, ...customChecks].map(({ name }) => name)
   const unknown = [
     ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], knownNeeds),
     ...unknownAmong('fault', [...new Set(faults.map(({ kind }) => kind))], Object.keys(faultKinds)),
     // A scenario may name a check that consists of its own assertions.
-    ...(failed ? [] : unknownAmong('check', promises, [...new Set([...checks, ...asserted])])),
+    ...(failed ? [] : unknownAmong('check', checkNames, [...new Set([...checks, ...asserted])])),
   ]
   if (unknown.length > 0 || !disruption || lackingFor(target, scenario) !== undefined) return unknown
   // A body that runs commands on the nodes cannot finish a dry run, and may still work in a real one.
@@ -77,7 +77,7 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   return [
     ...wrongDefaults(disruption, faults, target),
     ...Object.entries(assertedOnlyBy)
-      .filter(([check]) => promises.includes(check) && !asserted.includes(check))
+      .filter(([check]) => checkNames.includes(check) && !asserted.includes(check))
       .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
       .map(([check, call]) => `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`),
   ]

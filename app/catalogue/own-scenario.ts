@@ -1,5 +1,5 @@
 // Loads a user's own scenario, from a file in any folder.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { existsSync } from 'node:fs'
 import { basename, extname, isAbsolute, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'

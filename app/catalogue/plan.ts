@@ -1,12 +1,12 @@
 // `haywire run --plan`: every step, fault, node and undo, in the order in which a run would take them.
-import { milliseconds, type Duration } from '../../harness/duration.ts'
-import type { Rehearsed } from '../../harness/rehearsal.ts'
+import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { addressOf, type Target } from '../../harness/target.ts'
 import { unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchOf, recoveryWatchTitle } from './recovery-watch.ts'
-import { refusedBy, rehearse } from './rehearse.ts'
+import { refusedBy, dryRun } from './dry-run.ts'
 
 type Say = (line: string) => void
 
@@ -66,42 +66,42 @@ async function printSteps(target: Target, scenario: CatalogueEntry, say: Say): P
     watch && say(`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(watch.length)}`)
   const faults = { injected: 0, inForce: 0 }
   let settled = false
-  await rehearse(target, scenario, rehearsed => {
-    if (rehearsed.does === 'stage' && rehearsed.stage === 'settle') settled = faults.injected > 0
-    if (rehearsed.does === 'fault') {
-      if (watch?.betweenFaults && settled && faults.inForce === 0 && !rehearsed.atOnce) sayWatch()
+  await dryRun(target, scenario, event => {
+    if (event.does === 'stage' && event.stage === 'settle') settled = faults.injected > 0
+    if (event.does === 'fault') {
+      if (watch?.betweenFaults && settled && faults.inForce === 0 && !event.atOnce) sayWatch()
       faults.injected += 1
       faults.inForce += 1
     }
-    if (rehearsed.does === 'heal') faults.inForce -= 1
-    if (rehearsed.does === 'fault' || rehearsed.does === 'heal') settled = false
-    lineOf(rehearsed).forEach(say)
+    if (event.does === 'heal') faults.inForce -= 1
+    if (event.does === 'fault' || event.does === 'heal') settled = false
+    lineOf(event).forEach(say)
   })
   if (faults.injected > 0) sayWatch()
 }
 
-function lineOf(rehearsed: Rehearsed): string[] {
-  switch (rehearsed.does) {
+function lineOf(event: DryRunEvent): string[] {
+  switch (event.does) {
     case 'stage':
-      return [`stage: ${rehearsed.stage}`]
+      return [`stage: ${event.stage}`]
     case 'step':
-      return [`  do      ${rehearsed.title}`]
+      return [`  do      ${event.title}`]
     case 'measure':
-      return [`  measure ${rehearsed.probe} of ${rehearsed.node}`]
+      return [`  measure ${event.probe} of ${event.node}`]
     case 'expect': {
-      const { title, expected, within, for: length, rows = [] } = rehearsed
+      const { title, expected, within, for: length, rows = [] } = event
       const limit = within ? ` within ${readable(within)}` : length ? ` for ${readable(length)}` : ''
       return [`  expect  ${title}${limit}${rows.length > 0 ? ` [${rows.join(', ')}]` : ''}: ${expected}`]
     }
     case 'fault':
       return [
-        `  fault   on ${rehearsed.fault.node}: ${rehearsed.fault.title}`,
-        ...(rehearsed.by === undefined ? [] : [`          by:   ${rehearsed.by}`]),
-        `          undo: ${rehearsed.undo}`,
+        `  fault   on ${event.fault.node}: ${event.fault.title}`,
+        ...(event.by === undefined ? [] : [`          by:   ${event.by}`]),
+        `          undo: ${event.undo}`,
       ]
     case 'heal':
-      return [`  heal    on ${rehearsed.fault.node}: ${rehearsed.fault.title}`]
+      return [`  heal    on ${event.fault.node}: ${event.fault.title}`]
     case 'hold':
-      return [`  hold    for ${readable(rehearsed.length)}`]
+      return [`  hold    for ${readable(event.length)}`]
   }
 }

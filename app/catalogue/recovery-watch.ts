@@ -1,6 +1,6 @@
 // When, and for how long, a scenario watches a cluster that has recovered from a fault.
-import type { Duration } from '../../harness/duration.ts'
-import { boundsFor, stated, type Bound, type Scenario } from '../../harness/scenario.ts'
+import type { Duration } from '../../harness/time/duration.ts'
+import { limitsFor, stated, type ScenarioLimit, type Scenario } from '../../harness/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { unseenOn } from './capabilities.ts'
@@ -9,7 +9,7 @@ export const recoveryWatchTitle = 'watch the recovered cluster for a failback or
 
 export interface RecoveryWatchPlan {
   /** the system's own length, for the history; a target file overrides it by name */
-  bounds: { recoveryWatchMs: Bound }
+  limits: { recoveryWatchMs: ScenarioLimit }
   /** counted from the moment at which the cluster is healthy again */
   length: Duration
   /** It also watches before each fault that follows a `settle` stage, and not only after the last heal. */
@@ -19,11 +19,11 @@ export interface RecoveryWatchPlan {
 /** Undefined if the scenario leaves no cluster to watch. */
 export function recoveryWatchOf(target: Target, scenario: Scenario): RecoveryWatchPlan | undefined {
   if (scenario.destroys === 'for good') return undefined
-  const bounds = { recoveryWatchMs: stated(systemOf(target).recoveryWatch(target)) }
-  const { recoveryWatchMs = 0 } = boundsFor({ bounds }, target).bounds
+  const limits = { recoveryWatchMs: stated(systemOf(target).recoveryWatch(target)) }
+  const { recoveryWatchMs = 0 } = limitsFor({ bounds: limits }, target).bounds
   const failback = 'no-automatic-failback'
   return {
-    bounds,
+    limits,
     length: `${recoveryWatchMs / 1000}s`,
     betweenFaults: scenario.promises.includes(failback) && !unseenOn(target, scenario).has(failback),
   }

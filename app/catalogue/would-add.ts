@@ -6,9 +6,9 @@ import type { Remedy } from '../../harness/systems/capability.ts'
 import type { SshAccess, Target } from '../../harness/target.ts'
 import { unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
-import { refusedBy } from './rehearse.ts'
+import { refusedBy } from './dry-run.ts'
 
-export interface Reach {
+export interface RunnableScenarios {
   /** ids */
   runs: string[]
   skipped: { id: string; why: string }[]
@@ -23,9 +23,9 @@ export interface Addition {
   promises: string[]
 }
 
-export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Promise<Reach> {
-  const reach: Reach = { runs: [], skipped: [], promises: [] }
-  const promises = new Set<string>()
+export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Promise<RunnableScenarios> {
+  const reach: RunnableScenarios = { runs: [], skipped: [], promises: [] }
+  const checks = new Set<string>()
   for (const scenario of scenarios) {
     const why = await refusedBy(target, scenario)
     if (why !== undefined) {
@@ -34,9 +34,9 @@ export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Prom
     }
     reach.runs.push(scenario.id)
     const unseen = unseenOn(target, scenario)
-    for (const check of scenario.promises) if (!unseen.has(check)) promises.add(check)
+    for (const check of scenario.promises) if (!unseen.has(check)) checks.add(check)
   }
-  return { ...reach, promises: [...promises].sort() }
+  return { ...reach, promises: [...checks].sort() }
 }
 
 /**
@@ -60,7 +60,7 @@ export async function additionsTo(
 
 interface State {
   target: Target
-  reach: Reach
+  reach: RunnableScenarios
   /** names of remedies: machines that come later may lack them anew */
   added: string[]
 }
@@ -209,6 +209,6 @@ async function best(
   }
 }
 
-function isWorth({ addition: { scenarios, promises } }: { addition: Addition }): boolean {
-  return scenarios.length + promises.length > 0
+function isWorth({ addition: { scenarios, promises: checks } }: { addition: Addition }): boolean {
+  return scenarios.length + checks.length > 0
 }

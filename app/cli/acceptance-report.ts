@@ -3,10 +3,10 @@ import { createPrivateKey, type KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { Command, Option } from 'commander'
-import { HistoryError } from '../../harness/history.ts'
-import { bookOf, writtenBook, type Asked } from '../../reports/book/index.ts'
-import { exampleDetails } from '../../reports/book/details.ts'
-import { grouped } from '../../reports/book/seal.ts'
+import { HistoryError } from '../../harness/history/history.ts'
+import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } from '../../reports/acceptance/index.ts'
+import { exampleDetails } from '../../reports/acceptance/details.ts'
+import { grouped } from '../../reports/acceptance/digest.ts'
 import { languages, type Language } from '../../reports/language/language.ts'
 import { acceptedSystems, requirementsOf } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -57,7 +57,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
   const key = options.key === undefined ? undefined : privateKey(options.key)
   const folders = byPath(asked.flatMap(runsAt))
   const out = newFolder(options.out ?? unused(`${[...folders.values()][0]}-book`), [...folders.values()])
-  const about: Asked = {
+  const about: AcceptanceOptions = {
     details,
     language: options.language,
     paper: options.paper,
@@ -65,8 +65,8 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
     key,
     documents: acceptedSystems().map(requirementsOf),
   }
-  const book = await readable(() => bookOf(folders, about, glossary()))
-  const { html, sealed, paper, anchors, decision, reasons } = writtenBook(book, about)
+  const report = await readable(() => acceptanceReportOf(folders, about, glossary()))
+  const { html, sealed, paper, anchors, decision, reasons } = renderAcceptanceReport(report, about)
   const print = await printed(paper, anchors).catch((error: unknown) => {
     const [why] = String(error instanceof Error ? error.message : error).split('\n')
     process.stderr.write(`haywire: cannot create the PDF: ${why}. You can print book.html from any browser.\n`)
@@ -86,7 +86,13 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
   if (print) writeFileSync(join(out, 'book.pdf'), print.pdf)
   const { seal, content } = sealed(print?.pdf)
   writeFileSync(files.record, content)
-  const summary = { verdict: book.verdict.decision, twin: book.verdict.twin, reasons, document: book.document, seal }
+  const summary = {
+    verdict: report.verdict.decision,
+    twin: report.verdict.twin,
+    reasons,
+    document: report.document,
+    seal,
+  }
   process.stdout.write(
     options.json
       ? `${JSON.stringify({ ...summary, ...files }, null, 2)}\n`

@@ -1,13 +1,13 @@
 // The dashboard's options and server, for the commands that serve one.
 import { Option, type Command } from 'commander'
-import { messageOf } from '../../harness/error-text.ts'
-import { made, outages } from '../../harness/systems/checks.ts'
-import { serveBoard, type Board, type Controls } from '../../reports/board/serve.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
+import { made, scenarioOutages } from '../../harness/systems/checks.ts'
+import { serveDashboard, type Dashboard, type Controls } from '../../reports/dashboard/serve.ts'
 import { languages, type Language } from '../../reports/language/language.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { glossary } from '../run/glossary.ts'
 
-export interface DashboardOptions {
+export interface DashboardFlags {
   dashboardAddress?: string
   language: Language
 }
@@ -20,18 +20,18 @@ export function withDashboardOptions(command: Command): Command {
 
 /** Throws ExitError 2 if it cannot listen on the address. */
 export async function openDashboard(
-  { dashboardAddress, language }: DashboardOptions,
+  { dashboardAddress, language }: DashboardFlags,
   controls?: Controls,
-): Promise<Board> {
+): Promise<Dashboard> {
   // A bare port means localhost.
   const address =
     dashboardAddress === undefined ? {} : { address: dashboardAddress.replace(/^(?=\d{1,5}$)/, '127.0.0.1:') }
   try {
-    return await serveBoard({
+    return await serveDashboard({
       ...address,
       language,
       glossary: glossary(),
-      measured: { outages, made },
+      measured: { outages: scenarioOutages, made },
       ...(controls && { controls }),
     })
   } catch (cause) {

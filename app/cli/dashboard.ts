@@ -2,14 +2,14 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { secretsOf } from '../../harness/access/secrets.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
-import type { ShownRun } from '../../reports/board/follow.ts'
+import type { ShownRun } from '../../reports/dashboard/follow.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 import { findRun } from '../run/folder.ts'
-import { openDashboard, withDashboardOptions, type DashboardOptions } from './dashboard-server.ts'
+import { openDashboard, withDashboardOptions, type DashboardFlags } from './dashboard-server.ts'
 
 export function dashboardCommand(): Command {
   return withDashboardOptions(
@@ -19,7 +19,7 @@ export function dashboardCommand(): Command {
   ).action(show)
 }
 
-async function show(run: string | undefined, place: DashboardOptions): Promise<void> {
+async function show(run: string | undefined, place: DashboardFlags): Promise<void> {
   const latest = join(runsDir(), 'latest')
   if (run === undefined && !existsSync(latest))
     throw new ExitError(exitCodes.usage, 'runs/latest does not exist here. Give the path of a run folder.')

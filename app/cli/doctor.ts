@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { findProgram } from '../../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { apply } from './doctor/fix.ts'
-import { describeExamined, examine, fixCommand, verdictOf, type Examined } from './doctor/need.ts'
+import { describeExamined, examine, fixCommand, hostFitnessOf, type Examined } from './doctor/need.ts'
 import { needs } from './doctor/needs.ts'
 
 export function doctorCommand(): Command {
@@ -33,7 +33,7 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
     print(describeExamined(examined, host))
     all.push(examined)
   }
-  const verdict = verdictOf(all)
+  const verdict = hostFitnessOf(all)
   if (json)
     process.stdout.write(
       `${JSON.stringify({ ...verdict, needs: all.map(entry => forMachines(entry, host)) }, null, 2)}\n`,

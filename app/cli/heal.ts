@@ -1,5 +1,5 @@
 // `haywire heal`: undoes the faults that crashed runs left behind, and reports what it did.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'

@@ -9,7 +9,7 @@ import { knownChecks, tolerancesOf, type KnownCheck } from '../../harness/system
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import type { System } from '../../harness/systems/system.ts'
 import { isRunFolder, readConcluded } from '../../reports/index.ts'
-import { readHistory, type History, type StepEvent } from '../../harness/history.ts'
+import { readHistory, type History, type StepEvent } from '../../harness/history/history.ts'
 import { catalogue, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { acceptanceRows, coverageOf, type CoverageRow } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -94,8 +94,8 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
   print('\nFaults')
   for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
   print('\nChecks')
-  for (const { name, title, bounds, systems } of checks) {
-    print(`  ${name}: ${title}${bounds.length > 0 ? ` (limits: ${bounds.map(limitName).join(', ')})` : ''}`)
+  for (const { name, title, bounds: limits, systems } of checks) {
+    print(`  ${name}: ${title}${limits.length > 0 ? ` (limits: ${limits.map(limitName).join(', ')})` : ''}`)
     const bySystem = Object.groupBy(Object.entries(systems), ([, statement]) => statement)
     for (const [statement, those = []] of Object.entries(bySystem))
       print(`      ${those.map(([system]) => system).join(', ')}: ${statement}`)

@@ -1,6 +1,6 @@
 // `haywire merge`: combines the runs of several machines into one run with one report.
 import { Command } from 'commander'
-import { endText } from '../../reports/end-text.ts'
+import { endText } from '../../reports/terminal/end-text.ts'
 import { mergeRuns } from '../run/merge.ts'
 import { strictHelp } from './help.ts'
 

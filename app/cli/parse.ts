@@ -1,7 +1,7 @@
 // `haywire parse`: converts a product's recorded CLI output to JSON.
 import { Command } from 'commander'
 import { parsers as expressway } from '../../harness/systems/expressway/parse/index.ts'
-import { readingsOf } from '../../harness/saved-text.ts'
+import { decodingsOf } from '../../harness/text/saved-text.ts'
 import { parsers as ssm } from '../../harness/systems/ssm/parse/index.ts'
 import { NotUnderstood } from '../../harness/systems/transcripts/transcript.ts'
 import { parsers as zstack } from '../../harness/systems/zstack/parse/index.ts'
@@ -83,7 +83,7 @@ function lineAtEndOf(chunks: Buffer[]): number {
 
 function readingsIn(bytes: Buffer, encoding: string | undefined): string[] {
   try {
-    return readingsOf(bytes, encoding)
+    return decodingsOf(bytes, encoding)
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     throw new ExitError(

@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { Command } from 'commander'
-import { runsThatTell } from '../../reports/chance.ts'
-import { compare, type Side } from '../../reports/compare.ts'
-import { headline } from '../../reports/end-text.ts'
+import { runsThatTell } from '../../reports/trends/chance.ts'
+import { compare, type Side } from '../../reports/trends/compare.ts'
+import { headline } from '../../reports/terminal/end-text.ts'
 import { isRunFolder, writeReports } from '../../reports/index.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
-import { repeatSummary } from '../../reports/summary.ts'
-import { compareText, verdictOf } from '../../reports/worse.ts'
+import { repeatSummary } from '../../reports/trends/summary.ts'
+import { compareText, buildVerdictOf } from '../../reports/trends/worse.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { secretsOf } from '../../harness/access/secrets.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -82,7 +82,7 @@ function compareBuilds(
     throw new ExitError(exitCodes.usage, '--compare needs two runs: haywire report --compare RUN RUN')
   const [before, after] = [sideOf(run), sideOf(other)]
   const comparison = compare(before, after)
-  const verdict = verdictOf(comparison)
+  const verdict = buildVerdictOf(comparison)
   process.stdout.write(
     `${json ? JSON.stringify({ ...verdict, ...comparison }, null, 2) : compareText(before, after, comparison)}\n`,
   )

@@ -1,9 +1,9 @@
 // `haywire run`: runs scenarios against a cluster, and writes a verdict and a folder of evidence.
 import { Command } from 'commander'
-import { openScreen } from '../../reports/screen.ts'
-import { requireBounds, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import { openScreen } from '../../reports/terminal/screen.ts'
+import { requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
-import { chooseFor, leftOut, type Asked } from '../catalogue/choose.ts'
+import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
 import { requireSound } from '../catalogue/own-scenario.ts'
 import { printPlan } from '../catalogue/plan.ts'
@@ -13,7 +13,7 @@ import { listenForInterrupts } from '../run/interrupts.ts'
 import { workers, workersFor } from '../run/worker-count.ts'
 import { earlierTimes, shard, shareOf } from '../run/shard.ts'
 import type { Part } from '../run/run-parts.ts'
-import { demonstrationFor, partsFor } from '../targets/demonstration.ts'
+import { variantFor, partsFor } from '../targets/variant.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { withDashboardOptions } from './dashboard-server.ts'
@@ -132,7 +132,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   ])
 }
 
-export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & Asked
+export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & ScenarioSelection
 
 /** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
 export async function resolveArguments<T extends Choosing>(
@@ -157,7 +157,7 @@ export async function resolveArguments<T extends Choosing>(
     )
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
-  await requireBounds(Object.keys(usual.described.bounds), usual.system)
+  await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
   const all = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
   requireChecks(
     options.without,
@@ -218,7 +218,7 @@ function partsOf(
   const twin = findTwin(target)
   if (!twin || variant !== undefined) return [partOn(usual, scenarios)]
   if (keep || handBack)
-    return [partOn(askedByName ? openTarget(target, demonstrationFor(twin, scenarios)) : usual, scenarios)]
+    return [partOn(askedByName ? openTarget(target, variantFor(twin, scenarios)) : usual, scenarios)]
   const [first, ...others] = partsFor(twin, scenarios).map(part =>
     partOn(openTarget(target, part.demonstration), part.scenarios),
   )

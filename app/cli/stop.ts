@@ -1,7 +1,7 @@
 // `haywire stop`: stops all runs of this user, waits until their faults are healed, and blocks new runs.
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'
-import { sayMs } from '../../harness/duration.ts'
+import { sayMs } from '../../harness/time/duration.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
 import { registeredRuns, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stopRuns } from '../../harness/host/stopped.ts'

@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { Command } from 'commander'
-import { labelled, openScreen } from '../../reports/screen.ts'
-import { milliseconds } from '../../harness/duration.ts'
-import { inParallel, type Job } from '../run/in-parallel.ts'
+import { labelled, openScreen } from '../../reports/terminal/screen.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
+import { inParallel, type ParallelJob } from '../run/in-parallel.ts'
 import { chooseScenarios, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { checkDefects, checkNames, plantedDefects, readDefect, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -176,7 +176,7 @@ async function testChecks(asked: Asked): Promise<Detection> {
   // Start the longest jobs first, so that the workers finish at about the same time.
   const longestMs = (defect: Defect): number =>
     Math.max(...likely(defect, scenarios).map(({ limit }) => milliseconds(limit)))
-  const jobs: Job[] = defects
+  const jobs: ParallelJob[] = defects
     .filter(defect => !progress.has(defect))
     .toSorted((a, b) => longestMs(b) - longestMs(a))
     .map(

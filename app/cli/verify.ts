@@ -3,8 +3,8 @@ import { createPublicKey, type KeyObject } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { Command } from 'commander'
-import { grouped } from '../../reports/book/seal.ts'
-import { verifyBook, type Verified } from '../../reports/book/verify.ts'
+import { grouped } from '../../reports/acceptance/digest.ts'
+import { verifyAcceptanceReport, type Verified } from '../../reports/acceptance/verify.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -29,8 +29,8 @@ export function verifyCommand(): Command {
       'after',
       '\nExit codes: 0 unchanged, 1 changed, 2 report not found, 4 report unchanged but its evidence is missing.',
     )
-    .action(async (book: string, options: Options) => {
-      const found = await verify(book, options)
+    .action(async (reportFolder: string, options: Options) => {
+      const found = await verify(reportFolder, options)
       process.stdout.write(
         options.json ? `${JSON.stringify(found, null, 2)}\n` : `${describe(found, options).join('\n')}\n`,
       )
@@ -39,20 +39,24 @@ export function verifyCommand(): Command {
     })
 }
 
-async function verify(book: string, { runs, digest, publicKey }: Options): Promise<Verified> {
-  const stat = statSync(book, { throwIfNoEntry: false })
-  if (stat === undefined) throw new ExitError(exitCodes.usage, `${book} does not exist`)
-  const folder = stat.isDirectory() ? resolve(book) : dirname(resolve(book))
+async function verify(reportFolder: string, { runs, digest, publicKey }: Options): Promise<Verified> {
+  const stat = statSync(reportFolder, { throwIfNoEntry: false })
+  if (stat === undefined) throw new ExitError(exitCodes.usage, `${reportFolder} does not exist`)
+  const folder = stat.isDirectory() ? resolve(reportFolder) : dirname(resolve(reportFolder))
   const plainSeal = digest?.replaceAll(/[\s#]/g, '').toLowerCase()
   if (plainSeal !== undefined && !/^[0-9a-f]{64}$/.test(plainSeal))
     throw new ExitError(exitCodes.usage, '--digest must be 64 hexadecimal digits, as printed on the signature page')
   const key = publicKey === undefined ? undefined : keyIn(publicKey)
   try {
-    return await verifyBook(folder, runs === undefined ? [folder, dirname(folder), runsDir()] : [resolve(runs)], {
-      ...(key && { key }),
-      ...(!stat.isDirectory() && { file: resolve(book) }),
-      ...(plainSeal !== undefined && { seal: plainSeal }),
-    })
+    return await verifyAcceptanceReport(
+      folder,
+      runs === undefined ? [folder, dirname(folder), runsDir()] : [resolve(runs)],
+      {
+        ...(key && { key }),
+        ...(!stat.isDirectory() && { file: resolve(reportFolder) }),
+        ...(plainSeal !== undefined && { seal: plainSeal }),
+      },
+    )
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException
     if (code === 'ENOENT')

@@ -8,10 +8,10 @@ import {
   contains,
   encounters,
   fitted,
-  hitsHolder,
+  hitsPrimary,
   lengths,
   most,
-  nextHolder,
+  nextPrimary,
   scheduleOf,
   type Move,
   type Sequence,
@@ -38,7 +38,7 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
   const untried = kinds.filter(kind => !wasTriedAlone(kind, record)).slice(0, most / alone.length)
   if (untried.length > 0)
     return fitted(
-      untried.flatMap(does => alone.map(forS => ({ does, to: nextHolder, afterS: shortest, forS }))),
+      untried.flatMap(does => alone.map(forS => ({ does, to: nextPrimary, afterS: shortest, forS }))),
       mayLose,
     )
 
@@ -53,7 +53,7 @@ export async function choose({ record, possible, all, mayLose }: Choice): Promis
 
 /** If a sequence did not pass, its faults get one more try, except those already found to cause a failure. */
 function wasTriedAlone(kind: KindName, { kept: { tried, found } }: Exploration): boolean {
-  const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsHolder(move, index)
+  const isAlone = (move: Move, index: number): boolean => move.does === kind && hitsPrimary(move, index)
   const tries = tried.filter(
     ({ sequence, verdict }) =>
       verdict !== 'interrupted' && sequence.some((move, index) => isAlone(move, index) && move.forS === longest),
@@ -78,6 +78,6 @@ function secondsOf(sequence: Sequence): number {
   const eachS = 4
   const settlesS = 15
   const aroundS = 50
-  const waitsS = settlesS * sequence.filter(({ to }) => to === nextHolder).length
+  const waitsS = settlesS * sequence.filter(({ to }) => to === nextPrimary).length
   return aroundS + waitsS + eachS * sequence.length + Math.max(...scheduleOf(sequence).map(({ ends }) => ends))
 }

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { textOf } from '../../harness/error-text.ts'
-import { decoded } from '../../harness/saved-text.ts'
+import { textOf } from '../../harness/text/error-text.ts'
+import { decoded } from '../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { rerunCommand } from '../run/rerun-command.ts'
 import type { ScenarioVerdict } from '../scenario/result.ts'
-import { contains, encounters, say, sequenceSchema, type Sequence } from './sequence.ts'
+import { contains, encounters, saySequence, sequenceSchema, type Sequence } from './sequence.ts'
 
 const schema = z.object({
   seed: z.int(),
@@ -97,11 +97,12 @@ export class Exploration {
   /** Throws ExitError 2 if the folder belongs to another target, whose known failures would hide new ones. */
   begin({ target, planted, build }: Explored): void {
     const { target: former = target, planted: formerly = planted, tried, sessions = [] } = this.#kept
-    const isSame = nameOf(former) === nameOf(target) && formerly.toSorted().join() === planted.toSorted().join()
+    const isSame =
+      targetNameOf(former) === targetNameOf(target) && formerly.toSorted().join() === planted.toSorted().join()
     if (!isSame && tried.length > 0)
       throw new ExitError(
         exitCodes.usage,
-        `${this.#path} belongs to ${[nameOf(former), ...formerly].join(' with ')}. Choose another folder with --out.`,
+        `${this.#path} belongs to ${[targetNameOf(former), ...formerly].join(' with ')}. Choose another folder with --out.`,
       )
     Object.assign(this.#kept, {
       target,
@@ -139,7 +140,7 @@ export class Exploration {
 }
 
 export function sayFaults({ sequence, isCut }: Pick<Found, 'sequence' | 'isCut'>): string {
-  return `${say(sequence)}${isCut ? ' (may not be minimal: time ran out)' : ''}`
+  return `${saySequence(sequence)}${isCut ? ' (may not be minimal: time ran out)' : ''}`
 }
 
 export function isDecided({ verdict, failed }: Tried): boolean {
@@ -147,7 +148,7 @@ export function isDecided({ verdict, failed }: Tried): boolean {
 }
 
 /** A real cluster is identified by its name, not by the path of its target file. */
-export function nameOf({ name, yes = name }: NonNullable<Kept['target']>): string {
+export function targetNameOf({ name, yes = name }: NonNullable<Kept['target']>): string {
   return yes
 }
 

@@ -1,12 +1,12 @@
 // Runs random fault sequences, and shrinks each failing one until nothing more can be removed.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { textOf } from '../../harness/error-text.ts'
-import { readHistory } from '../../harness/history.ts'
+import { textOf } from '../../harness/text/error-text.ts'
+import { readHistory } from '../../harness/history/history.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
 import { buildOf } from '../../reports/run-file.ts'
 import { count } from '../../reports/say.ts'
-import type { Screen } from '../../reports/screen.ts'
+import type { Screen } from '../../reports/terminal/screen.ts'
 import { chooseScenarios } from '../catalogue/catalogue.ts'
 import { shownFolder, type Defect } from '../catalogue/defect.ts'
 import { failuresIn, sayReasons } from '../../reports/verdict/reasons.ts'
@@ -22,7 +22,7 @@ import { kindsFor, type KindName } from './kinds.ts'
 import { Exploration, isKnown } from './exploration.ts'
 import { earliestFirst, failuresOf, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
-import { say, sequences, type Sequence } from './sequence.ts'
+import { saySequence, sequences, type Sequence } from './sequence.ts'
 import { shrink } from './shrink.ts'
 
 interface ExploreOptions {
@@ -87,7 +87,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     const sequence = await choose({ record, possible, all, mayLose })
     if (!sequence) continue
     const name = `${record.kept.seed}-${turn + 1}`
-    screen.say(`${turn + 1}: ${say(sequence)}`)
+    screen.say(`${turn + 1}: ${saySequence(sequence)}`)
     const played = await player.play(name, sequence)
     const { failures, ...tried } = played
     record.add({ sequence, ...tried, failed: checksOf(failures) })
@@ -99,7 +99,7 @@ export async function tryAll(exploring: Exploring): Promise<void> {
     for (const failure of failures)
       while (!isKnown(sequence, failure.check, record.kept.found))
         await shrinkToScenario(shrinking, { name, sequence, failure, played })
-    requireWhole(target, played)
+    requireHealthy(target, played)
   }
 }
 
@@ -125,9 +125,9 @@ async function shrinkToScenario(
     untilMs,
     signal: interrupts.interrupted,
     fails: async (shorter, n) => {
-      screen.say(`trying: ${say(shorter)}`)
+      screen.say(`trying: ${saySequence(shorter)}`)
       const again = await player.play(`${name}-${n}`, shorter)
-      requireWhole(target, again)
+      requireHealthy(target, again)
       const same = brokeAgain(again)
       screen.say(same ? `${same.check} failed again` : 'not reproduced')
       if (same) last = again
@@ -174,7 +174,7 @@ function isOffLimits({ real }: OpenTarget, { verdict }: Played): boolean {
   return real !== undefined && (verdict === 'unhealed' || verdict === 'unfit')
 }
 
-function requireWhole(target: OpenTarget, played: Played): void {
+function requireHealthy(target: OpenTarget, played: Played): void {
   if (isOffLimits(target, played))
     throw new ExitError(
       played.verdict === 'unfit' ? exitCodes.unfit : exitCodes.unhealed,

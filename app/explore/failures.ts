@@ -1,5 +1,5 @@
 // Finds which checks failed in a sequence and when, so that shrinking can skip faults that came after the failure.
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import type { Failure } from '../../reports/run-file.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 

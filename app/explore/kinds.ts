@@ -43,7 +43,7 @@ const ofNodes = {
   },
   freeze: { ...general('freezeNode'), needs: ['root-shell', 'freezer'], says: 'is frozen' },
   blips: {
-    ...general('blips', '[20, 100, 500]'),
+    ...general('flapLinks', '[20, 100, 500]'),
     needs: ['root-shell', 'nft'],
     says: 'is cut off for moments',
     isOver: true,
@@ -54,7 +54,7 @@ const ofNodes = {
     says: 'sends late, and not all of it arrives',
   },
   'no-name-server': {
-    ...general('nameServer'),
+    ...general('breakDns'),
     needs: ['root-shell', 'nft', 'python'],
     says: 'has no name server',
   },
@@ -72,13 +72,13 @@ const ofNodes = {
     says: 'is stopped in good order',
   },
   'less-processor': {
-    ...general('lessProcessor', '20'),
+    ...general('throttleCpu', '20'),
     needs: ['root-shell', 'quotas'],
     genericOnly: true,
     says: 'has a fifth of a processor',
   },
   'less-memory': {
-    ...general('lessMemory', '10'),
+    ...general('limitMemory', '10'),
     needs: ['root-shell', 'python', 'own-memory'],
     genericOnly: true,
     says: 'has a tenth of its memory',

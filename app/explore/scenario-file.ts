@@ -1,7 +1,7 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
 import type { Target } from '../../harness/target.ts'
 import { kindOf } from './kinds.ts'
-import { nextHolder, say, scheduleOf, type Sequence } from './sequence.ts'
+import { nextPrimary, saySequence, scheduleOf, type Sequence } from './sequence.ts'
 
 /** What the file calls the nodes, in the order of a sequence's roles. */
 const nodes = ['primary', 'standby', 'otherStandby']
@@ -15,7 +15,7 @@ export function scenarioFile(
   const used = sequence.map(({ does }) => kindOf(does))
   const faults = [...new Set(used.flatMap(kind => kind.imports ?? []))].sort()
   const needs = [...new Set(used.flatMap(kind => kind.needs))]
-  const last = Math.max(...sequence.map(({ to }) => (to === nextHolder ? 0 : to)))
+  const last = Math.max(...sequence.map(({ to }) => (to === nextPrimary ? 0 : to)))
   const head = [
     ...why.map(line => `// ${line}`),
     `import { ${last > 0 ? 'othersThan, ' : ''}scenario } from 'haywire'`,
@@ -45,7 +45,7 @@ ${body(sequence, mayLose)
 }
 
 function titleOf(sequence: Sequence): string {
-  const text = say(sequence)
+  const text = saySequence(sequence)
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}: afterwards the cluster is whole, and nothing is lost`
 }
 
@@ -58,7 +58,7 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
   const begins = schedule.map(({ move, begins }, index) => {
     const before = leases[index - 1]
     const waits =
-      move.to === nextHolder
+      move.to === nextPrimary
         ? [...(mayLose === 'one node' ? [] : ['await t.expectHealthy()']), 'await t.expectServed(t.cluster.nodes)']
         : [`await ${before}.hold('${move.afterS}s', t.signal)`]
     return {

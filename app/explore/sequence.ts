@@ -9,12 +9,12 @@ export const roles = ['holder', 'another', 'yetAnother'] as const
 /**
  * The stored node number for the node that is primary once all earlier faults have ended and the cluster is healthy.
  */
-export const nextHolder = 3
+export const nextPrimary = 3
 
 const move = z.object({
   does: z.custom<KindName>(isKindName, 'is not a fault that `explore` supports'),
-  /** one of `roles`, or `nextHolder` */
-  to: z.int().min(0).max(nextHolder),
+  /** one of `roles`, or `nextPrimary` */
+  to: z.int().min(0).max(nextPrimary),
   /** seconds after the previous fault took effect; ignored for the first fault and for one on the next primary */
   afterS: z.number(),
   forS: z.number(),
@@ -36,7 +36,7 @@ export function scheduleOf(sequence: Sequence): { move: Move; begins: number; en
   let begins = 0
   let allOver = 0
   return sequence.map((move, index) => {
-    if (index > 0) begins = move.to === nextHolder ? allOver + restS : begins + move.afterS
+    if (index > 0) begins = move.to === nextPrimary ? allOver + restS : begins + move.afterS
     allOver = Math.max(allOver, begins + move.forS)
     return { move, begins, ends: begins + move.forS }
   })
@@ -50,13 +50,13 @@ export function scheduleOf(sequence: Sequence): { move: Move; begins: number; en
 export function fitted(moves: readonly (Move | null)[], mayLose: Target['mayLose']): Sequence {
   return moves.reduce<Sequence>((before, move) => {
     if (!move) return before
-    if (before.length === 0) return [move.to === nextHolder ? { ...move, to: 0 } : move]
+    if (before.length === 0) return [move.to === nextPrimary ? { ...move, to: 0 } : move]
     const schedule = scheduleOf([...before, move])
     const own = schedule.at(-1)
     const mayOverlap = (other: Move): boolean =>
       other.to !== move.to &&
       mayLose !== 'one node' &&
-      ![move, other].some(({ does, to }) => to === nextHolder || kindOf(does).takesAll)
+      ![move, other].some(({ does, to }) => to === nextPrimary || kindOf(does).takesAll)
     const isFree = schedule
       .slice(0, -1)
       .every(earlier => mayOverlap(earlier.move) || earlier.ends + restS <= (own?.begins ?? 0))
@@ -75,7 +75,7 @@ export function sequences(possible: readonly KindName[], nodes: number): Arbitra
   )
   const any = record<Move>({
     does: noShrink(constantFrom(...possible)),
-    to: noShrink(constantFrom(...roles.slice(0, nodes).keys(), nextHolder)),
+    to: noShrink(constantFrom(...roles.slice(0, nodes).keys(), nextPrimary)),
     afterS: length,
     forS: length,
   })
@@ -83,8 +83,8 @@ export function sequences(possible: readonly KindName[], nodes: number): Arbitra
 }
 
 /** Whether the fault is certain to hit the node that is primary at that moment. */
-export function hitsHolder({ to }: Move, index: number): boolean {
-  return to === (index === 0 ? 0 : nextHolder)
+export function hitsPrimary({ to }: Move, index: number): boolean {
+  return to === (index === 0 ? 0 : nextPrimary)
 }
 
 /** Whether the sequence contains all faults of `part`, in the same order. */
@@ -93,7 +93,7 @@ export function contains(sequence: Sequence, part: Sequence): boolean {
   for (const { does, to } of sequence) {
     const wanted = part[next]
     // A fault on the original primary in `part` also matches one on a later primary in the sequence.
-    if (wanted?.does === does && wanted.to === (next === 0 && to === nextHolder ? 0 : to)) next += 1
+    if (wanted?.does === does && wanted.to === (next === 0 && to === nextPrimary ? 0 : to)) next += 1
   }
   return next === part.length
 }
@@ -123,7 +123,7 @@ const nameOf = ({ does, to, forS }: Move): string =>
   `${forS > undecidedS ? 'long ' : ''}${does} of ${roles[to] ?? 'next holder'}`
 
 /** Describes a sequence: `the primary loses power for 20 s, 3 s later another node loses power for 8 s`. */
-export function say(sequence: Sequence): string {
+export function saySequence(sequence: Sequence): string {
   const called = ['the original primary', 'another node', 'a third node']
   return sequence
     .map(({ does, to, afterS, forS }, index) => {
@@ -133,8 +133,8 @@ export function say(sequence: Sequence): string {
       const what = `${who} ${says}${length}`
       if (index === 0) return what
       const before = sequence[index - 1]
-      if (to === nextHolder && before?.does === does && hitsHolder(before, index - 1)) return `then again${length}`
-      return to === nextHolder ? `after recovery ${what}` : `${afterS} s later ${what}`
+      if (to === nextPrimary && before?.does === does && hitsPrimary(before, index - 1)) return `then again${length}`
+      return to === nextPrimary ? `after recovery ${what}` : `${afterS} s later ${what}`
     })
     .join(', ')
 }

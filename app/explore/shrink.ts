@@ -1,7 +1,7 @@
 // Shrinks a failing sequence to the fewest faults and shortest waits that still fail.
 import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
 import type { Target } from '../../harness/target.ts'
-import { fitted, most, nextHolder, type Move, type Sequence } from './sequence.ts'
+import { fitted, most, nextPrimary, type Move, type Sequence } from './sequence.ts'
 
 interface ShrinkOptions {
   sequence: Sequence
@@ -78,7 +78,7 @@ function keyOf(sequence: Sequence): string {
     sequence.map(({ does, to, afterS, forS }, index) => [
       does,
       to,
-      index === 0 || to === nextHolder ? 0 : afterS,
+      index === 0 || to === nextPrimary ? 0 : afterS,
       forS,
     ]),
   )

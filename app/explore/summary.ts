@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { sayLength } from '../../reports/html/words.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
-import { table } from '../../reports/summary.ts'
-import { isDecided, isKnown, nameOf, sayFaults, type Exploration, type Found } from './exploration.ts'
+import { textTable } from '../../reports/trends/summary.ts'
+import { isDecided, isKnown, targetNameOf, sayFaults, type Exploration, type Found } from './exploration.ts'
 
 export interface Explored {
   folder: string
@@ -72,7 +72,7 @@ export function summaryOf(explored: Explored[], earlier: Explored[], expected = 
 }
 
 function targetOf({ kept: { target, planted = [] } }: Exploration): string | undefined {
-  return target && [nameOf(target), ...planted.map(folder => `with ${folder.split('/').at(-1)}`)].join(' ')
+  return target && [targetNameOf(target), ...planted.map(folder => `with ${folder.split('/').at(-1)}`)].join(' ')
 }
 
 function statsOf({ folder, record }: Explored): ExplorationStats {
@@ -163,7 +163,7 @@ export function pageOf({ explorations, sequences, undecided, met, found, looked,
       ...(report === undefined ? [] : [`       ${report}`]),
     ]),
     '',
-    ...table(
+    ...textTable(
       [
         ['folder', 'target', 'build', 'started', 'duration', 'sequences', 'inconclusive'],
         ...looked.map(({ folder, target = '?', build = '?', startedAt, lengthMs, sequences, undecided }) => [

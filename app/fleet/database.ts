@@ -1,6 +1,6 @@
 // Connects to the database that the fleet's machines share, using the URL in HAYWIRE_FLEET.
 import type { Pool, PoolClient } from 'pg'
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
 /** A query times out after this long; the database is then down or unreachable. */

@@ -17,7 +17,7 @@ export interface Job {
   lab?: string
 }
 
-export interface Outcome {
+export interface JobOutcome {
   exitCode: number
   /** folder of the run */
   run?: string
@@ -25,12 +25,12 @@ export interface Outcome {
   why?: string
 }
 
-export interface Performed extends Outcome {
+export interface Performed extends JobOutcome {
   /** Moves its files into place just before the result is committed. It is safe to call again. */
   keep?(): void
 }
 
-export interface Ended extends Outcome {
+export interface FinishedJob extends JobOutcome {
   worker: string
   attempt: number
 }
@@ -164,8 +164,8 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Returns false if another worker has taken over the job; that worker's result then counts. */
-  async end({ queue, attempt, hold }: Taken, { keep, ...outcome }: Performed, rest?: Rest): Promise<boolean> {
-    const ended: Ended = { ...outcome, worker: this.#worker, attempt: attempt.retryCount }
+  async end({ queue, attempt, hold }: Taken, { keep, ...outcome }: Performed, rest?: LabRest): Promise<boolean> {
+    const ended: FinishedJob = { ...outcome, worker: this.#worker, attempt: attempt.retryCount }
     const counted = await this.database.atOnce(async db => {
       const { affected } = (await this.#boss.complete(queue, attempt, ended, { db })) as { affected: number }
       await leave(db, hold, rest)
@@ -176,14 +176,14 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** The connection may have broken after the database committed, but before it answered. */
-  async #hasEnded(queue: string, { worker, attempt }: Ended, id: string): Promise<boolean> {
+  async #hasEnded(queue: string, { worker, attempt }: FinishedJob, id: string): Promise<boolean> {
     const [job] = await this.#boss.findJobs<Job>(queue, { id })
-    const output = job?.output as Partial<Ended> | null | undefined
+    const output = job?.output as Partial<FinishedJob> | null | undefined
     return job?.state === 'completed' && output?.worker === worker && output.attempt === attempt
   }
 
   /** Returns the job to the queue for another attempt. */
-  async putBack({ queue, attempt, hold }: Taken, why: string, rest?: Rest): Promise<void> {
+  async putBack({ queue, attempt, hold }: Taken, why: string, rest?: LabRest): Promise<void> {
     await this.database.atOnce(async db => {
       await this.#boss.fail(queue, attempt, { why, worker: this.#worker }, { db })
       await leave(db, hold, rest)
@@ -231,12 +231,16 @@ export class Fleet implements AsyncDisposable {
   }
 }
 
-export interface Rest {
+export interface LabRest {
   why: string
   minutes: number
 }
 
-async function leave(db: Pick<Database, 'executeSql'>, hold: Hold | undefined, rest: Rest | undefined): Promise<void> {
+async function leave(
+  db: Pick<Database, 'executeSql'>,
+  hold: Hold | undefined,
+  rest: LabRest | undefined,
+): Promise<void> {
   if (!hold) return
   if (rest) await restLab(db, hold, rest)
   await releaseHold(db, hold)

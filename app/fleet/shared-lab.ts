@@ -1,6 +1,6 @@
 // Lets a run's processes confirm that they still own a shared cluster before they inject or heal a fault.
 import { userInfo } from 'node:os'
-import { textOf } from '../../harness/error-text.ts'
+import { textOf } from '../../harness/text/error-text.ts'
 import type { Ownership } from '../../harness/leases/ownership.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { fleetUrl, openDatabase, type Database } from './database.ts'

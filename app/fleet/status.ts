@@ -2,7 +2,7 @@
 import type { JobWithMetadata } from 'pg-boss'
 import type { FleetJob, FleetLab, FleetStatus } from '../../reports/fleet.ts'
 import { exitCodes } from '../exit.ts'
-import type { Ended, Fleet, Job } from './jobs.ts'
+import type { FinishedJob, Fleet, Job } from './jobs.ts'
 import { labStates } from './labs.ts'
 
 /** Older jobs are shown only if their batch is named. */
@@ -52,7 +52,7 @@ const verdicts: Partial<Record<number, FleetJob['verdict']>> = {
 }
 
 function told({ data, state, output, retryCount, startedOn }: JobWithMetadata<Job>, worker?: string): FleetJob {
-  const { exitCode, run, value, ...more } = (output ?? {}) as Partial<Ended> & { value?: { message?: string } }
+  const { exitCode, run, value, ...more } = (output ?? {}) as Partial<FinishedJob> & { value?: { message?: string } }
   // If a worker died, the reason comes from pg-boss. A job that is running again has no reason.
   const why = state === 'active' ? undefined : (more.why ?? (value && `its worker died: ${value.message}`))
   const verdict = exitCode === undefined ? undefined : verdicts[exitCode]

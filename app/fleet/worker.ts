@@ -1,9 +1,9 @@
 // A fleet worker runs one job at a time and sends heartbeats while it does.
 import { setTimeout as pause } from 'node:timers/promises'
-import { textOf } from '../../harness/error-text.ts'
-import { either } from '../../harness/time/limit.ts'
+import { textOf } from '../../harness/text/error-text.ts'
+import { either } from '../../harness/time/deadline.ts'
 import { exitCodes } from '../exit.ts'
-import type { Fleet, Outcome, Performed, Rest, Taken } from './jobs.ts'
+import type { Fleet, JobOutcome, Performed, LabRest, Taken } from './jobs.ts'
 import { renewEveryMs } from './shared-lab.ts'
 
 /** How often a worker polls for a job, or retries an unreachable database. */
@@ -18,7 +18,7 @@ interface WorkerOptions {
   /** Runs the job. The signal aborts if the worker is stopped or another worker takes over the job. */
   perform(taken: Taken, signal: AbortSignal): Promise<Performed>
   /** called for each job whose result counts */
-  counted?(taken: Taken, outcome: Outcome): void
+  counted?(taken: Taken, outcome: JobOutcome): void
   say(text: string): void
   /** stops the worker, which returns its current job to the queue */
   signal: AbortSignal
@@ -63,7 +63,7 @@ async function doOne(
   taken: Taken,
   { fleet, perform, counted, say, signal }: WorkerOptions,
   database: Answering,
-): Promise<Rest | undefined> {
+): Promise<LabRest | undefined> {
   const lost = new AbortController()
   const keeping = setInterval(() => {
     // If the database is unreachable, this worker may still own the job.
@@ -87,12 +87,12 @@ async function doOne(
 }
 
 /** Returns a reason if the run says nothing about the cluster and has to be repeated. */
-function whyUnknown({ exitCode, why }: Outcome): string | undefined {
+function whyUnknown({ exitCode, why }: JobOutcome): string | undefined {
   if (exitCode === exitCodes.unfit) return why ?? 'the machine or cluster was not ready'
   return exitCode === exitCodes.interrupted ? 'the run was interrupted' : undefined
 }
 
-function unhealed(outcome: Outcome | { error: string }): string | undefined {
+function unhealed(outcome: JobOutcome | { error: string }): string | undefined {
   return 'exitCode' in outcome && outcome.exitCode === exitCodes.unhealed
     ? 'some faults could not be healed'
     : undefined

@@ -6,8 +6,8 @@ import type { FileAliases } from '../aliases.ts'
 import { readAmount, separatorAdvice } from './amounts.ts'
 import { misreadingOf, type TextKind } from './misreadings.ts'
 import { currentPath, renamedKeysAt, renamedValuesAt, type RenamedKey } from './renamed.ts'
-import { plain } from './repair-syntax.ts'
-import { quotingAdvice, type Source } from './source.ts'
+import { plainCharacters } from './repair-syntax.ts'
+import { quotingAdvice, type YamlSource } from './source.ts'
 
 export type JsonSchema = z.core.JSONSchema.BaseSchema
 
@@ -37,7 +37,7 @@ export interface Mistake {
   line?: number | undefined
 }
 
-export function contentOf(source: Source, format: Format): Content {
+export function documentContentOf(source: YamlSource, format: Format): Content {
   return new Reader(source, format).content()
 }
 
@@ -49,7 +49,7 @@ export function jsonSchemaOf(schema: z.ZodType): JsonSchema {
 const limits = { values: 50_000, depth: 30 }
 
 class Reader {
-  readonly #source: Source
+  readonly #source: YamlSource
   readonly #format: Format
   readonly #doubts: Mistake[] = []
   readonly #lines = new Map<string, number>()
@@ -58,7 +58,7 @@ class Reader {
   readonly #aliased: Set<Node>
   #values = 0
 
-  constructor(source: Source, format: Format) {
+  constructor(source: YamlSource, format: Format) {
     this.#source = source
     this.#format = format
     const anchors = new Map<string, Node>()
@@ -87,7 +87,7 @@ class Reader {
   #read(written: unknown, path: string[], schemas: JsonSchema[]): unknown {
     const node = this.#resolve(written, path, path.length)
     if (!node) return null
-    const options = alternatives(schemas)
+    const options = unionMembers(schemas)
     if (node.tag !== undefined && !node.tag.startsWith('tag:yaml.org,2002:'))
       this.#doubt(node, path, `YAML takes "${node.tag}" for a tag and drops it; ${quotingAdvice}`)
     if (isScalar(node)) return this.#scalar(node, path, options)
@@ -176,7 +176,7 @@ class Reader {
 
   #amount({ key, value }: Pair, path: string[], unit: Unit): number | undefined {
     const node = this.#resolve(value, path, path.length)
-    const read = readAmount(isScalar(node) ? plain(node.source ?? '').trim() : '', unit)
+    const read = readAmount(isScalar(node) ? plainCharacters(node.source ?? '').trim() : '', unit)
     if ('amount' in read) return read.amount
     this.#doubt(key, path, read.mistake)
     return undefined
@@ -192,7 +192,7 @@ class Reader {
     if (doubt !== undefined) this.#doubt(scalar, path, doubt)
     if (scalar.value === null) return null
     if (kind !== 'name') return typed
-    const text = plain(typed)
+    const text = plainCharacters(typed)
     const keywords = options.flatMap(option => [...(option.enum ?? []), option.const ?? []].flat().map(String))
     if (strings.length > 0 && !(types.has('boolean') && typeof scalar.value === 'boolean'))
       return renamedValuesAt(path, this.#format.aliases).get(text.toLowerCase()) ?? matching(text, keywords) ?? text
@@ -235,7 +235,7 @@ function duplicate(first: string | undefined, second: string, alias: RenamedKey 
 }
 
 function keyOf({ key }: Pair): string {
-  return isScalar(key) ? plain(key.source ?? '') : String(key)
+  return isScalar(key) ? plainCharacters(key.source ?? '') : String(key)
 }
 
 /** The word that was typed, ignoring letter case. */
@@ -244,10 +244,10 @@ function matching(typed: string, words: string[]): string | undefined {
 }
 
 /** Each schema that a union allows, however deeply unions are nested. */
-export function alternatives(schemas: JsonSchema[]): JsonSchema[] {
+export function unionMembers(schemas: JsonSchema[]): JsonSchema[] {
   return schemas.flatMap(schema => {
     const union = schema.anyOf ?? schema.oneOf
-    return union ? alternatives(union) : [schema]
+    return union ? unionMembers(union) : [schema]
   })
 }
 

@@ -1,6 +1,6 @@
 // Finds values that YAML or an editor has changed without any error, so that they are refused instead of misread.
 import type { Scalar } from 'yaml'
-import { quotingAdvice, type Source } from './source.ts'
+import { quotingAdvice, type YamlSource } from './source.ts'
 
 /**
  * What a string is for. Only a `name` (also an address, a path or a keyword) has its typographic characters replaced;
@@ -9,7 +9,7 @@ import { quotingAdvice, type Source } from './source.ts'
 export type TextKind = 'name' | 'command' | 'pattern' | 'prose'
 
 /** Why this value may not be what its author meant, and how to fix it. Undefined if there is no doubt. */
-export function misreadingOf(scalar: Scalar, kind: TextKind, source: Source): string | undefined {
+export function misreadingOf(scalar: Scalar, kind: TextKind, source: YamlSource): string | undefined {
   const [start = 0, end = 0] = scalar.range ?? []
   const value = scalar.source ?? ''
   const typed = source.text.slice(start, end)
@@ -29,7 +29,7 @@ export function misreadingOf(scalar: Scalar, kind: TextKind, source: Source): st
   return invisibleIn(value)
 }
 
-function commentAfter(end: number, { text }: Source): string | undefined {
+function commentAfter(end: number, { text }: YamlSource): string | undefined {
   const comment = /[ \t]*#.*/y
   comment.lastIndex = end
   return comment.exec(text)?.[0]

@@ -1,6 +1,6 @@
 // Says what is wrong with a file: the line, the key, and what is expected there.
 import type { z } from 'zod'
-import { alternatives, jsonSchemaOf, type Content, type Format, type JsonSchema, type Mistake } from './content.ts'
+import { unionMembers, jsonSchemaOf, type Content, type Format, type JsonSchema, type Mistake } from './content.ts'
 import { slipsBetween } from './near.ts'
 import { currentKey, currentValue } from './renamed.ts'
 import { quotingAdvice } from './source.ts'
@@ -75,7 +75,7 @@ function schemasAt(schemas: JsonSchema[], [key, ...rest]: string[], content: unk
 }
 
 function chosen(schemas: JsonSchema[], content: unknown): JsonSchema[] {
-  const options = alternatives(schemas)
+  const options = unionMembers(schemas)
   const fitting = options.filter(({ properties = {} }) =>
     Object.entries(properties).every(
       ([key, value]) =>

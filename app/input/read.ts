@@ -1,17 +1,17 @@
 // Validates a hand-written file against its schema, and returns its value or its mistakes with line numbers.
-import { contentOf, type Format } from './content.ts'
+import { documentContentOf, type Format } from './content.ts'
 import { describeMistakes, mistakesOf } from './mistakes.ts'
-import type { Source } from './source.ts'
+import type { YamlSource } from './source.ts'
 
-export type Read<T> = { value: T } | { mistakes: string }
+export type ParseResult<T> = { value: T } | { mistakes: string }
 
 /** `complete` adds values that the file may omit, before the schema is applied. */
 export function readAs<T>(
-  source: Source,
+  source: YamlSource,
   format: Format<T>,
   complete: (content: unknown) => unknown = content => content,
-): Read<T> {
-  const content = contentOf(source, format)
+): ParseResult<T> {
+  const content = documentContentOf(source, format)
   if (content.doubts.length > 0) return { mistakes: describeMistakes(content.doubts, content) }
   const parsed = format.schema.safeParse(complete(content.value))
   if (parsed.success) return { value: parsed.data }

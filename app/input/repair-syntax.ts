@@ -1,8 +1,8 @@
 // Repairs what word processors, chats and Chinese keyboards do to YAML's own punctuation, and leaves values as typed.
-import { asPrinted } from '../../harness/saved-text.ts'
+import { asPrinted } from '../../harness/text/saved-text.ts'
 
 /** Plain letters and punctuation for their typographic and full-width look-alikes. For keys and names only. */
-export function plain(text: string): string {
+export function plainCharacters(text: string): string {
   return asPrinted(text).normalize('NFKC')
 }
 
@@ -78,12 +78,12 @@ class Repair {
     this.#repaired += this.#spaces(this.#take(blanks) ?? '')
     const context = this.#open.at(-1) ?? 'block'
     const column = this.#repaired.length
-    const next = plain(this.#line.charAt(this.#at))
+    const next = plainCharacters(this.#line.charAt(this.#at))
     const dash = mayBeKey && context === 'block' ? this.#take(listDash) : undefined
     const name = dash ?? (mayBeKey ? this.#take(key) : undefined)
     if (name !== undefined) {
       if (context === 'block') this.#parentColumn = column
-      this.#repaired += name.endsWith('：') ? `${plain(name)} ` : plain(name)
+      this.#repaired += name.endsWith('：') ? `${plainCharacters(name)} ` : plainCharacters(name)
       return dash !== undefined
     }
     if (next === '' || this.#line[this.#at] === '#' || (next === '#' && this.#repaired.trim() === '')) {
@@ -129,7 +129,7 @@ class Repair {
   }
 
   #spaces(typed: string): string {
-    return plain(typed).replaceAll('\t', ' '.repeat(this.#tabWidth))
+    return plainCharacters(typed).replaceAll('\t', ' '.repeat(this.#tabWidth))
   }
 
   #take(pattern: RegExp): string | undefined {

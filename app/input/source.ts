@@ -1,11 +1,11 @@
 // Turns a YAML file, however it was saved, into a parsed document, or says which line prevents that.
 import { closeSync, openSync, readSync } from 'node:fs'
 import { LineCounter, parseDocument, type Document } from 'yaml'
-import { decoded } from '../../harness/saved-text.ts'
+import { decoded } from '../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { repairSyntax } from './repair-syntax.ts'
 
-export interface Source {
+export interface YamlSource {
   document: Document
   /** What was parsed. It has the same lines as the file. */
   text: string
@@ -40,7 +40,7 @@ export function readLimited(path: string): Uint8Array {
 }
 
 /** Parses the file after repairing what editors do to YAML's syntax. Throws ExitError 2. */
-export function parseSource(bytes: Uint8Array, path: string): Source {
+export function parseSource(bytes: Uint8Array, path: string): YamlSource {
   const typedLines = linesOf(bytes, path)
   // A tab may stand for any of these widths; the first that gives valid YAML is taken.
   const [usual = 2, ...others] = typedLines.some(line => /^ *\t/.test(line)) ? [2, 4, 8] : [2]
@@ -60,7 +60,7 @@ export function parseSource(bytes: Uint8Array, path: string): Source {
 }
 
 /** Parses the file without any repair. Undefined if it is not valid YAML as it stands. */
-export function parseAsTyped(bytes: Uint8Array, path: string): Source | undefined {
+export function parseAsTyped(bytes: Uint8Array, path: string): YamlSource | undefined {
   const typedLines = linesOf(bytes, path)
   const source = parsed(typedLines.join('\n'), typedLines)
   return source.document.errors.length === 0 ? source : undefined
@@ -76,7 +76,7 @@ function linesOf(bytes: Uint8Array, path: string): string[] {
   )
 }
 
-function parsed(text: string, typedLines: string[]): Source {
+function parsed(text: string, typedLines: string[]): YamlSource {
   const lineCounter = new LineCounter()
   // The library's search for duplicate keys takes quadratic time, so content.ts does it.
   const document = parseDocument(text, { lineCounter, schema: 'core', uniqueKeys: false, prettyErrors: false })

@@ -1,6 +1,6 @@
 // Writes the files that every process of a run starts from: the context, and the history with its first event.
 import { join } from 'node:path'
-import { HistoryWriter, type RunPlan } from '../../harness/history.ts'
+import { HistoryWriter, type RunPlan } from '../../harness/history/history.ts'
 import { writeRunContext, type RunContext } from '../../harness/run-context.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { RunClock } from '../../harness/time/clock.ts'

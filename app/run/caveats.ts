@@ -1,6 +1,6 @@
 // The ways in which a scenario's evidence is weaker than its checks suggest. Every verdict lists them in its scope.
 import type { ScenarioView } from '../../harness/check.ts'
-import { endpointCaveats } from '../../harness/endpoint-caveats.ts'
+import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
 import { powerOffKind } from '../../harness/faults/power-off.ts'
 
 export function caveatsOf(view: ScenarioView): string[] {

@@ -1,5 +1,5 @@
 // Ends a run's history with how each scenario ended, and takes the run's verdict from that history.
-import type { EndEvent, HistoryWriter } from '../../harness/history.ts'
+import type { EndEvent, HistoryWriter } from '../../harness/history/history.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
 import { now } from '../../harness/time/clock.ts'

@@ -1,7 +1,7 @@
 // Creates and finds run folders, and never overwrites one.
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { HistoryError } from '../../harness/history.ts'
+import { HistoryError } from '../../harness/history/history.ts'
 import { hasResult, readConcluded } from '../../reports/index.ts'
 import type { RunFile } from '../../reports/run-file.ts'
 import { ExitError, exitCodes } from '../exit.ts'

@@ -1,7 +1,7 @@
 // Gives the reports a plain description of each fault, check and requirement.
 import type { Glossary } from '../../reports/glossary.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
-import { convergences, made, outages, sightings } from '../../harness/systems/checks.ts'
+import { convergences, made, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import { acceptanceRows, acceptedSystems } from '../catalogue/coverage.ts'
 import { caveatsOf } from './caveats.ts'
@@ -18,8 +18,8 @@ export function glossary(): Glossary {
     ),
     systems,
     measure: view => ({
-      outages: outages(view),
-      sightings: sightings(view),
+      outages: scenarioOutages(view),
+      sightings: scenarioOutagesByObserver(view),
       convergences: convergences(view),
       made: made(view),
     }),

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { sayMs } from '../../harness/duration.ts'
+import { sayMs } from '../../harness/time/duration.ts'
 import { healRun } from '../../harness/leases/heal.ts'
 import { openLeases } from '../../harness/leases/journal.ts'
 import { accessTo } from '../../harness/systems/index.ts'

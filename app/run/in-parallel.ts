@@ -1,14 +1,14 @@
 // Runs jobs on a pool of workers, each of which takes the next job when it is free.
 
 /** A job gets its worker's number, starting at 0. */
-export type Job = (worker: number) => Promise<void>
+export type ParallelJob = (worker: number) => Promise<void>
 
 /**
  * Resolves when all jobs are done, or after an abort once the running ones end. The other workers start when `others`
  * resolves or the first worker finishes. If a job fails, no new job starts, and this rejects with the first error.
  */
 export async function inParallel(
-  jobs: Job[],
+  jobs: ParallelJob[],
   { workers, others, signal }: { workers: number; others: Promise<unknown>; signal: AbortSignal },
 ): Promise<void> {
   const waiting = [...jobs]

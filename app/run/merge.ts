@@ -6,7 +6,7 @@ import { gravestEnding } from '../../reports/verdict/overall.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { asUsage, findRun, makeRunFolder } from './folder.ts'
 import { glossary } from './glossary.ts'
-import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type Attempt } from './reruns.ts'
+import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type RunAttempt } from './reruns.ts'
 
 /** Throws ExitError 2 if the runs are not the shards of one test run. */
 export async function mergeRuns(
@@ -16,7 +16,7 @@ export async function mergeRuns(
   const runs = asked.map(read)
   requireAllShards(runs)
   const runDir = makeRunFolder({ name: 'merged', ...(out === undefined ? {} : { out }) })
-  const attempts = runs.reduce<Attempt[]>((earlier, { folder, result }) => {
+  const attempts = runs.reduce<RunAttempt[]>((earlier, { folder, result }) => {
     const [first, ...others] = earlier
     const there = first ? rerunFolder([first, ...others]) : runDir
     cpSync(folder, there, { recursive: true })

@@ -1,6 +1,6 @@
 // Starts the probes in their own process, and detects if it exits early.
 import { join } from 'node:path'
-import { codeEnding } from '../../harness/code-ending.ts'
+import { codeEnding } from '../../harness/host/code-ending.ts'
 import type { Journal } from '../../harness/leases/journal.ts'
 import { startHelper } from '../../harness/host/helper-process.ts'
 import { readRunContext } from '../../harness/run-context.ts'

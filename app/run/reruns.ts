@@ -1,23 +1,23 @@
 // Reruns scenarios that were inconclusive because the test host was overloaded, and never any others.
-import { textOf } from '../../harness/error-text.ts'
+import { textOf } from '../../harness/text/error-text.ts'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { milliseconds, type Duration } from '../../harness/duration.ts'
-import { hostCalm } from '../../harness/host/host-pace.ts'
+import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import { waitForIdleHost } from '../../harness/host/host-pace.ts'
 import { concluded, mayBeRerun, type Concluding } from '../../reports/verdict/conclusion.ts'
 import { withoutHistory } from '../../reports/verdict/open-run.ts'
-import { whileWaiting } from '../../reports/waiting.ts'
+import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError } from '../exit.ts'
 import { headOf, type RunResult, type ScenarioResult } from '../scenario/result.ts'
 
-export interface Attempt {
+export interface RunAttempt {
   result: ConcludedRun
   runDir: string
 }
 
 /** A run and its reruns, in order. */
-export type Attempts = [Attempt, ...Attempt[]]
+export type Attempts = [RunAttempt, ...RunAttempt[]]
 
 /** A run with its reruns, holding for each scenario the attempt that counts. */
 export interface ConcludedRun extends RunResult {
@@ -33,11 +33,11 @@ export interface RerunOptions {
   /** the maximum number of reruns */
   reruns: number
   /** whether the cluster was left in a state that allows a rerun */
-  mayGoOn?(attempt: Attempt): boolean
+  mayGoOn?(attempt: RunAttempt): boolean
   signal: AbortSignal
   say(text: string): void
-  /** waits for the host's load to drop (default: hostCalm) */
-  calm?: typeof hostCalm
+  /** waits for the host's load to drop (default: waitForIdleHost) */
+  calm?: typeof waitForIdleHost
 }
 
 /**
@@ -46,8 +46,8 @@ export interface RerunOptions {
  */
 export async function withReruns(
   scenarios: CatalogueEntry[],
-  run: (scenarios: CatalogueEntry[], earlier?: Attempts) => Promise<Attempt>,
-  { reruns, mayGoOn = () => true, signal, say, calm = hostCalm }: RerunOptions,
+  run: (scenarios: CatalogueEntry[], earlier?: Attempts) => Promise<RunAttempt>,
+  { reruns, mayGoOn = () => true, signal, say, calm = waitForIdleHost }: RerunOptions,
 ): Promise<Attempts> {
   const began = performance.now()
   const attempts: Attempts = [await run(scenarios)]
@@ -73,7 +73,7 @@ export async function withReruns(
     }
   }
 
-  function whyNot(last: Attempt): string | undefined {
+  function whyNot(last: RunAttempt): string | undefined {
     if (last.result.scenarios.some(({ verdict }) => verdict === 'unhealed')) return 'some faults are not healed'
     if (!mayGoOn(last)) return 'the cluster is not in its original state'
     return performance.now() - began > milliseconds(rerunsWithin)
@@ -101,10 +101,10 @@ export async function withReruns(
 
 /** Records scenarios that never ran, so that the run cannot pass without them. */
 export function notRun(
-  { result, runDir }: Attempt,
+  { result, runDir }: RunAttempt,
   scenarios: CatalogueEntry[],
   { verdict, why }: Pick<ScenarioResult, 'why'> & { verdict: 'unfit' | 'interrupted' },
-): Attempt {
+): RunAttempt {
   const ended = scenarios.map(scenario => ({ ...headOf(scenario), verdict, why, clusterInDoubt: false }))
   return { runDir, result: withoutHistory(result, ended) }
 }
@@ -125,7 +125,7 @@ export function conclude(
  * Returns a new folder inside the first attempt's, so that tools that keep or count runs see one run. Existing folders,
  * such as the reruns of a merged run, are kept.
  */
-export function rerunFolder([first, ...others]: [Pick<Attempt, 'runDir'>, ...unknown[]]): string {
+export function rerunFolder([first, ...others]: [Pick<RunAttempt, 'runDir'>, ...unknown[]]): string {
   const numbered = (n: number): string => {
     const folder = join(first.runDir, 'retakes', String(n))
     return existsSync(folder) ? numbered(n + 1) : folder

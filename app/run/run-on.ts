@@ -1,7 +1,7 @@
 // Performs one run on its own cluster: starts a twin for it, and removes the twin afterwards.
 import { randomInt } from 'node:crypto'
-import type { Screen } from '../../reports/screen.ts'
-import { nameOf, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import type { Screen } from '../../reports/terminal/screen.ts'
+import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
@@ -55,7 +55,7 @@ export async function runOn({
   })
   stands?.()
   const runDir = makeRunFolder({ name: target.system, out })
-  const again = rerunCommand(scenarios.map(nameOf), {
+  const again = rerunCommand(scenarios.map(loadableName), {
     target: target.name,
     yes: target.real?.name,
     defect: defects.map(({ dir }) => dir),

@@ -1,27 +1,27 @@
 // Performs one run with its lock, guardian, probes, scenarios and reports, and cleans up however it ends.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { codeEnding } from '../../harness/code-ending.ts'
-import type { Board } from '../../reports/board/serve.ts'
+import { codeEnding } from '../../harness/host/code-ending.ts'
+import type { Dashboard } from '../../reports/dashboard/serve.ts'
 import { writeReports } from '../../reports/index.ts'
-import { followLive } from '../../reports/live.ts'
-import type { Screen } from '../../reports/screen.ts'
+import { followLive } from '../../reports/terminal/live.ts'
+import type { Screen } from '../../reports/terminal/screen.ts'
 import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
-import { whileWaiting } from '../../reports/waiting.ts'
+import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import { secretsOf } from '../../harness/access/secrets.ts'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { accessTo, faultKinds, systemOf } from '../../harness/systems/index.ts'
 import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
-import type { GoneOn } from '../../harness/history.ts'
+import type { GoneOn } from '../../harness/history/history.ts'
 import { Journal, openLeases, type JournalLease } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { Target } from '../../harness/target.ts'
 import { beginRun, type BegunRun } from './begin.ts'
-import { nameOf, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
@@ -63,7 +63,7 @@ export interface RunOptions {
   /** continues the run after a pause; without a presenter the run does not pause */
   presenter?: Presenter
   /** the live dashboard */
-  dashboard?: Board
+  dashboard?: Dashboard
   /** aborted by the first Ctrl-C: heal and stop */
   interrupted: AbortSignal
   /** aborted by the second: stop healing */
@@ -106,7 +106,7 @@ export async function runOnce(options: RunOptions): Promise<{
         runDir,
         target,
         seed,
-        scenarios: scenarios.map(nameOf),
+        scenarios: scenarios.map(loadableName),
         without,
         until,
         ...(presenter ? { paced: true } : {}),

@@ -1,12 +1,12 @@
 // Runs all scenarios on as many twins as they need, in sequence or in parallel, and presents them as one run.
-import { textOf } from '../../harness/error-text.ts'
+import { textOf } from '../../harness/text/error-text.ts'
 import { mayBeRerun } from '../../reports/verdict/conclusion.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { makeRunFolder } from './folder.ts'
 import { inParallel } from './in-parallel.ts'
-import { notRun, rerunFolder, withReruns, type RerunOptions, type Attempt, type Attempts } from './reruns.ts'
+import { notRun, rerunFolder, withReruns, type RerunOptions, type RunAttempt, type Attempts } from './reruns.ts'
 
 /** Scenarios that can share one cluster. */
 export interface Part {
@@ -20,9 +20,9 @@ export interface PartsRun extends Omit<RerunOptions, 'mayGoOn'> {
   name: string
   out: string | undefined
   workers: number
-  mayGoOn(part: Part, done: Attempt): boolean
+  mayGoOn(part: Part, done: RunAttempt): boolean
   /** Runs the part on that worker. `begin` creates the run folder once the cluster is up. */
-  runPart(part: Part, worker: number, begin: () => string): Promise<Attempt>
+  runPart(part: Part, worker: number, begin: () => string): Promise<RunAttempt>
   /** Removes the clusters of all workers but the first, so that reruns have the host to themselves. */
   clear(): Promise<void>
 }
@@ -64,14 +64,14 @@ async function runEachPart(parts: [Part, ...Part[]], options: PartsRun): Promise
 }
 
 /** If a twin did not come up, there is no result to replace. One that came up and was not healthy is a result. */
-function wasAffected(scenario: Attempt['result']['scenarios'][number]): boolean {
+function wasAffected(scenario: RunAttempt['result']['scenarios'][number]): boolean {
   return mayBeRerun(scenario) || (scenario.verdict === 'unfit' && !scenario.clusterInDoubt)
 }
 
 /** If a later part cannot run, the earlier results are kept. */
 async function runInSequence(
   parts: Part[],
-  earlier: Attempt[],
+  earlier: RunAttempt[],
   begin: () => string,
   { reruns, mayGoOn, signal, say, calm, runPart }: PartsRun,
 ): Promise<Attempts> {
@@ -79,10 +79,10 @@ async function runInSequence(
   for (const part of parts)
     try {
       if (attempts.length > 0) signal.throwIfAborted()
-      const run = (scenarios: CatalogueEntry[]): Promise<Attempt> => runPart({ ...part, scenarios }, 0, begin)
+      const run = (scenarios: CatalogueEntry[]): Promise<RunAttempt> => runPart({ ...part, scenarios }, 0, begin)
       const rerunOptions = {
         reruns,
-        mayGoOn: (done: Attempt) => mayGoOn(part, done),
+        mayGoOn: (done: RunAttempt) => mayGoOn(part, done),
         signal,
         say,
         ...(calm && { calm }),
@@ -111,8 +111,8 @@ async function runInParallel(
 ): Promise<Attempts> {
   const stands = Promise.withResolvers<void>()
   let stood = false
-  let first: Attempt | undefined
-  const others: Attempt[] = []
+  let first: RunAttempt | undefined
+  const others: RunAttempt[] = []
   const failed: { part: Part; why: string }[] = []
   const waiting = new Set(piecesOf(parts, workers))
   const jobs = [...waiting].map(piece => async (worker: number) => {

@@ -1,7 +1,7 @@
 // The child process that runs the scenarios as Vitest tests and sends their results to the `haywire` command.
 import { startVitest, type TestCase } from 'vitest/node'
-import { codeEnding } from '../../harness/code-ending.ts'
-import type { GoneOn } from '../../harness/history.ts'
+import { codeEnding } from '../../harness/host/code-ending.ts'
+import type { GoneOn } from '../../harness/history/history.ts'
 import { beginChannel, interruptChannel, paceChannel } from '../../harness/run-context.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'

@@ -1,5 +1,5 @@
 // Every chosen scenario is a Vitest test; conduct() gives it its cluster, its probes and its verdict.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { afterAll, inject, test } from 'vitest'
 import { beginChannel, readRunContext } from '../../harness/run-context.ts'
 import { loadNamed } from '../catalogue/catalogue.ts'

@@ -3,7 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import { watchFromClient } from '../../harness/probes/from-client.ts'
-import type { Looking } from '../../harness/probes/looks.ts'
+import type { Sampling } from '../../harness/probes/sampling.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
@@ -13,13 +13,13 @@ const { target } = context
 const system = systemOf(target)
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
-const looking: Looking = { clock: clockOf(context), emit: samples.emit, signal: stop.signal }
+const sampling: Sampling = { clock: clockOf(context), emit: samples.emit, signal: stop.signal }
 const access = accessTo(target)
 const browser = new KeptBrowser()
 const probes = system.watch(target)
 
-watchFromClient(access, system.doors(target), looking)
-for (const probe of probes) probe.start({ access, browser, looking })
+watchFromClient(access, system.doors(target), sampling)
+for (const probe of probes) probe.start({ access, browser, looking: sampling })
 
 parentPort?.once('message', () => void end())
 

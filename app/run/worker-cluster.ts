@@ -1,5 +1,5 @@
 // A worker's cluster, reused from run to run until a different one is needed or its health is in doubt.
-import { whileWaiting } from '../../reports/waiting.ts'
+import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import { ExitError, exitCodes, gravest, type ExitCode } from '../exit.ts'
 import type { OpenTarget, UpOptions, UpTarget } from '../targets/open-target.ts'
 

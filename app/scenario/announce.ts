@@ -1,23 +1,23 @@
 // Writes down what a scenario promises on this target, by which bounds, and what of it nobody can see there.
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
-import type { Bounds } from '../../harness/history.ts'
+import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
-import { boundsFor, hostCrowded, type Scenario } from '../../harness/scenario.ts'
+import { limitsFor, hostCrowded, type Scenario } from '../../harness/scenario.ts'
 import { lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
-import { mayDifferIn } from './faces.ts'
+import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf, type Session } from './session.ts'
 
 export function announce(
   scenario: Scenario,
   { context, system, history }: Session,
   steadyMs: number,
-): { promises: string[]; bounds: Bounds } {
+): { promises: string[]; bounds: LimitValues } {
   const { target, without } = context
-  const common = { hostCrowdedMs: hostCrowded, ...recoveryWatchOf(target, scenario)?.bounds }
-  const { bounds, boundSources } = boundsFor({ bounds: { ...common, ...scenario.bounds } }, target)
+  const common = { hostCrowdedMs: hostCrowded, ...recoveryWatchOf(target, scenario)?.limits }
+  const { bounds, boundSources } = limitsFor({ bounds: { ...common, ...scenario.bounds } }, target)
   const unseen = unseenOn(target, scenario)
-  const promises = scenario.promises.filter(check => !without.includes(check) && !unseen.has(check))
+  const checks = scenario.promises.filter(check => !without.includes(check) && !unseen.has(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
   const unused = (scenario.uses ?? []).flatMap(capability => {
     const lacking = lackingFor(target, { needs: [capability] })
@@ -34,12 +34,12 @@ export function announce(
     phase: 'begin',
     title: scenario.title,
     covers: scenario.covers,
-    promises,
+    promises: checks,
     ...(customChecks.length > 0 ? { customChecks } : {}),
     bounds,
     boundSources,
     logs: { badNews, expected: [...expected, ...(scenario.expectedLines ?? [])] },
-    ...(promises.includes(showsTheSameAsBefore.name)
+    ...(checks.includes(showsTheSameAsBefore.name)
       ? { mayDiffer: mayDifferIn(scenario, system, target, uniqueOf(context)) }
       : {}),
     ...(unseen.size > 0 ? { unseen: [...unseen].map(([check, why]) => ({ check, why })) } : {}),
@@ -56,5 +56,5 @@ export function announce(
       title: message('step.some-of-it-left-out', 'some of it is left out: {why}', { why: nested(lacking) }),
       stage: 'steady',
     })
-  return { promises, bounds }
+  return { promises: checks, bounds }
 }

@@ -1,6 +1,6 @@
 // Before the first fault the probes record how the healthy cluster answers, as a baseline for the checks.
-import { HistoryTail } from '../../harness/history-tail.ts'
-import type { SampleEvent } from '../../harness/history.ts'
+import { HistoryTail } from '../../harness/history/tail.ts'
+import type { SampleEvent } from '../../harness/history/history.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'

@@ -1,18 +1,18 @@
 // The clients of a scenario: its workload, and those that it starts beside it. They go on while everything is healed, and
 // in the end what they made is read back.
 import type { Access } from '../../harness/access.ts'
-import { messageOf } from '../../harness/error-text.ts'
-import { sayMs } from '../../harness/duration.ts'
-import { recordHeld, type Held } from '../../harness/held.ts'
-import type { HistoryWriter } from '../../harness/history.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import { recordHeld, type Held } from '../../harness/workload/held.ts'
+import type { HistoryWriter } from '../../harness/history/history.ts'
 import type { Journal } from '../../harness/leases/journal.ts'
-import { repeats } from '../../harness/repeats.ts'
+import { repeats } from '../../harness/workload/repeats.ts'
 import { limitFor, type Scenario } from '../../harness/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Load } from '../../harness/systems/system.ts'
 import type { Target } from '../../harness/target.ts'
-import { limited } from '../../harness/time/limit.ts'
-import { Workload, type Writer } from '../../harness/workload.ts'
+import { limited } from '../../harness/time/deadline.ts'
+import { Workload, type Writer } from '../../harness/workload/workload.ts'
 import { asksFor, unseenOn } from '../catalogue/capabilities.ts'
 
 /** More a second than the clients of a workload can ask for: each asks again as soon as it has its answer. */

@@ -3,29 +3,29 @@
 import { AccessError } from '../../harness/access.ts'
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
-import { spoiledByHost } from '../../harness/checks/reading/host.ts'
+import { hostOverloadIn } from '../../harness/checks/tolerances/overloaded-host.ts'
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import { Cluster } from '../../harness/cluster.ts'
-import { milliseconds, type Duration } from '../../harness/duration.ts'
-import { messageOf } from '../../harness/error-text.ts'
-import { followFacts } from '../../harness/facts.ts'
-import { endOfHistory, readHistory } from '../../harness/history.ts'
+import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
+import { followFacts } from '../../harness/history/facts.ts'
+import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { limitFor, type Scenario } from '../../harness/scenario.ts'
-import { Story } from '../../harness/story.ts'
+import { Story } from '../../harness/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { NotObserved } from '../../harness/time/eventually.ts'
-import { limited } from '../../harness/time/limit.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { announce } from './announce.ts'
 import { Baseline } from './baseline.ts'
 import { Clients } from './clients.ts'
-import { facesOf } from './faces.ts'
+import { stateSnapshotsFor } from './state-snapshots.ts'
 import { Leftovers } from './leftovers.ts'
 import { Losses } from './losses.ts'
-import { becomesSteady, readInPeace, whyNot } from './may-begin.ts'
-import { outcomeOf } from './outcome.ts'
+import { becomesSteady, readInPeace, resultIfNotStarted } from './may-begin.ts'
+import { scenarioResultOf } from './outcome.ts'
 import { Packets } from './packets.ts'
 import { outlookOf } from './outlook.ts'
 import { Pace } from './pace.ts'
@@ -33,14 +33,14 @@ import { participantsIn } from './participants.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
 import type { ScenarioResult } from './result.ts'
 import { uniqueOf, type Session } from './session.ts'
-import { looksSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
+import { isSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
 import { foregone, redForGood } from './stop-early.ts'
 
 /** Longest that reading back and fetching may take, and keeping what was recorded of packets. */
 const afterwards: Duration = '3min'
 
 export async function conduct(scenario: Scenario, session: Session): Promise<ScenarioResult> {
-  const refused = await whyNot(scenario, session)
+  const refused = await resultIfNotStarted(scenario, session)
   if (refused) return refused
   const { context, system, access, browser, history, journal, ownership, interrupted } = session
   const { target } = context
@@ -114,7 +114,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const known = session.readInPeace
   const blind = await readInPeace(scenario, session, signal)
   if (blind) return blind
-  const { promises, bounds } = announce(scenario, session, performance.now() - asked)
+  const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
   using baseline = new Baseline(session)
 
   const troubles: string[] = []
@@ -135,13 +135,13 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     writer,
     leftovers,
     losses,
-    promises,
-    faces: promises.includes(showsTheSameAsBefore.name) ? facesOf(scenario, session) : undefined,
+    promises: checks,
+    snapshots: checks.includes(showsTheSameAsBefore.name) ? stateSnapshotsFor(scenario, session) : undefined,
     found: known ? undefined : session.readInPeace,
   })
   for (const { begins, start } of participants) await attempt(begins, async () => start?.(signal))
 
-  const until = promises.filter(check => context.until.includes(check))
+  const until = checks.filter(check => context.until.includes(check))
   const enough = { historyPath: context.historyPath, scenario: scenario.id, checks: until }
   if (until.length > 0) foregone({ ...enough, signal }).catch((why: unknown) => decided.abort(why))
   let bodyError: unknown
@@ -165,7 +165,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const { left: unhealed, lapsed } = await leases.healAll(healing.signal)
   troubles.push(...lapsed)
   if (bodyError !== undefined && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
-  const settling = settlesWithin(bodyError === undefined, bounds)
+  const settling = settlesWithin(bodyError === undefined, limits)
   using fetching = limited(milliseconds(settling) + milliseconds(afterwards))
   const after = fetching.signal
   // Then nothing that comes later was asked for. Judged anew: a heal may excuse what came shortly before it.
@@ -174,17 +174,17 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     story.stage('settle')
     await attempt('settle', async () => {
       const waiting = { within: settling, signal: after }
-      const steadyAfterMs = await looksSteady(opened, waiting)
+      const steadyAfterMs = await isSteady(opened, waiting)
       if (bodyError === undefined) {
         using _ = fetching.stopClock()
         // A failback that began during the watch has to end before it can be judged.
-        if (await recovery.atTheEnd()) await looksSteady(opened, { ...waiting, signal: interrupted })
+        if (await recovery.atTheEnd()) await isSteady(opened, { ...waiting, signal: interrupted })
       }
       await recordSettled(scenario, session, facts, { steadyAfterMs, signal: after })
     })
     // Not before: writes that stopped with the last heal would have stalled for less than the bound.
     if (bodyError === undefined)
-      await attempt('writing', () => clients.acknowledgedAgain({ stallMs: bounds.writeStallMs, signal: interrupted }))
+      await attempt('writing', () => clients.acknowledgedAgain({ stallMs: limits.writeStallMs, signal: interrupted }))
   }
   const ending = { signal: after, decided: stands, healed: unhealed.length === 0, finished: bodyError === undefined }
   for (const { ends, stop } of participants.toReversed()) await attempt(ends, async () => stop?.(ending))
@@ -202,14 +202,14 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     using keeping = limited(milliseconds(afterwards))
     await packets.keep({ scenario: scenario.id, endedAt, story, history, signal: keeping.signal })
   }
-  return outcomeOf({
+  return scenarioResultOf({
     scenario,
     verdicts,
     error,
     unhealed,
     interrupted: interrupted.aborted,
     destroying: leftovers.destroying,
-    spoiled: spoiledByHost(view, verdicts) ?? (troubles.length === 0 ? droppedByHost(bodyError) : undefined),
+    spoiled: hostOverloadIn(view, verdicts) ?? (troubles.length === 0 ? droppedByHost(bodyError) : undefined),
   })
 }
 

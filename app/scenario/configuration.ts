@@ -1,12 +1,12 @@
 // The product's own configuration is written down before the first fault. What is not as it was in the end is said, with
 // how to undo it: somebody else may have changed it meanwhile, so nothing of it is put back unasked.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
 import { noted, type HealReport } from '../../harness/leases/heal.ts'
 import type { Healer, Journal } from '../../harness/leases/journal.ts'
-import type { Change, Configuration } from '../../harness/systems/configuration.ts'
+import type { ConfigurationChange, Configuration } from '../../harness/systems/configuration.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
@@ -43,7 +43,7 @@ export async function compareConfiguration(
   const { path, phase } = journal.read().configuration ?? {}
   if (path === undefined || phase === 'gone') return { healed: [], left: [] }
   const { read, undo } = systemOf(target).configuration
-  const text = await changeSince(path, async look => (await read(access, look)) ?? [], undo, signal).catch(
+  const text = await changeSince(path, async signal => (await read(access, signal)) ?? [], undo, signal).catch(
     (error: unknown) => `it could not be read: ${messageOf(error)}`,
   )
   noted(() =>
@@ -83,12 +83,12 @@ async function changeSince(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const was = readFileSync(path, 'utf8').split('\n').slice(0, -1)
-  let change: Change = { came: [], went: [] }
+  let change: ConfigurationChange = { came: [], went: [] }
   try {
     await eventually(
       'the configuration is as before',
-      async look => {
-        const is = await read(look)
+      async signal => {
+        const is = await read(signal)
         change = { came: is.filter(line => !was.includes(line)), went: was.filter(line => !is.includes(line)) }
         return { value: change, satisfied: change.came.length + change.went.length === 0, observed: 'it is not' }
       },

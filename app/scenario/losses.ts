@@ -1,5 +1,5 @@
 // Tracks which nodes a scenario has taken away, so that the survivors can be read before it brings them back.
-import { isLoss } from '../../harness/checks/reading/losses.ts'
+import { isLoss } from '../../harness/checks/analysis/losses.ts'
 import type { Fault } from '../../harness/fault.ts'
 import type { InjectOptions, Lease, Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
@@ -12,7 +12,7 @@ export class Losses {
   beforeHeal: ((lost: string[]) => Promise<void>) | undefined
   readonly #leases: Pick<Leases, 'inject'>
   readonly #open = new Set<Lease>()
-  #looking: Promise<void> | undefined
+  #observing: Promise<void> | undefined
 
   constructor(leases: Pick<Leases, 'inject'>) {
     this.#leases = leases
@@ -24,7 +24,7 @@ export class Losses {
     const { kind, parameters } = lease.fault
     if (isLoss(faultKinds[kind]?.effect(parameters))) {
       this.#open.add(lease)
-      this.#looking = undefined
+      this.#observing = undefined
     }
     return {
       id: lease.id,
@@ -37,7 +37,7 @@ export class Losses {
       heal: async () => {
         // All parts of a partition wait, not only the one on the lost node.
         const lost = Array.from(this.#open, open => open.fault.node)
-        if (this.beforeHeal && lost.length > 0) await (this.#looking ??= this.beforeHeal(lost))
+        if (this.beforeHeal && lost.length > 0) await (this.#observing ??= this.beforeHeal(lost))
         this.#open.delete(lease)
         return lease.heal()
       },

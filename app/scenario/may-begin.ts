@@ -1,23 +1,23 @@
 // What has to hold before a scenario begins. Where it does not, nothing has been done to the cluster.
-import { endOfHistory, readHistory } from '../../harness/history.ts'
-import { messageOf } from '../../harness/error-text.ts'
-import { hostTooLate } from '../../harness/checks/reading/host.ts'
-import { boundsFor, type Scenario } from '../../harness/scenario.ts'
+import { endOfHistory, readHistory } from '../../harness/history/history.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
+import { hostTooLate } from '../../harness/checks/tolerances/overloaded-host.ts'
+import { limitsFor, type Scenario } from '../../harness/scenario.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/reading.ts'
 import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
-import { refusedBy } from '../catalogue/rehearse.ts'
+import { refusedBy } from '../catalogue/dry-run.ts'
 import { earlierLeftovers, nodesThatAreOff } from './preconditions.ts'
-import { readAll, unwatchedBy, type ReadingFound } from './readings.ts'
+import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
 import { steadyWithinFor } from './steady.ts'
 
 /** The result of a scenario that does not even begin. */
-export async function whyNot(
+export async function resultIfNotStarted(
   scenario: Scenario,
   { context, interrupted, journal }: Session,
 ): Promise<ScenarioResult | undefined> {
@@ -58,13 +58,17 @@ export async function becomesSteady(
   if (leftovers !== undefined) return { ...notBegun(scenario, 'unfit', leftovers), clusterInDoubt: true }
   const before = endOfHistory(context.historyPath)
   const from = now(history.clock)
-  const { hostLateMs: limitMs } = boundsFor(scenario, context.target).bounds
+  const { hostLateMs: limitMs } = limitsFor(scenario, context.target).bounds
   try {
-    const { value } = await eventually('the cluster is healthy before the first fault', look => opened.health(look), {
-      within: steadyWithinFor(scenario, session),
-      every: '500ms',
-      signal,
-    })
+    const { value } = await eventually(
+      'the cluster is healthy before the first fault',
+      signal => opened.health(signal),
+      {
+        within: steadyWithinFor(scenario, session),
+        every: '500ms',
+        signal,
+      },
+    )
     session.activeAtFirst ??= value
     return undefined
   } catch (error) {
@@ -99,7 +103,7 @@ export async function readInPeace(
       ? found
       : [...found.filter(({ reading }) => !odd.has(reading)), ...(await read(({ name }) => odd.has(name)))]
   session.readInPeace = findings
-  target.unwatched = { ...target.unwatched, ...unwatchedBy(findings) }
+  target.unwatched = { ...target.unwatched, ...uncheckedBy(findings) }
   const lacking = lackingFor(target, scenario)
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
 }

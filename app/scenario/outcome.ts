@@ -1,13 +1,13 @@
 // How a scenario ended, from everything that is known of it then. Unknown is never a pass.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { worst } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import { ExpectationFailed } from '../../harness/story.ts'
+import { ExpectationFailed } from '../../harness/steps/story.ts'
 import { failuresIn, whyOf } from '../../reports/verdict/reasons.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 
-export interface Ended {
+export interface EndedScenario {
   scenario: Pick<Scenario, 'id' | 'title' | 'covers' | 'onlyWith' | 'destroys'>
   verdicts: readonly Pick<NamedVerdict, 'check' | 'verdict' | 'why' | 'short' | 'undecided'>[]
   /** why the body, or what watches it, did not come to its end */
@@ -21,7 +21,7 @@ export interface Ended {
   spoiled?: string | undefined
 }
 
-export function outcomeOf(ended: Ended): ScenarioResult {
+export function scenarioResultOf(ended: EndedScenario): ScenarioResult {
   const { scenario, verdicts, error, unhealed, interrupted, destroying, spoiled } = ended
   const failures = failuresIn(verdicts)
   const result = (verdict: ScenarioResult['verdict'], why: string): ScenarioResult => ({

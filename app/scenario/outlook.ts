@@ -1,9 +1,9 @@
 // What the documents promise for what comes next in a scenario, from its rehearsal.
-import type { Rehearsed } from '../../harness/rehearsal.ts'
+import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Target } from '../../harness/target.ts'
 import { acceptanceRows } from '../catalogue/coverage.ts'
-import { rehearse } from '../catalogue/rehearse.ts'
+import { dryRun } from '../catalogue/dry-run.ts'
 
 /** More than that nobody reads before a fault. */
 const most = 5
@@ -14,10 +14,10 @@ export interface Outlook {
 }
 
 export async function outlookOf(target: Target, scenario: Scenario): Promise<Outlook> {
-  const coming: Rehearsed[] = []
-  await rehearse(target, scenario, rehearsed => coming.push(rehearsed))
+  const coming: DryRunEvent[] = []
+  await dryRun(target, scenario, event => coming.push(event))
   const rows = new Map(acceptanceRows(scenario.system).map(row => [row.id, `${row.statement} (${row.source})`]))
-  const isAct = ({ does }: Rehearsed): boolean => does === 'fault' || does === 'heal'
+  const isAct = ({ does }: DryRunEvent): boolean => does === 'fault' || does === 'heal'
   return {
     after({ does, fault }) {
       const act = coming.findIndex(one => one.does === does && one.fault.kind === fault.kind)
@@ -27,8 +27,8 @@ export async function outlookOf(target: Target, scenario: Scenario): Promise<Out
       const first = coming.findIndex(one => one.does === 'expect')
       const next = coming.findIndex((one, index) => index > first && isAct(one))
       const expected = coming.slice(0, next === -1 ? undefined : next).filter(one => one.does === 'expect')
-      const promised = expected.flatMap(one => one.rows ?? []).flatMap(id => rows.get(id) ?? [])
-      return [...new Set(promised.length > 0 ? promised : expected.map(({ title }) => title))].slice(0, most)
+      const wanted = expected.flatMap(one => one.rows ?? []).flatMap(id => rows.get(id) ?? [])
+      return [...new Set(wanted.length > 0 ? wanted : expected.map(({ title }) => title))].slice(0, most)
     },
   }
 }

@@ -1,11 +1,11 @@
 // At the pace of the people who follow a scenario: it waits for them before each fault, and after what was proven. What
 // watches the cluster goes on meanwhile.
-import type { Duration } from '../../harness/duration.ts'
-import { HistoryTail } from '../../harness/history-tail.ts'
-import type { GoneOn, HistoryWriter, StepEvent } from '../../harness/history.ts'
-import type { Pace as LeasePace } from '../../harness/leases/lease.ts'
+import type { Duration } from '../../harness/time/duration.ts'
+import { HistoryTail } from '../../harness/history/tail.ts'
+import type { GoneOn, HistoryWriter, StepEvent } from '../../harness/history/history.ts'
+import type { LeasePace } from '../../harness/leases/lease.ts'
 import { paceChannel } from '../../harness/run-context.ts'
-import { limited, type Limit } from '../../harness/time/limit.ts'
+import { limited, type Deadline } from '../../harness/time/deadline.ts'
 import type { Outlook } from './outlook.ts'
 
 /** A fault in force may last that long: people talk in between. */
@@ -21,7 +21,7 @@ export class Pace implements LeasePace {
   readonly usualLength = usualLength
   readonly #history: HistoryWriter
   readonly #tail: HistoryTail
-  readonly #limit: Limit
+  readonly #limit: Deadline
   readonly #outlook: Outlook
   #pauses = 0
   #waiting: Promise<void> | undefined
@@ -34,7 +34,7 @@ export class Pace implements LeasePace {
     historyPath: string
     history: HistoryWriter
     /** its time stands still while people talk */
-    limit: Limit
+    limit: Deadline
     outlook: Outlook
   }) {
     this.#history = options.history

@@ -1,10 +1,10 @@
 // The packets of the clients' network during a scenario: kept as evidence where it did not pass.
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import type { Access } from '../../harness/access.ts'
-import type { HistoryWriter } from '../../harness/history.ts'
+import type { HistoryWriter } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import { PacketCapture } from '../../harness/probes/packet-capture.ts'
-import type { Story } from '../../harness/story.ts'
+import type { Story } from '../../harness/steps/story.ts'
 
 const title = message('step.packets-of-clients-network', "packets of the clients' network")
 

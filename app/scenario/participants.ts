@@ -3,24 +3,24 @@
 import { listsAreCurrent } from '../../harness/checks/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
-import type { Facts } from '../../harness/facts.ts'
+import type { Facts } from '../../harness/history/facts.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
 import { message } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
-import { snapshotResidue } from '../../harness/probes/residue.ts'
+import { recordNodeState } from '../../harness/probes/node-state.ts'
 import { watchServiceClocks } from '../../harness/probes/service-clock.ts'
 import type { ProductLog } from '../../harness/logs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import type { Story } from '../../harness/story.ts'
+import type { Story } from '../../harness/steps/story.ts'
 import { now } from '../../harness/time/clock.ts'
-import { limited } from '../../harness/time/limit.ts'
-import type { Writer } from '../../harness/workload.ts'
+import { limited } from '../../harness/time/deadline.ts'
+import type { Writer } from '../../harness/workload/workload.ts'
 import { asksFor, lackingFor, upgradesForGood } from '../catalogue/capabilities.ts'
 import type { Clients } from './clients.ts'
 import { compareConfiguration, dropConfiguration, noteConfiguration } from './configuration.ts'
-import type { Faces } from './faces.ts'
+import type { StateSnapshots } from './state-snapshots.ts'
 import { noKeptConnectionHangs } from './kept-connections.ts'
 import type { Leftovers } from './leftovers.ts'
 import type { Losses } from './losses.ts'
@@ -38,10 +38,10 @@ interface Participant {
   begins: string
   ends: string
   start?(signal: AbortSignal): Promise<unknown>
-  stop?(ending: Ending): Promise<unknown>
+  stop?(ending: ScenarioTeardown): Promise<unknown>
 }
 
-export interface Ending {
+export interface ScenarioTeardown {
   /** the time that all of them have together for what is fetched */
   signal: AbortSignal
   /** The verdict stands already: nothing more needs to be looked at, and what was started still has to go. */
@@ -64,25 +64,25 @@ interface Around {
   /** the checks that judge the scenario on this target */
   promises: string[]
   /** absent where the scenario does not promise that the cluster shows the same as before */
-  faces: Faces | undefined
+  snapshots: StateSnapshots | undefined
   /** what has just been read of the healthy cluster, if it has */
   found: ReadingFound[] | undefined
 }
 
 export function participantsIn(around: Around): Participant[] {
-  const { scenario, session, clients, faces } = around
+  const { scenario, session, clients, snapshots } = around
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
   return [
-    ...(faces ? [facesAfter(faces)] : []),
+    ...(snapshots ? [snapshotsAfter(snapshots)] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
     keptConnections(around),
     probes(around),
     survivors(around),
     ...(around.promises.includes(serviceClockIsRight.name) ? [serviceClocks(session)] : []),
-    ...(has('root-shell') ? [residue(session)] : []),
+    ...(has('root-shell') ? [nodeStateAudit(session)] : []),
     ...(log && has('root-shell') && has('python') ? [productLogs(around, log(target))] : []),
     ...(record && has('recorder') && asksFor(scenario, 'recorder') ? [flightRecorders(session, record)] : []),
     {
@@ -92,26 +92,26 @@ export function participantsIn(around: Around): Participant[] {
     },
     { begins: '', ends: 'workload', stop: ({ signal }) => clients.stop(signal) },
     // Last on both ways: everybody else watches what that leaves on the nodes.
-    ...(faces ? [facesBefore(faces, around.found)] : []),
+    ...(snapshots ? [snapshotsBefore(snapshots, around.found)] : []),
   ]
 }
 
-function facesBefore(faces: Faces, found: ReadingFound[] | undefined): Participant {
+function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | undefined): Participant {
   return {
     begins: 'what the cluster shows before the first fault',
     ends: '',
-    start: signal => faces.before(signal, found),
+    start: signal => snapshots.before(signal, found),
   }
 }
 
-function facesAfter(faces: Faces): Participant {
+function snapshotsAfter(snapshots: StateSnapshots): Participant {
   return {
     begins: '',
     ends: 'what the cluster shows after the last heal',
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
-      await faces.after(reading.signal)
+      await snapshots.after(reading.signal)
     },
   }
 }
@@ -159,24 +159,24 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
     begins: '',
     ends: 'probes',
     stop({ signal }) {
-      const doors = system.doors(context.target)
-      const looks = doors.map(({ name, node, exchange }) => ({
+      const endpoints = system.doors(context.target)
+      const probes = endpoints.map(({ name, node, exchange }) => ({
         probe: `${name}-${exchange?.over ?? 'tcp'}`,
         who: node ?? 'harness',
       }))
-      return probesPast(facts, now(history.clock), looks, signal)
+      return probesPast(facts, now(history.clock), probes, signal)
     },
   }
 }
 
-function survivors({ session, clients, losses, promises }: Around): Participant {
+function survivors({ session, clients, losses, promises: checks }: Around): Participant {
   return {
     begins: '',
     ends: '',
     async start(signal) {
       losses.beforeHeal = async lost => {
-        if (promises.includes(survivorsAnswer.name)) await readSurvivors(lost, session, signal)
-        if (promises.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
+        if (checks.includes(survivorsAnswer.name)) await readSurvivors(lost, session, signal)
+        if (checks.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
       }
     },
   }
@@ -197,9 +197,9 @@ function serviceClocks({ system, history, context }: Session): Participant {
   }
 }
 
-function residue({ system, access, history, context: { target } }: Session): Participant {
+function nodeStateAudit({ system, access, history, context: { target } }: Session): Participant {
   const snapshot = (at: 'before' | 'after', signal: AbortSignal): Promise<void> =>
-    snapshotResidue({ access, history, target, residue: system.residue, at, signal })
+    recordNodeState({ access, history, target, residue: system.residue, at, signal })
   return {
     begins: 'snapshot before the first fault',
     ends: 'snapshot after the last heal',

@@ -1,8 +1,8 @@
 // Failed preconditions, which are not the cluster's fault: what an earlier run left, and a node that is off.
 import { quote } from '../../harness/access.ts'
-import { endOfHistory, readHistory } from '../../harness/history.ts'
-import { snapshotResidue, type Residue } from '../../harness/probes/residue.ts'
-import { limited } from '../../harness/time/limit.ts'
+import { endOfHistory, readHistory } from '../../harness/history/history.ts'
+import { recordNodeState, type NodeState } from '../../harness/probes/node-state.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import type { Session } from './session.ts'
 
@@ -15,10 +15,10 @@ export async function earlierLeftovers(session: Session, signal: AbortSignal): P
   const { target, historyPath } = context
   if (clean.has(session) || lackingFor(target, { needs: ['root-shell'] }) !== undefined) return undefined
   const after = endOfHistory(historyPath)
-  await snapshotResidue({ access, history, target, residue: system.residue, at: 'before', signal })
+  await recordNodeState({ access, history, target, residue: system.residue, at: 'before', signal })
   const found = readHistory(historyPath, { after }).flatMap(event =>
     event.type === 'sample' && event.probe === 'residue' && event.value !== undefined
-      ? [{ node: event.node ?? '', ours: (event.value as Residue).ours }]
+      ? [{ node: event.node ?? '', ours: (event.value as NodeState).ours }]
       : [],
   )
   const why = sayLeftovers(found, target.name)

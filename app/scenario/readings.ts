@@ -1,12 +1,12 @@
 // Reads of a healthy cluster all that its scenarios will read, and changes nothing.
 import type { Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser.ts'
-import { readingsOf } from '../../harness/systems/index.ts'
-import type { Read, Reading } from '../../harness/systems/reading.ts'
+import { targetReadings } from '../../harness/systems/index.ts'
+import type { ReadingResult, Reading } from '../../harness/systems/reading.ts'
 import type { Target } from '../../harness/target.ts'
-import { limited } from '../../harness/time/limit.ts'
+import { limited } from '../../harness/time/deadline.ts'
 
-export interface ReadingFound extends Read {
+export interface ReadingFound extends ReadingResult {
   /** the reading's name */
   reading: string
   called: string
@@ -31,16 +31,18 @@ export async function readAll(
   target: Target,
   { access, browser, signal, only = () => true, found = () => undefined }: ReadOptions,
 ): Promise<ReadingFound[]> {
-  const readings = readingsOf(target).filter(only)
+  const readings = targetReadings(target).filter(only)
   const read = async (reading: Reading): Promise<ReadingFound> => {
     using limit = limited(limitMs, signal)
     const { name, called, source, node } = reading
     const subject = { reading: name, called, source, ...(node === undefined ? {} : { node }) }
-    const seen = await reading.read({ target, access, browser, signal: limit.signal }).catch((error: unknown): Read => {
-      signal.throwIfAborted()
-      const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
-      return { told: '', differs: why }
-    })
+    const seen = await reading
+      .read({ target, access, browser, signal: limit.signal })
+      .catch((error: unknown): ReadingResult => {
+        signal.throwIfAborted()
+        const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
+        return { told: '', differs: why }
+      })
     const finding = { ...subject, ...seen }
     found(finding)
     return finding
@@ -57,7 +59,7 @@ export async function readAll(
 }
 
 /** By the name of the reading, why it is not watched: what cannot be read in peace never turns red later. */
-export function unwatchedBy(findings: ReadingFound[]): Record<string, string> {
+export function uncheckedBy(findings: ReadingFound[]): Record<string, string> {
   return Object.fromEntries(
     findings.flatMap(({ reading, node, differs }) =>
       differs === undefined ? [] : [[reading, node === undefined ? differs : `${node}: ${differs}`]],

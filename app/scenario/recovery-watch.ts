@@ -2,15 +2,15 @@
 // outage would have shown.
 import { setTimeout as pause } from 'node:timers/promises'
 import { scenariosOf } from '../../harness/check.ts'
-import { ended, faultsOf } from '../../harness/checks/reading/faults.ts'
-import { finalWatchStep } from '../../harness/checks/reading/recovery.ts'
-import { milliseconds, sayMs } from '../../harness/duration.ts'
-import { HistoryTail } from '../../harness/history-tail.ts'
-import { endOfHistory, readHistory, type HistoryEvent } from '../../harness/history.ts'
+import { ended, faultsOf } from '../../harness/checks/analysis/faults.ts'
+import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
+import { milliseconds, sayMs } from '../../harness/time/duration.ts'
+import { HistoryTail } from '../../harness/history/tail.ts'
+import { endOfHistory, readHistory, type HistoryEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { convergences } from '../../harness/systems/checks.ts'
 import { now } from '../../harness/time/clock.ts'
-import type { Limit } from '../../harness/time/limit.ts'
+import type { Deadline } from '../../harness/time/deadline.ts'
 import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../catalogue/recovery-watch.ts'
 import type { Session } from './session.ts'
 
@@ -18,14 +18,14 @@ export class RecoveryWatch implements Disposable {
   readonly #scenario: string
   readonly #session: Session
   readonly #plan: RecoveryWatchPlan | undefined
-  readonly #limit: Limit
+  readonly #limit: Deadline
   readonly #tail: HistoryTail
   readonly #events: HistoryEvent[]
   #watches = 0
   #watching: Promise<unknown> | undefined
 
   /** Create it before the scenario's first event. The time spent watching does not count against `limit`. */
-  constructor(scenario: Scenario, session: Session, limit: Limit) {
+  constructor(scenario: Scenario, session: Session, limit: Deadline) {
     const { historyPath, target } = session.context
     this.#scenario = scenario.id
     this.#session = session

@@ -1,8 +1,8 @@
 // What the scenarios of a run share: the way to the cluster, the browser, history and journal.
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import type { Access } from '../../harness/access.ts'
-import { tellingCommands } from '../../harness/console-commands.ts'
-import { HistoryWriter } from '../../harness/history.ts'
+import { tellingCommands } from '../../harness/history/console-commands.ts'
+import { HistoryWriter } from '../../harness/history/history.ts'
 import { Journal } from '../../harness/leases/journal.ts'
 import type { Ownership } from '../../harness/leases/ownership.ts'
 import { clockOf, interruptChannel, type RunContext } from '../../harness/run-context.ts'

@@ -1,9 +1,9 @@
 // Before the first fault and after the last heal the cluster has to look steady, and the probes have to have seen it so.
-import { atLeast, sayMs, type Duration } from '../../harness/duration.ts'
-import type { Facts } from '../../harness/facts.ts'
-import type { Bounds } from '../../harness/history.ts'
+import { atLeast, sayMs, type Duration } from '../../harness/time/duration.ts'
+import type { Facts } from '../../harness/history/facts.ts'
+import type { LimitValues } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
-import { boundsFor, type Scenario } from '../../harness/scenario.ts'
+import { limitsFor, type Scenario } from '../../harness/scenario.ts'
 import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
@@ -20,11 +20,11 @@ const settledWithinMs = 90_000
 const probesCatchUpWithin: Duration = '15s'
 
 /** Waits until the cluster looks steady, and resolves with how long that took, in ms. */
-export async function looksSteady(
+export async function isSteady(
   opened: Opened<unknown>,
   waiting: { within: Duration; signal: AbortSignal },
 ): Promise<number> {
-  const steady = await eventually('the cluster looks steady', look => opened.health(look), {
+  const steady = await eventually('the cluster looks steady', signal => opened.health(signal), {
     ...waiting,
     every: '500ms',
   })
@@ -54,11 +54,11 @@ export async function recordSettled(
 }
 
 export function steadyWithinFor(scenario: Scenario, { activeAtFirst, context: { target } }: Session): Duration {
-  const { convergenceMs = 0 } = boundsFor(scenario, target).bounds
+  const { convergenceMs = 0 } = limitsFor(scenario, target).bounds
   return atLeast(steadyWithin, activeAtFirst === undefined ? 0 : convergenceMs)
 }
 
-export function settlesWithin(finished: boolean, { convergenceMs = 0 }: Bounds): Duration {
+export function settlesWithin(finished: boolean, { convergenceMs = 0 }: LimitValues): Duration {
   return finished ? `${Math.max(settledWithinMs, convergenceMs)}ms` : '3s'
 }
 
@@ -66,14 +66,14 @@ export function settlesWithin(finished: boolean, { convergenceMs = 0 }: Bounds):
 export async function probesPast(
   facts: Facts,
   t: number,
-  looks: { probe: string; who: string }[],
+  probes: { probe: string; who: string }[],
   signal: AbortSignal,
 ): Promise<void> {
   await eventually(
     'the probes have looked once more',
     async () => {
-      const behind = looks
-        .map(look => ({ ...look, last: facts.lastLook(look.probe, look.who) }))
+      const behind = probes
+        .map(sample => ({ ...sample, last: facts.lastLook(sample.probe, sample.who) }))
         .filter(({ last = -Infinity }) => last <= t)
       return {
         value: behind,

@@ -2,8 +2,8 @@
 // history mostly stays red by the whole of it; where it does not, the whole history has the last word.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
-import { milliseconds, type Duration } from '../../harness/duration.ts'
-import { readHistory } from '../../harness/history.ts'
+import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import { readHistory } from '../../harness/history/history.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 
 /** Judging takes some 0.1 s of a processor. */
@@ -26,7 +26,7 @@ export async function foregone({
   every = judgedEvery,
   signal,
   ...seen
-}: Seen & { every?: Duration; signal: AbortSignal }): Promise<never> {
+}: EarlyStopOptions & { every?: Duration; signal: AbortSignal }): Promise<never> {
   for (;;) {
     await sleep(milliseconds(every), undefined, { signal })
     const red = await redForGood(seen, signal)
@@ -34,21 +34,21 @@ export async function foregone({
   }
 }
 
-export interface Seen {
+export interface EarlyStopOptions {
   historyPath: string
   scenario: string
   checks: readonly string[]
 }
 
 /** The first of these checks that fails by what has been seen, and still does a moment later. */
-export async function redForGood(seen: Seen, signal: AbortSignal): Promise<string | undefined> {
+export async function redForGood(seen: EarlyStopOptions, signal: AbortSignal): Promise<string | undefined> {
   const red = redAlready(seen)
   if (red === undefined) return undefined
   await sleep(milliseconds(writtenWithin), undefined, { signal })
   return redAlready(seen) === red ? red : undefined
 }
 
-function redAlready({ historyPath, scenario, checks }: Seen): string | undefined {
+function redAlready({ historyPath, scenario, checks }: EarlyStopOptions): string | undefined {
   const view = scenariosOf(readHistory(historyPath)).findLast(view => view.scenario === scenario)
   // What is seen while a fault takes hold cannot be told from what it did; and a fault that is broken off is never
   // proven.

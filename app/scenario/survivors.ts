@@ -1,14 +1,14 @@
 // Reads the pages, commands and lists of the surviving nodes while a node is lost, and writes them to the history.
 import { unlistedProbe } from '../../harness/checks/lists-are-current.ts'
 import { survivorProbe } from '../../harness/checks/survivors-answer.ts'
-import { messageOf } from '../../harness/error-text.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
 import { rounded } from '../../harness/probes/samples.ts'
-import { readingsOf } from '../../harness/systems/index.ts'
+import { targetReadings } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/reading.ts'
 import type { Load } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
-import { limited } from '../../harness/time/limit.ts'
-import { isCompared, sealed } from './faces.ts'
+import { limited } from '../../harness/time/deadline.ts'
+import { isCompared, sealed } from './state-snapshots.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import type { Session } from './session.ts'
 
@@ -18,7 +18,7 @@ const attemptLimitMs = 70_000
 /** A reading that fails is repeated once. Never rejects: the heal comes next. */
 export async function readSurvivors(lost: string[], session: Session, signal: AbortSignal): Promise<void> {
   const onSurvivor = (reading: Reading): boolean => isCompared(reading, session) && !lost.includes(reading.node ?? '')
-  const wanted = readingsOf(session.context.target).filter(onSurvivor)
+  const wanted = targetReadings(session.context.target).filter(onSurvivor)
   const { due, finished } = await attempt((await attempt(wanted, session, signal)).due, session, signal)
   if (finished || signal.aborted || due.length === 0) return
   const error = `${due.map(({ called }) => called).join(', ')} could not be read in two attempts of ${attemptLimitMs / 1000} s`

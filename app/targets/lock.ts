@@ -3,7 +3,7 @@ import { mkdirSync, openSync, closeSync, readFileSync, rmSync, writeSync } from 
 import { hostname, userInfo } from 'node:os'
 import { dirname, join } from 'node:path'
 import { quote, type Access, type Shell } from '../../harness/access.ts'
-import { limited } from '../../harness/time/limit.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { stateDir } from '../../harness/host/state.ts'

@@ -3,11 +3,11 @@ import { joinEngine } from '../../harness/engine/share.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Target } from '../../harness/target.ts'
 import type { Defect } from '../catalogue/defect.ts'
-import { withWholePower } from '../catalogue/capabilities.ts'
+import { withFullPowerControl } from '../catalogue/capabilities.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { heldEpoch } from '../fleet/held.ts'
 import { readTargetFile } from './target-file.ts'
-import { demonstrationFor } from './demonstration.ts'
+import { variantFor } from './variant.ts'
 import { findTwin, twinOf } from './twins.ts'
 import { requireFree } from './lock.ts'
 import { requireReachable } from './reachable.ts'
@@ -41,7 +41,7 @@ export interface OpenTarget {
 
 /** The twin of that system, in the variant that the scenarios need. */
 export function openTwin(system: string, scenarios: Pick<Scenario, 'needs'>[]): OpenTarget {
-  return openTarget(`${system}-twin`, demonstrationFor(twinOf(system), scenarios))
+  return openTarget(`${system}-twin`, variantFor(twinOf(system), scenarios))
 }
 
 /** `name` is the name of a twin, or the path of a cluster folder or target file. */
@@ -54,7 +54,7 @@ export function openTarget(name: string, demonstration?: string): OpenTarget {
       described: twin.described(demonstration),
       up: options => twin.up({ ...options, demonstration }),
     }
-  const real = withWholePower(readTargetFile(name))
+  const real = withFullPowerControl(readTargetFile(name))
   if (demonstration !== undefined)
     throw new ExitError(exitCodes.usage, '--variant applies only to twins, not to a target file')
   return {

@@ -4,7 +4,7 @@ import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
 import type { Hazard, Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { lookAsRoot, onEach, withPrograms } from './root-look.ts'
+import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 
 /** Timeout for one login. */
 const loginLimitMs = 20_000
@@ -38,7 +38,7 @@ export async function requireReachable(
     for (const node of target.nodes) {
       await reach(node.name, () => access.console(node.name).run(consoleLook, { timeoutMs: loginLimitMs, signal }))
       if (!node.root) continue
-      programs.push(await reach(node.name, () => lookAsRoot(access.root(node.name), signal), withoutRoot))
+      programs.push(await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot))
       hazards.push(...(await reach(node.name, () => hazardsOn(node.name, access, signal), withoutRoot)))
     }
     if (power && target.power) await Promise.all(target.nodes.map(({ name }) => requirePower(access, name, signal)))

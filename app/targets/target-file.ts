@@ -7,12 +7,12 @@ import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { targetAliases } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { contentOf, type Format } from '../input/content.ts'
-import { readAs, type Read } from '../input/read.ts'
+import { documentContentOf, type Format } from '../input/content.ts'
+import { readAs, type ParseResult } from '../input/read.ts'
 import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
-import { kindOf } from './text-kinds.ts'
+import { textKindOf } from './text-kinds.ts'
 
 /** Throws ExitError 2 with the file, the line and what was expected. */
 export function readTargetFile(path: string): Target {
@@ -38,14 +38,14 @@ export function readTargetFile(path: string): Target {
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  const { value: outline } = contentOf(source, outlineFormat)
+  const { value: outline } = documentContentOf(source, outlineFormat)
   const read = readAs(source, formatFor(outline), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   return read.value
 }
 
 /** Validates the content of a target file that is not written yet. */
-export function readTargetContent(content: unknown): Read<Target> {
+export function readTargetContent(content: unknown): ParseResult<Target> {
   return readAs(parseSource(Buffer.from(stringify(content)), 'the target file'), formatFor(content))
 }
 
@@ -59,7 +59,7 @@ export function targetFileText({ python: _p, quotas: _q, ownMemory: _o, netem: _
 const outlineFormat = {
   schema: z.looseObject({ system: z.enum(Object.keys(systems)) }),
   aliases: { keys: [], values: [] },
-  kindOf,
+  kindOf: textKindOf,
 } satisfies Format
 
 function formatFor(content: unknown): Format<Target> {
@@ -77,6 +77,6 @@ function formatFor(content: unknown): Format<Target> {
         message: `${name} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
       })
   })
-  const limits = [...new Set(checks.flatMap(({ bounds }) => bounds))]
-  return { schema, aliases: targetAliases, kindOf, keysOf: { bounds: limits } }
+  const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
+  return { schema, aliases: targetAliases, kindOf: textKindOf, keysOf: { bounds: limits } }
 }

@@ -12,7 +12,7 @@ const nameKeys = new Set(
 )
 
 /** `path` has the old names of keys, whichever names the file uses. */
-export function kindOf(path: readonly string[], constrained: boolean): TextKind {
+export function textKindOf(path: readonly string[], constrained: boolean): TextKind {
   const [part] = path
   const key = path.findLast(step => !/^\d+$/.test(step)) ?? ''
   if (part === 'words' || part === 'unwatched') return 'prose'

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { allTwins } from '../../containers/index.ts'
 import { describedTarget, downTwin, ensureTwinImage, upTwin } from '../../containers/twin-up.ts'
-import { DidNotForm, firstDemonstration, shortName, type Twin } from '../../containers/twin.ts'
+import { DidNotForm, firstVariant, shortName, type Twin } from '../../containers/twin.ts'
 import type { Power } from '../../harness/access.ts'
 import { enginePower } from '../../harness/access/power/engine.ts'
 import { labels, type Engine } from '../../harness/engine/engine.ts'
@@ -49,7 +49,7 @@ export interface TwinKind extends Pick<Twin, 'name' | 'system' | 'extras' | 'use
    * What is known before the twin is up; it gets its addresses when it starts. Throws ExitError 2 if the twin has no
    * such variant.
    */
-  described(demonstration?: string): Target
+  described(variant?: string): Target
   up(options: TwinUpOptions): Promise<UpTwin>
   /** Builds its image, unless that exists. */
   prepare(engine: Engine, say: (text: string) => void): Promise<unknown>
@@ -130,13 +130,13 @@ function kindOf(twin: Twin): TwinKind {
     demonstrations: Object.keys(demonstrations),
     powers: [...Object.keys(powers), 'engine'],
     describe,
-    described: name => describedTarget(twin, demonstrationOf(twin, name)),
+    described: name => describedTarget(twin, variantOf(twin, name)),
     up: options => up(twin, options),
     prepare: (engine, say) => ensureTwinImage(engine, twin, say),
   }
 }
 
-function demonstrationOf(twin: Twin, name = firstDemonstration(twin)): string {
+function variantOf(twin: Twin, name = firstVariant(twin)): string {
   if (name in twin.demonstrations) return name
   throw new ExitError(
     exitCodes.usage,
@@ -158,7 +158,7 @@ async function up(
     dir: labDir(name),
     image,
     defects,
-    demonstration: demonstrationOf(twin, demonstration),
+    demonstration: variantOf(twin, demonstration),
     wanted: new Set(wanted),
     ...(keep ? {} : { owner: identityOf(process.pid) }),
     say,

@@ -1,26 +1,26 @@
 // How one sees that any cluster has formed: every door answers, and its nodes find nothing missing.
 import type { Access, Shell } from '../../harness/access.ts'
-import { closedDoors, health } from '../../harness/systems/described/health.ts'
+import { closedEndpoints, health } from '../../harness/systems/described/health.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
 
 /** Between two looks at what has failed while doors are closed, in ms. */
-const lookEveryMs = 10_000
+const pollEveryMs = 10_000
 
 export function forming(lab: Lab, target: DescribedTarget): Forming {
   const access = fromInside(lab, target)
   let failed = ''
-  let lookedAt = performance.now()
+  let polledAt = performance.now()
   return {
     expected: 'a node that holds the service, none that finds anything missing, and an answer at every door',
     limitMs: 240_000,
-    async look(): Promise<Progress> {
-      const [closed] = await closedDoors(target)
+    async inspect(): Promise<Progress> {
+      const [closed] = await closedEndpoints(target)
       // Nodes that boot have no processor time to spare for questions.
       if (closed !== undefined) {
-        if (performance.now() - lookedAt > lookEveryMs) {
+        if (performance.now() - polledAt > pollEveryMs) {
           failed = await failedUnits(lab, target)
-          lookedAt = performance.now()
+          polledAt = performance.now()
         }
         return { state: 'forming', seen: `${closed}${failed}` }
       }
@@ -47,10 +47,10 @@ function fromInside(lab: Lab, target: DescribedTarget): Access<DescribedTarget> 
 
 /** What systemd could not start, with the last that it logged. */
 async function failedUnits(lab: Lab, { nodes }: DescribedTarget): Promise<string> {
-  const look = `systemctl --failed --plain --no-legend | while read -r unit _; do
+  const sample = `systemctl --failed --plain --no-legend | while read -r unit _; do
   echo "$unit has failed:"; journalctl -q -o cat -n 5 -u "$unit"; done`
   const said = await Promise.all(
-    nodes.map(async ({ name }) => ({ name, text: (await lab.execute(name, ['sh', '-c', look])).output.trim() })),
+    nodes.map(async ({ name }) => ({ name, text: (await lab.execute(name, ['sh', '-c', sample])).output.trim() })),
   )
   return said.flatMap(({ name, text }) => (text === '' ? [] : `\n${name}: ${text}`)).join('')
 }

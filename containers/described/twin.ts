@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../../harness/access.ts'
 import type { ContainerNeeds, InjectedFile } from '../../harness/engine/engine.ts'
-import { doorsOf } from '../../harness/systems/described/doors.ts'
+import { probedEndpointsOf } from '../../harness/systems/described/probed-endpoints.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import { filesOf } from '../folder-files.ts'
 import { systemdNeeds } from '../systemd.ts'
@@ -53,7 +53,7 @@ export function clusterTwin(name: string, folder: string, target: DescribedTarge
     forming: lab => forming(lab, placed(target, lab)),
     target: lab => placed(target, lab),
     describe: (up, { key }) => [
-      ...doorsOf(up as DescribedTarget).map(
+      ...probedEndpointsOf(up as DescribedTarget).map(
         ({ name, host, port, node }) =>
           `door     ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
       ),

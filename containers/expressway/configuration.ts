@@ -1,10 +1,10 @@
 // What makes a container the peer that it is; see node/usr/lib/expressway/boot.
-import type { Unfit } from '../../harness/systems/expressway/target.ts'
+import type { UnfitReason } from '../../harness/systems/expressway/target.ts'
 import type { Lab } from '../twin.ts'
-import { addressesOf, demonstrationOf, domain, fullName } from './peers.ts'
+import { addressesOf, variantOf, domain, fullName } from './peers.ts'
 
 /** In what a machine differs that does not fit. */
-const unfitBy: Record<Unfit, Record<string, string>> = {
+const unfitBy: Record<UnfitReason, Record<string, string>> = {
   version: { VERSION: 'X14.0.6', RELEASE_DATE: '2022-03-09' },
   platform: { PLATFORM: 'Small' },
   role: { ROLE: 'E' },
@@ -14,7 +14,7 @@ const unfitBy: Record<Unfit, Record<string, string>> = {
 }
 
 export function machineConf(lab: Lab, name: string): string {
-  const { nodes, role, platform, clustered, knownBy, cycleS, version, unfit = {} } = demonstrationOf(lab)
+  const { nodes, role, platform, clustered, knownBy, cycleS, version, unfit = {} } = variantOf(lab)
   const { password } = lab
   const isClustered = clustered.includes(name)
   const reason = unfit[name]

@@ -14,7 +14,7 @@ export function forming(lab: Lab): Forming {
   return {
     expected: scattered ? 'the status of every machine' : 'an active database and no alarm on every peer',
     limitMs: Math.max(60_000, forEachPeerMs * peersOf(lab).length),
-    async look() {
+    async inspect() {
       const said = await Promise.all(peersOf(lab).map(async peer => [peer, await statusOf(lab, peer)] as const))
       const serve = said.every(([, status]) => status.includes('</Status>'))
       const whole = said.every(

@@ -1,6 +1,6 @@
 // Which peers the twin has, and where they are.
-import type { Unfit } from '../../harness/systems/expressway/target.ts'
-import type { Demonstration, Lab } from '../twin.ts'
+import type { UnfitReason } from '../../harness/systems/expressway/target.ts'
+import type { Variant, Lab } from '../twin.ts'
 
 /** Of the product's document, as are the names of the first peers and their addresses. */
 export const domain = 'apolo.local'
@@ -8,7 +8,7 @@ const firstHost = 15
 /** What stands around them. */
 const servers = { dns: 53, ntp: 123 }
 
-interface ExpresswayDemonstration extends Demonstration {
+interface ExpresswayVariant extends Variant {
   /** Expressway-C, within an organization, or Expressway-E, at its edge */
   role: 'C' | 'E'
   platform: 'Medium' | 'Small'
@@ -22,16 +22,16 @@ interface ExpresswayDemonstration extends Demonstration {
   /** what stands in their fields for peer addresses */
   knownBy: 'name' | 'address'
   /** by machine, what keeps it out of a cluster, or from being reset */
-  unfit?: Readonly<Record<string, Unfit>>
+  unfit?: Readonly<Record<string, UnfitReason>>
 }
 
-function expresswayC(count: number): ExpresswayDemonstration {
+function expresswayC(count: number): ExpresswayVariant {
   const nodes = namesOf('expc', count)
   return { ...usual, nodes, clustered: nodes, networks: { public: { hosts: { ...hostsOf(nodes), ...servers } } } }
 }
 
 /** Two network cards each: LAN 1 is internal and the peers' own, by LAN 2 the world comes in. */
-function expresswayE(count: number): ExpresswayDemonstration {
+function expresswayE(count: number): ExpresswayVariant {
   const nodes = namesOf('expe', count)
   const networks = { public: { hosts: { ...hostsOf(nodes), ...servers } }, lan2: { hosts: hostsOf(nodes) } }
   return { ...usual, role: 'E', nodes, clustered: nodes, networks }
@@ -48,7 +48,7 @@ function hostsOf(names: string[]): Record<string, number> {
 }
 
 /** Peers beyond the fourth add no capacity: six show that, and the loss of several. */
-export const demonstrations = {
+export const variants = {
   'two-peers': expresswayC(2),
   'one-peer': expresswayC(1),
   'three-peers': expresswayC(3),
@@ -74,31 +74,31 @@ export const demonstrations = {
       expc06: 'time server',
     },
   },
-} satisfies Record<string, ExpresswayDemonstration>
+} satisfies Record<string, ExpresswayVariant>
 
-export function demonstrationOf({ demonstration }: Pick<Lab, 'demonstration'>): ExpresswayDemonstration {
-  return demonstrations[demonstration as keyof typeof demonstrations]
+export function variantOf({ demonstration }: Pick<Lab, 'demonstration'>): ExpresswayVariant {
+  return variants[demonstration as keyof typeof variants]
 }
 
 export function peersOf(lab: Pick<Lab, 'demonstration'>): readonly string[] {
-  return demonstrationOf(lab).nodes
+  return variantOf(lab).nodes
 }
 
 /** Whether there are machines that are in no cluster with the others. */
 export function isScattered(lab: Pick<Lab, 'demonstration'>): boolean {
-  const { nodes, clustered } = demonstrationOf(lab)
+  const { nodes, clustered } = variantOf(lab)
   return clustered.length < nodes.length
 }
 
 /** Its address on each of its networks. */
 export function addressesOf(peer: string, lab: Pick<Lab, 'demonstration' | 'address'>): Record<string, string> {
-  const networks = Object.keys(demonstrationOf(lab).networks)
+  const networks = Object.keys(variantOf(lab).networks)
   return Object.fromEntries(networks.map(network => [network, lab.address(peer, network)]))
 }
 
 /** The network by which endpoints come in. */
 export function clientsOf(lab: Pick<Lab, 'demonstration'>): string {
-  return demonstrationOf(lab).role === 'E' ? 'lan2' : 'public'
+  return variantOf(lab).role === 'E' ? 'lan2' : 'public'
 }
 
 /** By which the other peers know it, and its certificate is made out. */

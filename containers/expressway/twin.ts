@@ -1,7 +1,7 @@
 // The Expressway twin: one to six peers that are a cluster, and what they need around them.
 import { join } from 'node:path'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
-import type { Bounds } from '../../harness/history.ts'
+import type { LimitValues } from '../../harness/history/history.ts'
 import type { ExpresswayTarget } from '../../harness/systems/expressway/target.ts'
 import { lackingOwnDisk, ownDiskFile, ownDiskNeeds } from '../own-disk.ts'
 import type { Lab, Twin } from '../twin.ts'
@@ -9,7 +9,7 @@ import { certificatesFor, certified, installedOn, newerSoftware } from './instal
 import { machineConf } from './configuration.ts'
 import { forming } from './forming.ts'
 import { nameServer, timeServer } from './name-and-time.ts'
-import { addressesOf, clientsOf, demonstrationOf, demonstrations, domain, isScattered, peersOf } from './peers.ts'
+import { addressesOf, clientsOf, variantOf, variants, domain, isScattered, peersOf } from './peers.ts'
 
 /** All that a peer keeps is there. */
 const databaseDisk = { path: '/mnt/harddisk', user: 'root', largestGiB: 1 }
@@ -23,7 +23,7 @@ const usualNeeds = {
 } as const satisfies ContainerNeeds
 
 /** The product's limits are minutes; a twin boots in seconds, and notices a silent peer after 4 to 7 s. */
-function boundsWith(cycleS: number): Bounds {
+function limitsWith(cycleS: number): LimitValues {
   const cycleMs = 1000 * cycleS
   return {
     alarmsMs: 10_000,
@@ -38,13 +38,13 @@ export const expressway: Twin = {
   name: 'expressway-twin',
   system: 'expressway',
   folder: import.meta.dirname,
-  demonstrations,
+  demonstrations: variants,
   extras: ['database-disk'],
   uses: { processors: 1, memoryMiB: 1000 },
   certified,
   node: (lab, name) => ({
     name,
-    networks: Object.keys(demonstrationOf(lab).networks),
+    networks: Object.keys(variantOf(lab).networks),
     needs: lab.wants('database-disk')
       ? { ...usualNeeds, ...ownDiskNeeds, capabilities: [...usualNeeds.capabilities, ...ownDiskNeeds.capabilities] }
       : usualNeeds,
@@ -69,7 +69,7 @@ export const expressway: Twin = {
 
 function target(lab: Lab): ExpresswayTarget {
   const { name, dir, ssh } = lab
-  const { platform, cycleS, unfit, endpointsBy: transport = 'tcp' } = demonstrationOf(lab)
+  const { platform, cycleS, unfit, endpointsBy: transport = 'tcp' } = variantOf(lab)
   return {
     name,
     system: 'expressway',
@@ -94,7 +94,7 @@ function target(lab: Lab): ExpresswayTarget {
     capabilities: { nft: true, iptables: false, recorder: true, sql: false },
     // The machine's first program is its own.
     quotas: false,
-    bounds: boundsWith(cycleS),
+    bounds: limitsWith(cycleS),
     ...(lab.wants('database-disk') ? { databaseDisk } : {}),
     ...(isScattered(lab) ? { alone: true } : {}),
     ...(platform === 'Small' ? { small: true } : {}),

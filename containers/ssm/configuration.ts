@@ -1,6 +1,6 @@
 // What each machine of the twin is told when it boots: /etc/ssm/cluster.conf, and the names in its certificates.
 import type { Lab } from '../twin.ts'
-import { nodeNames, demonstrations, type DemonstrationName } from './demonstrations.ts'
+import { nodeNames, variants, type VariantName } from './variants.ts'
 import { fqdn, products, type Product } from './surroundings.ts'
 
 /** What it says to the boot of a server. */
@@ -16,7 +16,7 @@ export function clusterConf(name: string, { demonstration, address, password }: 
     PEER_HEARTBEAT_IP: address(peer, 'heartbeat'),
     VIP: address('VIP'),
     GATEWAY: address('gateway'),
-    VERSION: demonstrations[demonstration as DemonstrationName].version,
+    VERSION: variants[demonstration as VariantName].version,
     ADMIN_PASSWORD: password,
     CENTRAL: address('software-central'),
   })

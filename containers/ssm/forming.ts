@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { join } from 'node:path'
 import type { Forming, Lab } from '../twin.ts'
-import { nodeNames } from './demonstrations.ts'
+import { nodeNames } from './variants.ts'
 
 /** Pages and REST; products talk to 443. */
 export const guiPort = 8443
 
 /** Between two looks into a server that serves no page yet, in ms. */
-const lookEveryMs = 3_000
+const pollEveryMs = 3_000
 
 interface GuardView {
   holds?: { vip: boolean; web: boolean; primary: boolean }
@@ -20,17 +20,17 @@ interface GuardView {
 
 export function forming(lab: Lab, { kept }: { kept: boolean }): Forming {
   let views: GuardView[] = []
-  let lookedAt = performance.now()
+  let polledAt = performance.now()
   let hurried = kept
   return {
     expected: `one active server with a streaming standby and a page at https://${lab.address('VIP')}`,
     limitMs: kept ? 120_000 : 240_000,
-    async look() {
+    async inspect() {
       const loads = await pageLoads(lab)
       // A look into a container costs more than a page, and while servers boot there is no processor time to spare; but
       // one that has ended says so at once.
-      if (loads || performance.now() - lookedAt > lookEveryMs) {
-        lookedAt = performance.now()
+      if (loads || performance.now() - polledAt > pollEveryMs) {
+        polledAt = performance.now()
         views = await Promise.all(nodeNames.map(node => guardView(lab, node)))
       }
       const active = views.find(view => view.holds?.vip && view.holds.web && view.holds.primary && view.peerMember)

@@ -8,7 +8,7 @@ import { systemdNeeds } from '../systemd.ts'
 import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
 import { clocks } from './clocks.ts'
 import { certifiedNames, clusterConf, nodeConf, productConf } from './configuration.ts'
-import { demonstrations, nodeNames } from './demonstrations.ts'
+import { variants, nodeNames } from './variants.ts'
 import { forming, guiPort } from './forming.ts'
 import { fqdn, products } from './surroundings.ts'
 import { upgradeOf } from './upgrade.ts'
@@ -26,7 +26,7 @@ export const ssm: Twin = {
   name: 'ssm-twin',
   system: 'ssm',
   folder: import.meta.dirname,
-  demonstrations,
+  demonstrations: variants,
   extras: ['surroundings', 'database-disk'],
   uses: { processors: 2, memoryMiB: 2000 },
   certified: certifiedNames,

@@ -1,12 +1,12 @@
 // How a server of the twin gets another version: by commands such as a user would write, while HA is stopped on it.
 import type { OwnUpgrade } from '../../harness/target.ts'
 import type { Lab } from '../twin.ts'
-import { demonstrations, nextVersions, type DemonstrationName } from './demonstrations.ts'
+import { variants, nextVersions, type VariantName } from './variants.ts'
 
 const conf = '/etc/ssm/cluster.conf'
 
 export function upgradeOf({ demonstration }: Lab): OwnUpgrade {
-  const { version } = demonstrations[demonstration as DemonstrationName]
+  const { version } = variants[demonstration as VariantName]
   return { command: install(nextVersions[version]), back: install(version), version: `sed -n s/^VERSION=//p ${conf}` }
 }
 

@@ -1,6 +1,6 @@
 // How one sees that the nodes have formed a cluster: its API answers, and all of them are in it and run `z`.
-import { isReady } from '../../harness/systems/zstack/doors.ts'
-import { limited } from '../../harness/time/limit.ts'
+import { isReady } from '../../harness/systems/zstack/endpoints.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import type { Forming, Lab } from '../twin.ts'
 import { managementVm, nodesOf } from './nodes.ts'
 
@@ -16,7 +16,7 @@ export function forming(lab: Lab): Forming {
     expected: `an API that answers at ${api}, and ${nodes.length} nodes that run the HA services`,
     // Three boots, an election, and the VM's start: 10 s on a quiet host.
     limitMs: 180_000,
-    async look() {
+    async inspect() {
       if (!(await answers(api, lab.signal))) return { state: 'forming', seen: `no answer from ${api}` }
       const { output } = await lab.execute(first, ['zsha', 'status'])
       const whole = nodes.every(name => inServices(output, name) && isAlive(output, lab.address(name, 'storage')))

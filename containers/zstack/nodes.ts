@@ -1,6 +1,6 @@
 // Which nodes the twin has, where they are, and what has an address besides: the management VM, whichever node it runs
 // on.
-import type { Demonstration, Lab } from '../twin.ts'
+import type { Variant, Lab } from '../twin.ts'
 
 export const managementVm = 'management-vm'
 /** It has the shared volume. */
@@ -22,13 +22,13 @@ function nodes(count: number) {
       storage: { internal: true, mtu: 9000, hosts: { gateway: 1, [storageServer]: 10, ...hosts } },
       data: { internal: true, hosts },
     },
-  } satisfies Demonstration
+  } satisfies Variant
 }
 
-export const demonstrations = { 'three-nodes': nodes(3), 'five-nodes': nodes(5) }
+export const variants = { 'three-nodes': nodes(3), 'five-nodes': nodes(5) }
 
 export function nodesOf({ demonstration }: Pick<Lab, 'demonstration'>): readonly string[] {
-  return demonstrations[demonstration as keyof typeof demonstrations].nodes
+  return variants[demonstration as keyof typeof variants].nodes
 }
 
 export function bmcName(node: string): string {

@@ -8,7 +8,7 @@ import type { Lab, TwinNode, SmallMachine, Twin } from '../twin.ts'
 import { bmcPowers, bmcsOf, certifiedBmcs, describeBmcs, lackingBmcs } from './bmc.ts'
 import { clusterConfiguration, nodeConf, primaryStorage } from './configuration.ts'
 import { apiPort, forming } from './forming.ts'
-import { demonstrations, managementVm, nodesOf, storageServer } from './nodes.ts'
+import { variants, managementVm, nodesOf, storageServer } from './nodes.ts'
 import { suiteFile, upgradeOf } from './upgrade.ts'
 
 const uiPort = 5000
@@ -29,7 +29,7 @@ export const zstack: Twin = {
   name: 'zstack-twin',
   system: 'zstack',
   folder: import.meta.dirname,
-  demonstrations,
+  demonstrations: variants,
   extras: [],
   uses: { processors: 2, memoryMiB: 3000 },
   powers: bmcPowers,

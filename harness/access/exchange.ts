@@ -2,8 +2,8 @@
 import { request, type IncomingHttpHeaders } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContext } from 'node:tls'
-import { note } from '../notes.ts'
-import { wireWord } from '../wire-error.ts'
+import { note } from '../steps/notes.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
 import { asEvidence } from './secrets-in-text.ts'
 
 export interface HttpPlace {
@@ -35,7 +35,7 @@ export interface HttpResponse {
 export type HttpExchange = { answer: HttpResponse } | { error: string; sent: boolean }
 
 /** How long a client waits for a connection, with TLS where there is that, and then for the answer, in ms. */
-export interface Patience {
+export interface HttpTimeouts {
   connectMs: number
   answerMs: number
 }
@@ -45,15 +45,15 @@ export interface Patience {
  * and nothing was sent yet. For an answer it waits as long as people's scripts do, and longer than a planned handover
  * takes.
  */
-export const brisk: Patience = { connectMs: 1000, answerMs: 10_000 }
+export const brisk: HttpTimeouts = { connectMs: 1000, answerMs: 10_000 }
 /** For what has to come, however busy the machine is. */
-export const patient: Patience = { connectMs: 10_000, answerMs: 30_000 }
+export const longTimeouts: HttpTimeouts = { connectMs: 10_000, answerMs: 30_000 }
 
 /** Never rejects for what network or product do. */
 export async function exchangeHttp(
   place: HttpPlace,
   wanted: HttpRequest,
-  { connectMs, answerMs }: Patience,
+  { connectMs, answerMs }: HttpTimeouts,
   signal?: AbortSignal,
 ): Promise<HttpExchange> {
   const socket = await connected(place, connectMs, signal)

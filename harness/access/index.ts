@@ -10,10 +10,10 @@ import {
   type Power,
   type Shell,
 } from '../access.ts'
-import { note } from '../notes.ts'
+import { note } from '../steps/notes.ts'
 import type { SshAccess, Target, TargetNode } from '../target.ts'
 import { commandPorts } from './ports.ts'
-import { noted } from './noted-shell.ts'
+import { notedShell } from './noted-shell.ts'
 import { openPower } from './power/index.ts'
 import { completionsAtPrompt, plainShell, promptShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh.ts'
@@ -57,7 +57,7 @@ export function openAccess<T extends Target>(
 
   function shell(kind: string, name: string, make: () => Shell): Shell {
     const key = `${kind} ${name}`
-    const kept = shells.get(key) ?? noted(make(), name)
+    const kept = shells.get(key) ?? notedShell(make(), name)
     shells.set(key, kept)
     return kept
   }

@@ -1,11 +1,11 @@
 // A shell whose answers are evidence of the step that asks.
 import type { Shell } from '../access.ts'
-import { textOf } from '../error-text.ts'
-import { note } from '../notes.ts'
+import { textOf } from '../text/error-text.ts'
+import { note } from '../steps/notes.ts'
 import { asEvidence, withoutSecrets } from './secrets-in-text.ts'
 import { short } from './ssh.ts'
 
-export function noted(shell: Shell, place: string): Shell {
+export function notedShell(shell: Shell, place: string): Shell {
   return {
     stream: (command, options) => shell.stream(command, options),
     async run(command, options) {

@@ -1,12 +1,12 @@
 // What a person does on a page: waits for something to be seen, fills fields in by their labels, presses what has a word
 // on it.
 import type { ElementHandle, Page, Request } from 'playwright-core'
-import { milliseconds, type Duration } from '../duration.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import type { Phrase } from './phrases.ts'
 import { notePage } from './picture.ts'
 import { wordsOf } from './secrets-on-page.ts'
-import { look, type Seen, type Words } from './seen.ts'
+import { readPage, type Seen, type TextPattern } from './seen.ts'
 
 export class PageReader {
   readonly #page: Page
@@ -20,7 +20,7 @@ export class PageReader {
 
   /** The page as it is now. */
   async look(signal: AbortSignal): Promise<Seen> {
-    const seen = await look(this.#page, { signal, timeout: milliseconds(this.#within) })
+    const seen = await readPage(this.#page, { signal, timeout: milliseconds(this.#within) })
     notePage(this.#page, () => wordsOf(seen))
     return seen
   }
@@ -44,7 +44,7 @@ export class PageReader {
   }
 
   /** Types into the field, or chooses from the list, that stands beside or below this label; then perhaps Enter. */
-  async fill(label: Words, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
+  async fill(label: TextPattern, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
     await this.#act(
       `a field ${String(label)}`,
       seen => seen.field(label),
@@ -61,7 +61,7 @@ export class PageReader {
   }
 
   /** Clicks on the button, the link or the entry of a menu that bears these words; of several, on that line. */
-  async press(words: Words, signal: AbortSignal, where: { beside?: Words } = {}): Promise<void> {
+  async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
     await this.#act(
       `${String(words)} to press`,
       seen => seen.button(words, where),
@@ -75,7 +75,7 @@ export class PageReader {
   }
 
   /** Chooses the line that these words stand on, among several on the page. */
-  async tick(beside: Words, signal: AbortSignal): Promise<void> {
+  async tick(beside: TextPattern, signal: AbortSignal): Promise<void> {
     await this.#act(
       `something to tick beside ${String(beside)}`,
       seen => seen.tick(beside),
@@ -122,9 +122,9 @@ export class PageReader {
    * shows then. A form that the browser dropped is not sent again, for it might do twice what it does.
    */
   async send(
-    words: Words,
+    words: TextPattern,
     signal: AbortSignal,
-    { answeredWithin, ...where }: { answeredWithin: Duration; beside?: Words },
+    { answeredWithin, ...where }: { answeredWithin: Duration; beside?: TextPattern },
   ): Promise<Seen> {
     const before = await this.look(signal)
     const options = { signal, timeout: milliseconds(answeredWithin) }

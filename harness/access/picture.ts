@@ -1,6 +1,6 @@
 // How a page looks, without what lets somebody in.
 import type { Page } from 'playwright-core'
-import { note } from '../notes.ts'
+import { note } from '../steps/notes.ts'
 import { secretsOn } from './secrets-on-page.ts'
 
 const pictureLimitMs = 4000

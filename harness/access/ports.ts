@@ -2,9 +2,9 @@
 // card. The state that is read back is believed, not the answer.
 import { z } from 'zod'
 import { AccessError, type Ports } from '../access.ts'
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import type { NetworkDriver } from '../target.ts'
-import { eventually, NotObserved, type Look } from '../time/eventually.ts'
+import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { folder, ordered, ownCommand } from './power/own-command.ts'
 
 /** Longest from the answer of a switch to the new state of its port. */
@@ -43,11 +43,11 @@ export function commandPorts(commands: NetworkDriver, node: string, within = set
   async function order(what: 'cut' | 'mend', network: string, signal: AbortSignal): Promise<void> {
     const wanted = what === 'cut'
     const printed = await ordered(sh(what, network, signal), async () => (await isCut(network, signal)) === wanted)
-    const look = async (signal: AbortSignal): Promise<Look<boolean>> => {
+    const observe = async (signal: AbortSignal): Promise<PollResult<boolean>> => {
       const is = await isCut(network, signal)
       return { value: is, satisfied: is === wanted, observed: `its status is ${is ? 'cut' : 'up'}` }
     }
-    await eventually(`it is ${wanted ? 'cut' : 'up'}`, look, { within, every: '200ms', signal }).catch(
+    await eventually(`it is ${wanted ? 'cut' : 'up'}`, observe, { within, every: '200ms', signal }).catch(
       (cause: unknown) => {
         if (!(cause instanceof NotObserved)) throw cause
         throw new AccessError(

@@ -1,17 +1,17 @@
 // What on a page lets somebody in, by what it is: pictures and words of pages are shown to others.
 import type { Locator, Page } from 'playwright-core'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 import { fields, phrasesOn, type Phrase } from './phrases.ts'
 import { isSecret } from './secrets-in-text.ts'
 import { Seen } from './seen.ts'
 
-const lookMs = 2000
+const scanTimeoutMs = 2000
 /** What stands beside such a label is one, whatever it looks like. */
 const labels = { secret: /(?:\w+ )?secret/i, password: /pass ?word/i, token: /(?:\w+ )*token/i }
 
 export async function secretsOn(page: Page): Promise<Locator[]> {
-  using limit = limited(lookMs)
-  const seen = new Seen(await phrasesOn(page, { signal: limit.signal, timeout: lookMs }))
+  using limit = limited(scanTimeoutMs)
+  const seen = new Seen(await phrasesOn(page, { signal: limit.signal, timeout: scanTimeoutMs }))
   const typed = seen.phrases.filter(({ role }) => fields.includes(role))
   return [
     page.locator('input[type=password]'),

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { z } from 'zod'
 import { AccessError } from '../access.ts'
-import { decoded } from '../saved-text.ts'
+import { decoded } from '../text/saved-text.ts'
 import type { SecretRef, Target } from '../target.ts'
 
 /** How a target file refers to one. */

@@ -7,10 +7,10 @@ import { fields, joined, phrasesOn, pressed, ticked, type Box, type Phrase, type
  * Words on a page. Letter case and blanks do not matter, nor does a colon behind a label or a star beside it. An expression
  * stands for several ways to say it: `/停用|禁用|Disabled/`.
  */
-export type Words = string | RegExp
+export type TextPattern = string | RegExp
 
 /** The page as it is now. */
-export async function look(page: Page, options: { signal: AbortSignal; timeout: number }): Promise<Seen> {
+export async function readPage(page: Page, options: { signal: AbortSignal; timeout: number }): Promise<Seen> {
   return new Seen(await phrasesOn(page, options))
 }
 
@@ -23,7 +23,7 @@ export class Seen {
   }
 
   /** Whether these words stand somewhere by themselves. */
-  shows(words: Words): boolean {
+  shows(words: TextPattern): boolean {
     return this.phrases.some(({ text }) => restAfter(words, text) === '')
   }
 
@@ -31,7 +31,7 @@ export class Seen {
    * What stands beside each label, or else right below it, up to the next of these labels. '' where nothing does,
    * undefined where the label itself is not to be seen.
    */
-  values<Key extends string>(labels: Record<Key, Words>): Record<Key, string | undefined> {
+  values<Key extends string>(labels: Record<Key, TextPattern>): Record<Key, string | undefined> {
     const keys = Object.keys(labels) as Key[]
     const places = together(keys.map(key => this.#placesOf(labels[key])))
     const values = keys.map((key, index) => {
@@ -44,7 +44,7 @@ export class Seen {
   }
 
   /** The rows below two heads or more, by column. Undefined where no line of the page has all of these heads. */
-  rows<Key extends string>(heads: Record<Key, Words>): Record<Key, string>[] | undefined {
+  rows<Key extends string>(heads: Record<Key, TextPattern>): Record<Key, string>[] | undefined {
     const keys = Object.keys(heads) as Key[]
     const [first = [], ...others] = keys.map(key => this.#placesOf(heads[key]).map(place => this.phrases[place]))
     const line = first
@@ -60,7 +60,7 @@ export class Seen {
   }
 
   /** The field of this name, or else the one that stands beside or below these words. */
-  field(label: Words): Phrase | undefined {
+  field(label: TextPattern): Phrase | undefined {
     const all = this.phrases.filter(({ role }) => fields.includes(role))
     const beside = this.#placesOf(label).map(place => {
       const own = this.phrases[place]
@@ -71,7 +71,7 @@ export class Seen {
   }
 
   /** Whether a star beside that field says that it has to be filled in. */
-  isStarred(label: Words): boolean {
+  isStarred(label: TextPattern): boolean {
     const field = this.field(label)
     return (
       field !== undefined &&
@@ -118,7 +118,7 @@ export class Seen {
    * What bears just these words and can be pressed; of several, the one on a line with `beside`. Throws where several
    * things do that lead to different places.
    */
-  button(words: Words, { beside }: { beside?: Words } = {}): Phrase | undefined {
+  button(words: TextPattern, { beside }: { beside?: TextPattern } = {}): Phrase | undefined {
     const lines = beside === undefined ? undefined : this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
     const all = (
       lines ? this.phrases.filter(phrase => lines.some(line => onOneLine(phrase, line))) : this.phrases
@@ -134,7 +134,7 @@ export class Seen {
   }
 
   /** What is ticked to choose the line that these words stand on. */
-  tick(beside: Words): Phrase | undefined {
+  tick(beside: TextPattern): Phrase | undefined {
     const lines = this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
     return this.phrases.find(
       phrase => ticked.includes(phrase.role) && phrase.ref !== undefined && lines.some(line => onOneLine(phrase, line)),
@@ -149,7 +149,7 @@ export class Seen {
   }
 
   /** The places of these words by themselves; where there is none, those of lines that begin with them. */
-  #placesOf(words: Words): number[] {
+  #placesOf(words: TextPattern): number[] {
     const rests = this.phrases.map(({ text }, place) => ({ place, rest: restAfter(words, text) }))
     const alone = rests.filter(({ rest }) => rest === '')
     return (alone.length > 0 ? alone : rests.filter(({ rest }) => rest !== undefined)).map(({ place }) => place)
@@ -157,7 +157,7 @@ export class Seen {
 }
 
 /** What follows the words at the beginning of a text; undefined where it does not begin with them. */
-function restAfter(words: Words, text: string): string | undefined {
+function restAfter(words: TextPattern, text: string): string | undefined {
   const { source, flags } = typeof words === 'string' ? literal(words) : words
   const [said] = new RegExp(`^[\\s*]*(?:${source})`, `${flags.replace(/[giy]/g, '')}i`).exec(text) ?? []
   if (said === undefined) return undefined
@@ -186,7 +186,7 @@ function together(places: number[][]): (number | undefined)[] {
   return choices.toSorted((a, b) => a.spread - b.spread)[0]?.chosen ?? places.map(() => undefined)
 }
 
-function valueAfter(label: Words, [own, ...following]: readonly Phrase[]): string {
+function valueAfter(label: TextPattern, [own, ...following]: readonly Phrase[]): string {
   if (!own) return ''
   const rest = restAfter(label, own.text) ?? ''
   const [first] = following

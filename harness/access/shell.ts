@@ -2,11 +2,18 @@
 // a prompt.
 import { randomBytes } from 'node:crypto'
 import type { ClientChannel } from 'ssh2'
-import { AccessError, quote, type CommandResult, type RunOptions, type Shell, type StreamHandle } from '../access.ts'
-import { sayMs } from '../duration.ts'
+import {
+  AccessError,
+  quote,
+  type CommandResult,
+  type CommandOptions,
+  type Shell,
+  type StreamHandle,
+} from '../access.ts'
+import { sayMs } from '../time/duration.ts'
 import type { RootAccess } from '../target.ts'
 import { short, type SshConnection } from './ssh.ts'
-import { either, limited } from '../time/limit.ts'
+import { either, limited } from '../time/deadline.ts'
 import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './login-output.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 
@@ -129,7 +136,7 @@ const rootEnvironment = 'PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"; LC_ALL=C;
 export async function inTime<T>(
   connection: SshConnection,
   command: string,
-  { timeoutMs = defaultLimitMs, signal }: RunOptions,
+  { timeoutMs = defaultLimitMs, signal }: CommandOptions,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   using limit = limited(timeoutMs, signal)
@@ -267,13 +274,13 @@ class KeptShell {
       const done = new RegExp(`\\n${mark} (\\d+)\\n$`)
       const onStdout = (text: string) => {
         stdout += text
-        look()
+        observe()
       }
       const onStderr = (text: string) => {
         stderr += text
-        look()
+        observe()
       }
-      const look = () => {
+      const observe = () => {
         const end = done.exec(stdout.slice(-mark.length - 8))
         if (!end || !stderr.endsWith(`\n${mark}\n`)) return
         settle()
@@ -446,7 +453,7 @@ function promptOf(
   })
 }
 
-type Answer = NonNullable<RunOptions['answer']>
+type Answer = NonNullable<CommandOptions['answer']>
 
 interface Awaited {
   prompt: string

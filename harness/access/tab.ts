@@ -2,7 +2,7 @@
 // up when one did not.
 import type { BrowserContext, Page, Response } from 'playwright-core'
 import { AccessError } from '../access.ts'
-import { giveUpPage } from '../notes.ts'
+import { giveUpPage } from '../steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
 
 /** A person gives up on a page that takes longer, in ms. The pages themselves need some 50. */

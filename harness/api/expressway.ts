@@ -1,9 +1,9 @@
 // The entry point `haywire/expressway`: what scenarios for Cisco Expressway are written with.
-export { milliseconds, sayMs } from '../duration.ts'
+export { milliseconds, sayMs } from '../time/duration.ts'
 export { hasRoot } from '../faults/cut/ports.ts'
-export type { Promised } from '../systems/expectations.ts'
+export type { ExpectOptions } from '../systems/expectations.ts'
 export { backUp, expectStars, rejoin, restore } from '../systems/expressway/backup.ts'
-export { endpoints, endpointsAfterAll, silence } from '../systems/expressway/bounds.ts'
+export { sipReregistration, sipReregistrationAfterAll, noAnswerReported } from '../systems/expressway/limits.ts'
 export { expectCapacity, expectToCarry } from '../systems/expressway/capacity.ts'
 export {
   addPeer,
@@ -34,13 +34,13 @@ export {
 export { expectLogsOf, expectSnapshot } from '../systems/expressway/diagnostics.ts'
 export {
   expectDenied,
-  expectEndpointsElsewhere,
+  expectSipEndpointsElsewhere,
   expectForgotten,
   expectRegistrationsFor,
   expectRouted,
   expectToServe,
   registerAndVanish,
-} from '../systems/expressway/endpoints-expected.ts'
+} from '../systems/expressway/sip-endpoints-expected.ts'
 export { ownAlarms, type Expressway } from '../systems/expressway/expectations.ts'
 export {
   beforeReset,
@@ -73,6 +73,6 @@ export { administeredScenario, expresswayScenario, plainScenario } from '../syst
 export { deniedOn } from '../systems/expressway/settings.ts'
 export { expectSetting } from '../systems/expressway/settings-expected.ts'
 export { systemUnit } from '../systems/expressway/system-unit.ts'
-export type { Unfit } from '../systems/expressway/target.ts'
+export type { UnfitReason } from '../systems/expressway/target.ts'
 export { upgrade } from '../systems/expressway/upgrade.ts'
 export { wrongOrder } from '../systems/expressway/wrong-order.ts'

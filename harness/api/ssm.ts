@@ -1,6 +1,6 @@
 // The entry point `haywire/ssm`: what scenarios for Cisco SSM On-Prem are written with.
 export { hasFirewall, hasRoot } from '../faults/cut/ports.ts'
-export type { Partially } from '../matching.ts'
+export type { Partially } from '../steps/matching.ts'
 export {
   bothLost,
   convergence,
@@ -24,10 +24,10 @@ export {
   writeOutage,
   writesAfterHang,
   writeStall,
-} from '../systems/ssm/bounds.ts'
+} from '../systems/ssm/limits.ts'
 export { componentFailure } from '../systems/ssm/component-failure.ts'
-export { cutsOfTheActive } from '../systems/ssm/cuts-of-the-active.ts'
-export { deploy, deployedFromTo, generateKeys, installSecondAnew, provision } from '../systems/ssm/deployment.ts'
+export { partitionsOfTheActive } from '../systems/ssm/partitions-of-the-active.ts'
+export { deploy, deployedFromTo, generateKeys, reinstallSecond, provision } from '../systems/ssm/deployment.ts'
 export type { Ssm } from '../systems/ssm/expectations.ts'
 export { cardTaken, databaseKilled, diskIsFull, diskIsReadOnly, guardGivesUp } from '../systems/ssm/expected-lines.ts'
 export { centralBehaviour } from '../systems/ssm/faults/central-behaviour.ts'
@@ -40,7 +40,7 @@ export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
 export { documentedInformation } from '../systems/ssm/readings.ts'
 export { ssmScenario, underLoad } from '../systems/ssm/scenario.ts'
 export {
-  cutOffPage,
+  isolatedPage,
   degradedPage,
   masterAlone,
   masterBesideDead,

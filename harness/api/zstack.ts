@@ -1,7 +1,7 @@
 // The entry point `haywire/zstack`: what scenarios for ZStack are written with.
-export { shows } from '../matching.ts'
+export { shows } from '../steps/matching.ts'
 export {
-  afterBlips,
+  afterLinkFlaps,
   convergence,
   diskGrowth,
   hostLate,
@@ -11,7 +11,7 @@ export {
   plannedGap,
   recoveryGap,
   viewsAgree,
-} from '../systems/zstack/bounds.ts'
+} from '../systems/zstack/limits.ts'
 export {
   expectGoOn,
   expectLevelTaken,
@@ -45,7 +45,7 @@ export { spareBridge, spareBridgeName } from '../systems/zstack/faults/spare-bri
 export { virshDestroy } from '../systems/zstack/faults/virsh-destroy.ts'
 export { vmPassword } from '../systems/zstack/faults/vm-password.ts'
 export { zshaStop } from '../systems/zstack/faults/zsha-stop.ts'
-export { hostCutOff } from '../systems/zstack/host-cut-off.ts'
+export { hostIsolation } from '../systems/zstack/host-isolation.ts'
 export {
   expectNoSuite,
   expectOneVersion,
@@ -77,7 +77,7 @@ export {
   expectRefused,
   expectSaid,
   expectStopped,
-  importAnew,
+  reimport,
   installer,
   withNameServer,
 } from '../systems/zstack/zsha.ts'

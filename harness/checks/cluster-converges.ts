@@ -1,13 +1,13 @@
 // When the last fault is over the cluster is whole again within the bound, and stays so.
 import { unknown, type Check, type Convergence, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, targetNodes, type Reading } from './reading/evidence.ts'
-import { calms, ended, faultsOf, isUnsettled, sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { watchedTooBriefly } from './reading/recovery.ts'
-import { atTime, boundOf, fromTo, listed, margin, noBound, type Bound } from './reading/say.ts'
-import { watchOf } from './reading/watch.ts'
+import { evidenceOf, targetNodes, type ProbeReading } from './analysis/evidence.ts'
+import { faultFreePeriods, ended, faultsOf, isUnsettled, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { watchedTooBriefly } from './analysis/recovery.ts'
+import { atTime, limitOf, fromTo, listed, margin, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { watchOf } from './analysis/watch.ts'
 
 export interface ConvergenceFacts<T> {
   statement: string
@@ -17,7 +17,7 @@ export interface ConvergenceFacts<T> {
   /** Why the cluster is not whole by the last word of each node (undefined: it gave none); undefined where it is. */
   wrong(latest: [node: string, value: T | undefined][]): string | undefined
   looks(view: ScenarioView): {
-    nodes: Map<string, Reading<T>[]>
+    nodes: Map<string, ProbeReading<T>[]>
     others: Witness[]
     odd: Finding[]
   }
@@ -28,24 +28,24 @@ export interface Witness {
   /** what is missing without a word of it: `the GUI did not speak` */
   absent: string
   /** its looks, from each place: one is enough */
-  places: Reading<unknown>[][]
+  places: ProbeReading<unknown>[][]
   /** two of them may be that far apart, in ms */
   limitMs: number
-  objections: Look[]
+  objections: HealthSample[]
 }
 
 /** What was seen at a moment: `why` the cluster is not whole, or that it is. */
-interface Sight {
+interface HealthObservation {
   t: number
   why: string | undefined
 }
 
-export interface Look extends Sight {
+export interface HealthSample extends HealthObservation {
   /** when it was answered */
   end: number
 }
 
-type Calm = { from: number; to: number }
+type FaultFreePeriod = { from: number; to: number }
 
 const shortInterval: Tolerance = {
   name: 'short-fault-free-period',
@@ -65,7 +65,7 @@ const statusTimeout: Tolerance = {
 
 export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   const applies = (view: ScenarioView): boolean =>
-    boundOf(view, 'convergenceMs') !== undefined &&
+    limitOf(view, 'convergenceMs') !== undefined &&
     evidenceOf(view).samples.has(facts.probe) &&
     evidenceOf(view).faults.length > 0
   return {
@@ -77,13 +77,13 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
     applies,
     measure: view => (applies(view) ? { convergences: convergencesIn(view, facts) } : {}),
     judge(view) {
-      const bound = boundOf(view, 'convergenceMs')
-      if (!bound) return unknown(noBound('convergenceMs'))
+      const limit = limitOf(view, 'convergenceMs')
+      if (!limit) return unknown(missingLimit('convergenceMs'))
       const { nodes, others, odd } = facts.looks(view)
-      const judged = judgeCalms(view, facts, bound)
+      const judged = judgeFaultFreePeriods(view, facts, limit)
       const due = isUnsettled(view) ? judged.slice(-1) : judged
       const healed = due.map(({ calm }) => calm)
-      const lookedAtTheEnd = (readings: Reading<unknown>[], limitMs: number): boolean =>
+      const sampledAtTheEnd = (readings: ProbeReading<unknown>[], limitMs: number): boolean =>
         healed.every(calm =>
           readings.some(
             ({ t, value }) => value !== undefined && t <= calm.to && t >= Math.max(calm.from, calm.to - limitMs),
@@ -93,7 +93,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
       return conclude({
         broken: judged.flatMap(({ broken }) => broken),
         tolerated: [
-          calms(view, watchOf(view).to).filter(({ from }) => from !== undefined).length > judged.length &&
+          faultFreePeriods(view, watchOf(view).to).filter(({ from }) => from !== undefined).length > judged.length &&
             shortInterval,
           judged.some(one => !due.includes(one) && one.missing.length > 0) && overlappingFaults,
           [...nodes.values()].some(readings =>
@@ -108,13 +108,13 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
             : []),
           ...(healed.length === 0 ? [finding('no heal was seen, so there was nothing to converge after')] : []),
           ...others
-            .filter(({ places, limitMs }) => !places.some(readings => lookedAtTheEnd(readings, limitMs)))
+            .filter(({ places, limitMs }) => !places.some(readings => sampledAtTheEnd(readings, limitMs)))
             .map(({ absent }) => finding(`${absent} at the end of each time without a fault`)),
           ...due.flatMap(({ missing }) => missing),
         ],
         seen: () =>
           finding(
-            `whole again at most ${sayMs(slowest)} after ${healed.length === 1 ? 'the heal' : `each of ${healed.length} heals`}; allowed are ${bound.said}: ${margin(slowest, bound.limit)}`,
+            `whole again at most ${sayMs(slowest)} after ${healed.length === 1 ? 'the heal' : `each of ${healed.length} heals`}; allowed are ${limit.said}: ${margin(slowest, limit.limit)}`,
             ...healed.map(({ from }) => from),
           ),
       })
@@ -124,9 +124,9 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
 
 /** One for each time in which nothing was broken, in their order. */
 function convergencesIn<T>(view: ScenarioView, facts: ConvergenceFacts<T>): Convergence[] {
-  const bound = boundOf(view, 'convergenceMs')
-  if (!bound) return []
-  return judgeCalms(view, facts, bound).flatMap(({ calm, tookMs }) => {
+  const limit = limitOf(view, 'convergenceMs')
+  if (!limit) return []
+  return judgeFaultFreePeriods(view, facts, limit).flatMap(({ calm, tookMs }) => {
     const last = faultsOf(view).findLast(fault => ended(fault) === calm.from)
     return last
       ? [
@@ -134,7 +134,7 @@ function convergencesIn<T>(view: ScenarioView, facts: ConvergenceFacts<T>): Conv
             fault: last.fault,
             node: last.node,
             ms: tookMs === undefined ? null : Math.round(tookMs),
-            boundMs: bound.limit,
+            boundMs: limit.limit,
           },
         ]
       : []
@@ -145,34 +145,35 @@ function convergencesIn<T>(view: ScenarioView, facts: ConvergenceFacts<T>): Conv
 const shortestMs = 5_000
 
 /** The times after a heal in which nothing was broken. */
-function healedIn(view: ScenarioView, nodes: Map<string, Reading<unknown>[]>): Calm[] {
+function healedIn(view: ScenarioView, nodes: Map<string, ProbeReading<unknown>[]>): FaultFreePeriod[] {
   const lastWords = [...nodes.values()].map(readings => readings.at(-1)?.t ?? -Infinity)
   const end = Math.max(watchOf(view).to, lastWords.length > 0 ? Math.min(...lastWords) : -Infinity)
-  return calms(view, end).flatMap(({ from, to }, index, all) =>
+  return faultFreePeriods(view, end).flatMap(({ from, to }, index, all) =>
     from !== undefined && (to - from >= shortestMs || index === all.length - 1) ? [{ from, to }] : [],
   )
 }
 
 interface Judged {
-  calm: Calm
+  calm: FaultFreePeriod
   broken: Finding[]
   missing: Finding[]
   /** from the heal until it was whole; absent where that is not known */
   tookMs?: number
 }
 
-function judgeCalms<T>(view: ScenarioView, facts: ConvergenceFacts<T>, bound: Bound): Judged[] {
+function judgeFaultFreePeriods<T>(view: ScenarioView, facts: ConvergenceFacts<T>, limit: AppliedLimit): Judged[] {
   const { nodes, others } = facts.looks(view)
-  const own = looksOf(view, nodes, facts.wrong)
+  const own = samplesOf(view, nodes, facts.wrong)
   const objections = others
     .flatMap(witness => witness.objections)
-    .filter(look => !isOvertaken(view, look))
+    .filter(sample => !isOvertaken(view, sample))
     .sort((a, b) => a.t - b.t)
   return healedIn(view, nodes).map(calm => {
     const unheard = [...nodes.keys()].filter(
       node =>
         !own.some(
-          look => look.node === node && look.t <= calm.to && look.t >= Math.max(calm.from, calm.to - facts.limitMs),
+          sample =>
+            sample.node === node && sample.t <= calm.to && sample.t >= Math.max(calm.from, calm.to - facts.limitMs),
         ),
     )
     return unheard.length > 0
@@ -187,21 +188,21 @@ function judgeCalms<T>(view: ScenarioView, facts: ConvergenceFacts<T>, bound: Bo
             ),
           ],
         }
-      : { calm, ...converged(view, calm, own, objections, bound) }
+      : { calm, ...converged(view, calm, own, objections, limit) }
   })
 }
 
 /** Whether something was done to the cluster before it was answered: it may show that, and not what was before. */
-function isOvertaken(view: ScenarioView, { t, end }: Pick<Look, 't' | 'end'>): boolean {
+function isOvertaken(view: ScenarioView, { t, end }: Pick<HealthSample, 't' | 'end'>): boolean {
   return faultsOf(view).some(({ began }) => t < began && began <= end)
 }
 
 /** After each word of any node: whether, by the latest of each, the cluster is whole. */
-function looksOf<T>(
+function samplesOf<T>(
   view: ScenarioView,
-  nodes: Map<string, Reading<T>[]>,
+  nodes: Map<string, ProbeReading<T>[]>,
   wrong: ConvergenceFacts<T>['wrong'],
-): (Sight & { node: string })[] {
+): (HealthObservation & { node: string })[] {
   const latest = new Map<string, T | undefined>()
   return (
     [...nodes]
@@ -221,37 +222,43 @@ function looksOf<T>(
 
 function converged(
   view: ScenarioView,
-  { from, to }: Calm,
-  own: Sight[],
-  objections: Sight[],
-  bound: Bound,
+  { from, to }: FaultFreePeriod,
+  own: HealthObservation[],
+  objections: HealthObservation[],
+  limit: AppliedLimit,
 ): Omit<Judged, 'calm'> {
   const heal = `the heal ${atTime(from)}`
-  const inCalm = (looks: Sight[]): Sight[] => looks.filter(({ t }) => t >= from && t <= to)
-  const bad = [...inCalm(own), ...inCalm(objections)].filter(({ why }) => why !== undefined).sort((a, b) => a.t - b.t)
+  const inFaultFreePeriod = (samples: HealthObservation[]): HealthObservation[] =>
+    samples.filter(({ t }) => t >= from && t <= to)
+  const bad = [...inFaultFreePeriod(own), ...inFaultFreePeriod(objections)]
+    .filter(({ why }) => why !== undefined)
+    .sort((a, b) => a.t - b.t)
   const last = bad.at(-1)
-  const whole = inCalm(own).find(({ t, why }) => t > (last?.t ?? -Infinity) && why === undefined)
+  const healthy = inFaultFreePeriod(own).find(({ t, why }) => t > (last?.t ?? -Infinity) && why === undefined)
   const lastedMs = (last?.t ?? from) - from
-  if (lastedMs > bound.limit) {
+  if (lastedMs > limit.limit) {
     const until = last?.t ?? from
     const found = finding(
-      `expected a whole cluster within ${bound.said} of ${heal}; ${last?.why} still ${atTime(until)}, ${sayMs(lastedMs)} after it (${sinceFault(view, until)})`,
+      `expected a whole cluster within ${limit.said} of ${heal}; ${last?.why} still ${atTime(until)}, ${sayMs(lastedMs)} after it (${sinceFault(view, until)})`,
       from,
       until,
     )
     // A cluster that never recovered is more than late.
-    return { broken: [whole ? tooLate({ byMs: lastedMs - bound.limit, from, to: until }, found) : found], missing: [] }
+    return {
+      broken: [healthy ? tooLate({ byMs: lastedMs - limit.limit, from, to: until }, found) : found],
+      missing: [],
+    }
   }
-  if (!whole)
+  if (!healthy)
     return {
       broken: [],
       missing: [
         finding(
-          `the cluster was not whole again when the watch of ${heal} ended ${atTime(to)}: ${last?.why ?? 'nothing was seen'}; allowed are ${bound.said}, and the watch lasted ${sayMs(to - from)}, ${fromTo(from, to)}`,
+          `the cluster was not whole again when the watch of ${heal} ended ${atTime(to)}: ${last?.why ?? 'nothing was seen'}; allowed are ${limit.said}, and the watch lasted ${sayMs(to - from)}, ${fromTo(from, to)}`,
           from,
           to,
         ),
       ],
     }
-  return { broken: [], missing: [], tookMs: whole.t - from }
+  return { broken: [], missing: [], tookMs: healthy.t - from }
 }

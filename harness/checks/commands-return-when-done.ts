@@ -1,15 +1,15 @@
 // A console command that has returned has done what it says: an administrator goes on with the next one.
 import type { Check, ScenarioView } from '../check.ts'
-import { commandOperation } from '../console-commands.ts'
-import { sayMs } from '../duration.ts'
-import type { Reading } from './reading/evidence.ts'
-import { conclude, finding } from './reading/findings.ts'
-import { operationsOf, type Operation } from './reading/ledger.ts'
-import { clockSkew } from './reading/residue.ts'
-import { atTime, listed } from './reading/say.ts'
+import { commandOperation } from '../history/console-commands.ts'
+import { sayMs } from '../time/duration.ts'
+import type { ProbeReading } from './analysis/evidence.ts'
+import { conclude, finding } from './analysis/findings.ts'
+import { operationsOf, type Operation } from './analysis/ledger.ts'
+import { clockSkew } from './analysis/node-state.ts'
+import { atTime, listed } from './analysis/say.ts'
 
 /** By command: what it says is done when it returns, and who saw whether that was so. */
-export type Done = Record<string, { says: string; looks(view: ScenarioView, node: string): Reading<boolean>[] }>
+export type Done = Record<string, { says: string; looks(view: ScenarioView, node: string): ProbeReading<boolean>[] }>
 
 export interface CommandFacts {
   statement: string
@@ -36,8 +36,8 @@ export function commandsReturnWhenDone({ statement, done, withinMs }: CommandFac
     judge(view) {
       const skewMs = clockSkew(view)
       const judged = returned(view).map(({ command, node = '', completed }) => {
-        const { says, looks } = done[command] as Done[string]
-        const after = looks(view, node).filter(({ t, value }) => value !== undefined && t > completed + skewMs)
+        const { says, looks: samples } = done[command] as Done[string]
+        const after = samples(view, node).filter(({ t, value }) => value !== undefined && t > completed + skewMs)
         return { command, node, completed, says, first: after[0], soon: after.find(({ value }) => value) }
       })
       const seen = judged.filter(({ first, completed }) => first && first.t <= completed + skewMs + withinMs)

@@ -1,5 +1,5 @@
 // What the console prints at each step is what the document prints.
-import { assertedCheck } from './reading/steps.ts'
+import { assertedCheck } from './analysis/steps.ts'
 
 export const consoleAsDocumented = assertedCheck({
   name: 'console-as-documented',

@@ -2,10 +2,10 @@
 import type { Check, ScenarioView } from '../check.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { finalReads } from './reading/final-reads.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { attemptsOf, ledgerOf, type Ledger } from './reading/ledger.ts'
-import { atTime, listed } from './reading/say.ts'
+import { finalReads } from './analysis/final-reads.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { attemptsOf, ledgerOf, type Ledger } from './analysis/ledger.ts'
+import { atTime, listed } from './analysis/say.ts'
 
 export interface ContentFacts {
   writes: Writes

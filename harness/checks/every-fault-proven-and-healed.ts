@@ -1,10 +1,10 @@
 // A fault counts only when it was shown to bite, and is over only when its undoing was shown too.
 import type { Check, ScenarioView } from '../check.ts'
-import type { FaultPhase } from '../history.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { faultsOf, named, type FaultStory } from './reading/faults.ts'
-import { conclude, finding } from './reading/findings.ts'
-import { atTime } from './reading/say.ts'
+import type { FaultPhase } from '../history/history.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { faultsOf, named, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding } from './analysis/findings.ts'
+import { atTime } from './analysis/say.ts'
 
 const order: FaultPhase[] = ['requested', 'proven', 'healed', 'proven-healed']
 
@@ -45,11 +45,11 @@ export const everyFaultProvenAndHealed: Check = {
 }
 
 /** Left in force by a scenario that came to its end. */
-function unhealed(view: ScenarioView, { phases }: FaultStory): boolean {
+function unhealed(view: ScenarioView, { phases }: FaultTimeline): boolean {
   return view.end !== undefined && phases.healed === undefined && phases['proven-healed'] === undefined
 }
 
-function gapsOf({ phases }: FaultStory): string[] {
+function gapsOf({ phases }: FaultTimeline): string[] {
   const absent = order
     .filter(phase => phases[phase] === undefined)
     .map(phase => `it was never ${phase.replace('-', ' ')}`)
@@ -65,7 +65,7 @@ function gapsOf({ phases }: FaultStory): string[] {
   return [...absent, ...disordered]
 }
 
-function said({ phases }: FaultStory, phase: FaultPhase): string {
+function said({ phases }: FaultTimeline, phase: FaultPhase): string {
   const t = phases[phase]
   return t === undefined ? 'never' : atTime(t)
 }

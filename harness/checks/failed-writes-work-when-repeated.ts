@@ -1,12 +1,12 @@
 // A write that failed during a fault, and left no record, succeeds when it is repeated on the recovered cluster.
 import type { Check, ScenarioView } from '../check.ts'
 import type { Writes } from '../presentation.ts'
-import { repeats, worthRepeating } from '../repeats.ts'
+import { repeats, worthRepeating } from '../workload/repeats.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { attemptsOf, ledgerOf, operationsOf, type Operation } from './reading/ledger.ts'
-import { atTime } from './reading/say.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { attemptsOf, ledgerOf, operationsOf, type Operation } from './analysis/ledger.ts'
+import { atTime } from './analysis/say.ts'
 
 const storedWithoutAnswer: Tolerance = {
   name: 'stored-without-answer',

@@ -1,21 +1,21 @@
 // A node that is cut off has let go of everything before another one begins: T1 before T2, by the node's own record.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import { deposalsOf, deposedLeader } from './reading/deposed.ts'
-import { evidenceOf, type Reading } from './reading/evidence.ts'
-import { ended, faultsOf, named, sinceFault, unheard, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import type { HeldBy } from './reading/holders.ts'
-import { attemptsOf, type Operation } from './reading/ledger.ts'
-import { clockSkew } from './reading/residue.ts'
-import { spansOf, takeoversIn, type Held, type Takeover } from './reading/roles.ts'
-import { atTime, boundOf } from './reading/say.ts'
-import { samplingTolerances } from './reading/watch.ts'
+import { sayMs } from '../time/duration.ts'
+import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
+import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
+import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import type { RoleHistory } from './analysis/primaries.ts'
+import { attemptsOf, type Operation } from './analysis/ledger.ts'
+import { clockSkew } from './analysis/node-state.ts'
+import { spansOf, takeoversIn, type RoleSamples, type Takeover } from './analysis/roles.ts'
+import { atTime, limitOf } from './analysis/say.ts'
+import { samplingTolerances } from './analysis/watch.ts'
 import type { Writes } from '../presentation.ts'
 
 export interface LettingGoFacts {
   statement: string
-  holders(view: ScenarioView): HeldBy
+  holders(view: ScenarioView): RoleHistory
   /** what clients ask the holder for */
   writes: Writes
   /** a part of the holder that is broken may keep it from knowing what the others do, as silence does */
@@ -24,8 +24,14 @@ export interface LettingGoFacts {
   mayBeDeposed?: true
 }
 
-export function givesUpBeforeTakeover({ statement, holders, writes, hurtIsDeaf, mayBeDeposed }: LettingGoFacts): Check {
-  const deaf = (fault: FaultStory): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
+export function givesUpBeforeTakeover({
+  statement,
+  holders: primariesIn,
+  writes,
+  hurtIsDeaf,
+  mayBeDeposed,
+}: LettingGoFacts): Check {
+  const deaf = (fault: FaultTimeline): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
   return {
     name: 'gives-up-before-takeover',
     title: 'Old primary steps down first',
@@ -35,7 +41,7 @@ export function givesUpBeforeTakeover({ statement, holders, writes, hurtIsDeaf, 
     needs: ['recorder'],
     applies: view => evidenceOf(view).samples.has('flight') && faultsOf(view).some(deaf),
     judge(view) {
-      const primaries = holders(view)
+      const primaries = primariesIn(view)
       const { held, limitMs, missing, tolerated = [] } = primaries
       const takeovers = takeoversIn(spansOf(held, limitMs))
       const attempts = attemptsOf(view, writes)
@@ -83,9 +89,9 @@ export function givesUpBeforeTakeover({ statement, holders, writes, hurtIsDeaf, 
  */
 function order(
   { from, to, until }: Takeover,
-  held: Held,
+  held: RoleSamples,
   attempts: Operation[],
-): { last: Reading<unknown>; acknowledged: Operation | undefined } {
+): { last: ProbeReading<unknown>; acknowledged: Operation | undefined } {
   const last = lastHeld(held, from.node, until) ?? from.last
   const acknowledged = attempts
     .filter(
@@ -99,7 +105,7 @@ function order(
 function late(
   view: ScenarioView,
   { from, to }: Takeover,
-  last: Reading<unknown>,
+  last: ProbeReading<unknown>,
   acknowledged: Operation | undefined,
   skewMs: number,
 ): Finding[] {
@@ -132,14 +138,14 @@ function late(
 function againstTimers(
   view: ScenarioView,
   { from, to, until }: Takeover,
-  held: Held,
-  { skewMs, deaf }: { skewMs: number; deaf: (fault: FaultStory) => boolean },
+  held: RoleSamples,
+  { skewMs, deaf }: { skewMs: number; deaf: (fault: FaultTimeline) => boolean },
 ): Finding[] {
   const fault = faultsOf(view).findLast(candidate => candidate.node === from.node && candidate.began <= to.first.t)
   // Only silence makes the other node wait for T2: where it is told, or sees, that this one is gone it need not.
   if (!fault || !(deaf(fault) || fault.effect === 'off')) return []
   const findings: Finding[] = []
-  const giveUp = boundOf(view, 'giveUpMs')
+  const giveUp = limitOf(view, 'giveUpMs')
   const last = lastHeld(held, from.node, Math.min(until, ended(fault)))
   const heldMs = last && fault.phases.proven !== undefined ? last.t - fault.phases.proven - skewMs : 0
   if (giveUp && last && heldMs > giveUp.limit)
@@ -152,7 +158,7 @@ function againstTimers(
         ),
       ),
     )
-  const takeOver = boundOf(view, 'takeOverMs')
+  const takeOver = limitOf(view, 'takeOverMs')
   const waitedMs = to.first.end - fault.began + skewMs
   // Once healed, the old holder can say that it holds nothing, and nobody has to wait.
   const silent = ended(fault) > to.first.end
@@ -170,7 +176,7 @@ function againstTimers(
   return findings
 }
 
-function lastHeld(held: Held, node: string, before: number): Reading<boolean> | undefined {
+function lastHeld(held: RoleSamples, node: string, before: number): ProbeReading<boolean> | undefined {
   return held.get(node)?.findLast(({ t, value }) => t < before && value)
 }
 

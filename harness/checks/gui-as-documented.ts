@@ -1,5 +1,5 @@
 // What the GUI shows at each step is what the document shows, word by word where it gives words.
-import { assertedCheck } from './reading/steps.ts'
+import { assertedCheck } from './analysis/steps.ts'
 
 export const guiAsDocumented = assertedCheck({
   name: 'gui-as-documented',

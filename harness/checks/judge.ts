@@ -1,10 +1,10 @@
 // How a scenario is judged by the checks that it promised.
 import { unknown, worst, type Check, type ScenarioView, type Verdict } from '../check.ts'
-import type { Outcome } from '../history.ts'
-import { evidenceOf, lacks } from './reading/evidence.ts'
-import { excusedBy, explainedByHost, overloadedHost } from './reading/host.ts'
-import { atTime } from './reading/say.ts'
-import { namesInSteps, stepsVerdict } from './reading/steps.ts'
+import type { Outcome } from '../history/history.ts'
+import { evidenceOf, lacks } from './analysis/evidence.ts'
+import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overloaded-host.ts'
+import { atTime } from './analysis/say.ts'
+import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 
 export type NamedVerdict = Verdict & { check: string; scenario?: string }
 
@@ -14,10 +14,10 @@ export type NamedVerdict = Verdict & { check: string; scenario?: string }
  * assertion is never lost.
  */
 export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
-  const promised = (promisesOf(view) ?? applying(view, checks)).filter(
+  const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
     name => checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
   )
-  const wanted = names ?? [...new Set([...promised, ...namesInSteps(view)])]
+  const wanted = names ?? [...new Set([...selected, ...namesInSteps(view)])]
   return wanted.map(name => ({
     ...(view.scenario === undefined ? {} : { scenario: view.scenario }),
     check: name,
@@ -51,7 +51,7 @@ function judgeInTime(view: ScenarioView, check: Check): Verdict {
   const busy = verdict.verdict === 'fail' && missedLimits ? explainedByHost(view, missedLimits) : undefined
   if (!busy) return verdict
   const tolerances = [...(verdict.tolerances ?? []), overloadedHost.name]
-  return { ...excusedBy(busy, verdict), verdict: 'unknown', undecided: 'late host', tolerances }
+  return { ...explainedBy(busy, verdict), verdict: 'unknown', undecided: 'late host', tolerances }
 }
 
 /** What held in a part of the scenario need not have held in the rest of it. */
@@ -74,7 +74,7 @@ function doubted(view: ScenarioView, verdict: Verdict): Verdict {
     : verdict
 }
 
-function promisesOf({ begin }: ScenarioView): string[] | undefined {
+function checkNamesOf({ begin }: ScenarioView): string[] | undefined {
   return Array.isArray(begin?.promises) ? begin.promises.filter(name => typeof name === 'string') : undefined
 }
 

@@ -1,12 +1,12 @@
 // A cluster that fails over again and again does so as well the last time as the first: nothing adds up.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { outages, type Doors } from './reading/availability.ts'
-import { isRecord, nodesOf, readingsOf } from './reading/evidence.ts'
-import { faultsOf } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { boundOf } from './reading/say.ts'
+import { outages, type EndpointAnalysis } from './analysis/availability.ts'
+import { isRecord, nodesOf, readingsOf } from './analysis/evidence.ts'
+import { faultsOf } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { limitOf } from './analysis/say.ts'
 
 /** Fewer turns do not tell a trend from the roles that the nodes take in turn. */
 const fewestTurns = 6
@@ -27,10 +27,10 @@ const resourceVariation: Tolerance = {
 }
 
 /**
- * For a scenario whose body does its failovers by `again()` (harness/systems/again.ts), and promises this. Each of the
+ * For a scenario whose body does its failovers by `again()` (harness/systems/repeat-failure.ts), and promises this. Each of the
  * last third of the turns is compared with each of the first third: a single slow one is no trend.
  */
-export function lastFailoverIsLikeTheFirst({ doors }: { doors: Doors }): Check {
+export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: EndpointAnalysis }): Check {
   return {
     name: 'last-failover-is-like-the-first',
     title: 'Repeated failovers do not degrade',
@@ -41,10 +41,10 @@ export function lastFailoverIsLikeTheFirst({ doors }: { doors: Doors }): Check {
     needs: ['root-shell'],
     applies: view => wearOf(view).length > 0,
     judge(view) {
-      const slower = slowing(view, doors)
+      const slower = slowing(view, endpoints)
       const nodes = wearOf(view)
-      const growthMb = boundOf(view, 'diskGrowthMb')?.limit ?? 0
-      const turns = Math.max(0, ...nodes.map(({ looks }) => looks.length))
+      const growthMb = limitOf(view, 'diskGrowthMb')?.limit ?? 0
+      const turns = Math.max(0, ...nodes.map(({ looks: samples }) => samples.length))
       const grown = nodes.flatMap(node => growing(node, growthMb))
       return conclude({
         broken: [...slower, ...grown].flatMap(({ tooMuch }) => tooMuch ?? []),
@@ -82,8 +82,8 @@ interface Increase {
 function wearOf(view: ScenarioView): { node: string; looks: Wear[]; odd: Finding[] }[] {
   return nodesOf(view).flatMap(node => {
     const { readings, odd } = readingsOf(view, { probe: 'wear', node }, readWear)
-    const looks = readings.flatMap(({ t, value }) => (value ? [{ t, ...value }] : []))
-    return looks.length + odd.length > 0 ? [{ node, looks, odd }] : []
+    const samples = readings.flatMap(({ t, value }) => (value ? [{ t, ...value }] : []))
+    return samples.length + odd.length > 0 ? [{ node, looks: samples, odd }] : []
   })
 }
 
@@ -102,9 +102,9 @@ function ends<T>(turns: T[]): { first: T[]; last: T[] } | undefined {
   return turns.length < fewestTurns ? undefined : { first: turns.slice(0, third), last: turns.slice(-third) }
 }
 
-function slowing(view: ScenarioView, doors: Doors): Increase[] {
+function slowing(view: ScenarioView, endpoints: EndpointAnalysis): Increase[] {
   const kinds = Map.groupBy(faultsOf(view), ({ fault }) => fault)
-  const measured = outages(view, doors).filter(({ fault }) => (kinds.get(fault)?.length ?? 0) >= fewestTurns)
+  const measured = outages(view, endpoints).filter(({ fault }) => (kinds.get(fault)?.length ?? 0) >= fewestTurns)
   const compared = ends(measured)
   if (!compared) return []
   const [before, now] = [
@@ -123,19 +123,19 @@ function slowing(view: ScenarioView, doors: Doors): Increase[] {
 }
 
 /** `growthMb`: what the whole scenario may write to a disk. */
-function growing({ node, looks }: { node: string; looks: Wear[] }, growthMb: number): Increase[] {
-  const compared = ends(looks)
+function growing({ node, looks: samples }: { node: string; looks: Wear[] }, growthMb: number): Increase[] {
+  const compared = ends(samples)
   if (!compared) return []
-  const grown = (what: string, amount: (look: Wear) => number, allowed: (before: number) => number): Increase[] => {
+  const grown = (what: string, amount: (sample: Wear) => number, allowed: (before: number) => number): Increase[] => {
     const before = Math.max(...compared.first.map(amount))
     const now = Math.min(...compared.last.map(amount))
     if (now <= before) return []
     const why = `expected ${node} to need no more after the last failovers than after the first; ${what}: ${before} at most then, ${now} or more now`
     return [{ tooMuch: now > allowed(before) ? finding(why, ...compared.last.map(({ t }) => t)) : undefined }]
   }
-  const disks = [...new Set(looks.flatMap(({ usedMb }) => Object.keys(usedMb)))]
+  const disks = [...new Set(samples.flatMap(({ usedMb }) => Object.keys(usedMb)))]
   // From the last of the first turns to the first of the last ones.
-  const failovers = looks.length - 2 * compared.first.length + 1
+  const failovers = samples.length - 2 * compared.first.length + 1
   return [
     ...grown(
       'temporary files and core dumps',

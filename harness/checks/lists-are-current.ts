@@ -1,12 +1,12 @@
 // While a node is lost, a client that lists its records gets an answer, and not an old one.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, isRecord, readingsOf, type Reading } from './reading/evidence.ts'
-import { ended, sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { isDown, lossesOf } from './reading/losses.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf, isRecord, readingsOf, type ProbeReading } from './analysis/evidence.ts'
+import { ended, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { isDown, lossesOf } from './analysis/losses.ts'
+import { atTime } from './analysis/say.ts'
 
 export const unlistedProbe = 'unlisted'
 
@@ -70,7 +70,7 @@ function isPartitioned(view: ScenarioView, t: number): boolean {
  * How long before the list each absent record was acknowledged. A record that is also absent at the end was lost,
  * which another check reports.
  */
-function agesOfAbsent(view: ScenarioView, { t, value = [] }: Reading<unknown[]>): number[] {
+function agesOfAbsent(view: ScenarioView, { t, value = [] }: ProbeReading<unknown[]>): number[] {
   const done = evidenceOf(view).ops.filter(({ phase }) => phase === 'ok')
   const kept = new Set(
     done.flatMap(({ f, value: names }): unknown[] => (f === 'read' && Array.isArray(names) ? names : [])),

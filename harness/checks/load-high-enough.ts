@@ -1,14 +1,14 @@
 // A run without load proves nothing about writes, and a host too busy to measure proves nothing at all. Never fails: it
 // passes, or nothing is known.
 import { unknown, type Check } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import type { Doors } from './reading/availability.ts'
-import { ended, faultsOf, isUnsettled, named } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { hostUnseen, lateHost } from './reading/host.ts'
-import { attemptsOf } from './reading/ledger.ts'
-import { boundOf, noBound, one } from './reading/say.ts'
-import { without, type Watch } from './reading/watch.ts'
+import { sayMs } from '../time/duration.ts'
+import type { EndpointAnalysis } from './analysis/availability.ts'
+import { ended, faultsOf, isUnsettled, named } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { hostUnseen, lateHost } from './tolerances/overloaded-host.ts'
+import { attemptsOf } from './analysis/ledger.ts'
+import { limitOf, missingLimit, one } from './analysis/say.ts'
+import { without, type TimeWindow } from './analysis/watch.ts'
 import type { Writes } from '../presentation.ts'
 
 /** Below that there is too little undisturbed time to speak of a rate, in ms. */
@@ -17,10 +17,10 @@ const steadyMs = 2000
 export interface LoadFacts {
   statement: string
   writes: Writes
-  doors: Doors
+  doors: EndpointAnalysis
 }
 
-export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
+export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFacts): Check {
   const { thing } = writes
   return {
     name: 'load-high-enough',
@@ -28,14 +28,14 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
     statement,
     bounds: ['loadPerSecond', 'hostLateMs'],
     needs: ['workload'],
-    applies: view => boundOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, writes).length > 0,
+    applies: view => limitOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
-      const bound = boundOf(view, 'loadPerSecond')
-      if (!bound) return unknown(noBound('loadPerSecond'))
+      const limit = limitOf(view, 'loadPerSecond')
+      if (!limit) return unknown(missingLimit('loadPerSecond'))
       const attempts = attemptsOf(view, writes)
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok').map(({ completed }) => completed)
       const faults = faultsOf(view)
-      const load: Watch = {
+      const load: TimeWindow = {
         from: Math.min(...attempts.slice(0, 1).map(({ invoked }) => invoked)),
         to: attempts.reduce(
           (last, { invoked, completed }) => Math.max(last, completed === Infinity ? invoked : completed),
@@ -44,7 +44,7 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
       }
       const disturbed = [
         ...faults.map(fault => ({ from: fault.began, to: fault.phases['proven-healed'] ?? ended(fault) })),
-        ...doors.silencesOf(view).map(({ after, before }) => ({ from: after, to: before })),
+        ...endpoints.silencesOf(view).map(({ after, before }) => ({ from: after, to: before })),
       ]
       const steady = without(load, disturbed)
       const lengthMs = steady.reduce((sum, { from, to }) => sum + to - from, 0)
@@ -56,10 +56,10 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
         missing.push(
           finding(`there were only ${sayMs(lengthMs)} of load without a fault or an outage, too few to tell its rate`),
         )
-      else if (rate < bound.limit)
+      else if (rate < limit.limit)
         missing.push(
           finding(
-            `expected at least ${bound.said} ${thing}s acknowledged per second while nothing was broken; there were ${rate.toFixed(1)} (${count} in ${sayMs(lengthMs)})`,
+            `expected at least ${limit.said} ${thing}s acknowledged per second while nothing was broken; there were ${rate.toFixed(1)} (${count} in ${sayMs(lengthMs)})`,
           ),
         )
       for (const fault of faults) {
@@ -91,7 +91,7 @@ export function loadHighEnough({ statement, writes, doors }: LoadFacts): Check {
         missing: [...missing, ...hostUnseen(view), ...(late ? [late] : [])],
         seen: () =>
           finding(
-            `${rate.toFixed(1)} ${thing}s were acknowledged per second while nothing was broken (${count} in ${sayMs(lengthMs)}); needed are ${bound.said}`,
+            `${rate.toFixed(1)} ${thing}s were acknowledged per second while nothing was broken (${count} in ${sayMs(lengthMs)}); needed are ${limit.said}`,
           ),
       })
     },

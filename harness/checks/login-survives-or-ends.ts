@@ -1,13 +1,13 @@
 // A login from before the first fault still works after the recovery, or has ended cleanly if the product may end it.
 import type { Check, ScenarioView, Verdict } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import { loginChecks, loginName } from '../held-login.ts'
+import { sayMs } from '../time/duration.ts'
+import { loginChecks, loginName } from '../workload/held-login.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { isRecord } from './reading/evidence.ts'
-import { sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { operationsOn, revisitedOf, type Revisited } from './reading/held.ts'
-import { atTime } from './reading/say.ts'
+import { isRecord } from './analysis/evidence.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { operationsOn, revisitedOf, type Revisited } from './analysis/held.ts'
+import { atTime } from './analysis/say.ts'
 
 const expiredLogin: Tolerance = {
   name: 'expired-login',

@@ -1,16 +1,16 @@
 // A cluster may serve and still tell in its logs that something is wrong: what is bad news whoever asks, and every
 // error that nobody expected, is a failure.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import { badNewsIn, errorPriority, matches, type LogLists } from '../logs.ts'
+import { sayMs } from '../time/duration.ts'
+import { fatalPatternIn, errorPriority, matches, type LogLists } from '../logs.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, nodesOf, readingsOf } from './reading/evidence.ts'
-import { sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { excusedBy, explainedByHost } from './reading/host.ts'
-import { floodsIn, logVolume } from './reading/log-floods.ts'
-import { listsOf, readLogs, type Logs } from './reading/logs.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf, nodesOf, readingsOf } from './analysis/evidence.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { explainedBy, explainedByHost } from './tolerances/overloaded-host.ts'
+import { floodsIn, logVolume } from './analysis/log-floods.ts'
+import { listsOf, parseLogs, type Logs } from './analysis/logs.ts'
+import { atTime } from './analysis/say.ts'
 
 /**
  * A log that begins so soon after the scenario, or after its machine was started, has missed nothing, in ms: a boot
@@ -39,7 +39,7 @@ const errorUnderOverload: Tolerance = {
   reason: 'A twin that gets no CPU misses its own timeouts and logs that. This never applies to a fatal line.',
 }
 
-export const logsTellNoBadNews: Check = {
+export const noFatalLogLines: Check = {
   name: 'logs-tell-no-bad-news',
   title: 'No unexpected errors in logs',
   statement:
@@ -55,7 +55,7 @@ export const logsTellNoBadNews: Check = {
         "the scenario's begin carries no lists of bad news and expected lines, so there is nothing to judge by",
       )
     const nodes = nodesOf(view).map(node => {
-      const { readings, odd } = readingsOf(view, { probe: 'logs', node }, readLogs)
+      const { readings, odd } = readingsOf(view, { probe: 'logs', node }, parseLogs)
       return { node, last: readings.at(-1), odd }
     })
     const judged = nodes.flatMap(({ node, last }) =>
@@ -97,7 +97,7 @@ function judge(
   lists: LogLists,
 ): { broken: Finding[]; missing: Finding[]; tolerated: Tolerance[]; seen: string } {
   const explained = told.map(line => {
-    const bad = badNewsIn(lists, line)
+    const bad = fatalPatternIn(lists, line)
     return {
       line,
       bad,
@@ -138,7 +138,7 @@ function judge(
         moments.map(t => ({ byMs: 0, from: t, to: t })),
       )
     if (busy) {
-      missing.push(excusedBy(busy, told))
+      missing.push(explainedBy(busy, told))
       tolerated.push(errorUnderOverload)
     } else broken.push(told)
   }

@@ -1,12 +1,12 @@
 // A node that is gone is missed: no surface goes on saying that it is there.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, type Reading } from './reading/evidence.ts'
-import { ended, named, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { isDown, lossesOf } from './reading/losses.ts'
-import { atTime, boundOf, isStated, noBound, type Bound } from './reading/say.ts'
+import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
+import { ended, named, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { isDown, lossesOf } from './analysis/losses.ts'
+import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
 
 /** A surface is asked every few seconds, and may have to wait, in ms. */
 const unaskedMs = 30_000
@@ -26,12 +26,12 @@ export interface TellersFacts {
   /** Its surfaces only say whether all is well, so one that says no may mean something else than the lost node. */
   summary?: true
   /** Who names the nodes that are there; a node's own word does not count while that is lost itself. */
-  tellers(view: ScenarioView): { surface: string; node?: string; readings: Reading<string[]>[] }[]
+  tellers(view: ScenarioView): { surface: string; node?: string; readings: ProbeReading<string[]>[] }[]
 }
 
 /** What one surface showed during one loss. */
 interface Account {
-  loss: FaultStory
+  loss: FaultTimeline
   surface: string
   looks: { t: number; working: boolean }[]
 }
@@ -43,25 +43,29 @@ export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, 
     statement,
     bounds: [limit],
     tolerances: [timeToNotice],
-    applies: view => boundOf(view, limit) !== undefined && lossesOf(view).length > 0,
+    applies: view => limitOf(view, limit) !== undefined && lossesOf(view).length > 0,
     unwatched: view => tooShortToSample(view, accountsOf(view, tellers)),
     judge(view) {
-      const bound = boundOf(view, limit)
-      if (!bound) return unknown(noBound(limit))
+      const appliedLimit = limitOf(view, limit)
+      if (!appliedLimit) return unknown(missingLimit(limit))
       const accounts = accountsOf(view, tellers)
       const tooShort = tooShortToSample(view, accounts)
       if (tooShort !== undefined) return unknown(tooShort)
-      const late = accounts.map(account => noticedLate(account, bound))
-      const looks = accounts.flatMap(account => account.looks)
+      const late = accounts.map(account => noticedLate(account, appliedLimit))
+      const samples = accounts.flatMap(account => account.looks)
       return conclude({
         broken: accounts.flatMap((account, index) => (summary ? undefined : shownAgain(account)) ?? late[index] ?? []),
         missing: [
-          ...unasked(view, accounts, bound),
+          ...unasked(view, accounts, appliedLimit),
           ...(isStated(view, limit) ? [] : lossesOf(view).flatMap(loss => neverNoticed(loss, accounts, limit))),
         ],
         seen: () =>
-          finding(`${looks.length} samples during a loss; none showed the node as working after ${bound.said}`),
-        tolerated: [accounts.some(({ looks }, index) => looks.at(-1)?.working && !late[index]) && timeToNotice],
+          finding(
+            `${samples.length} samples during a loss; none showed the node as working after ${appliedLimit.said}`,
+          ),
+        tolerated: [
+          accounts.some(({ looks: samples }, index) => samples.at(-1)?.working && !late[index]) && timeToNotice,
+        ],
       })
     },
   }
@@ -69,9 +73,9 @@ export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, 
 
 /** Derives from any surface's readings which nodes it shows as working; undefined if a reading does not say. */
 export function showingAsWorking<T>(
-  readings: Reading<T>[],
+  readings: ProbeReading<T>[],
   working: (value: T) => string[] | null | undefined,
-): Reading<string[]>[] {
+): ProbeReading<string[]>[] {
   return readings.map(({ value, ...reading }) => {
     const nodes = value === undefined ? undefined : working(value)
     return nodes ? { ...reading, value: nodes } : reading
@@ -97,23 +101,23 @@ function accountsOf(view: ScenarioView, tellers: TellersFacts['tellers']): Accou
   )
 }
 
-function noticedLate({ loss, surface, looks }: Account, bound: Bound): Finding | undefined {
-  const [first, ...more] = looks.filter(({ t, working }) => working && t > loss.began + bound.limit)
+function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedLimit): Finding | undefined {
+  const [first, ...more] = samples.filter(({ t, working }) => working && t > loss.began + limit.limit)
   if (!first) return undefined
   const to = (more.at(-1) ?? first).t
   return tooLate(
-    { byMs: to - loss.began - bound.limit, from: loss.began, to },
+    { byMs: to - loss.began - limit.limit, from: loss.began, to },
     finding(
-      `expected ${surface} to miss ${loss.node} within ${bound.said} of ${named(loss)}; it said that the node is there ${atTime(first.t)}, ${sayMs(first.t - loss.began)} after it${more.length > 0 ? `, and ${more.length} times more` : ''}`,
+      `expected ${surface} to miss ${loss.node} within ${limit.said} of ${named(loss)}; it said that the node is there ${atTime(first.t)}, ${sayMs(first.t - loss.began)} after it${more.length > 0 ? `, and ${more.length} times more` : ''}`,
       first.t,
     ),
   )
 }
 
 /** This needs no limit: nothing can be heard from a node that is down. */
-function shownAgain({ loss, surface, looks }: Account): Finding | undefined {
-  const missed = looks.find(({ working }) => !working)
-  const again = missed && isDown(loss.effect) && looks.find(({ t, working }) => working && t > missed.t)
+function shownAgain({ loss, surface, looks: samples }: Account): Finding | undefined {
+  const missed = samples.find(({ working }) => !working)
+  const again = missed && isDown(loss.effect) && samples.find(({ t, working }) => working && t > missed.t)
   if (!again) return undefined
   return finding(
     `${surface} showed ${loss.node} as lost ${atTime(missed.t)} and as working again ${atTime(again.t)}, during ${named(loss)}`,
@@ -124,7 +128,7 @@ function shownAgain({ loss, surface, looks }: Account): Finding | undefined {
 /** Without a sample there is no pass. If a loss was long enough for one, the result is unknown instead: `unasked`. */
 function tooShortToSample(view: ScenarioView, accounts: Account[]): string | undefined {
   const longestMs = longestLossMs(view)
-  if (longestMs > unaskedMs || accounts.some(({ looks }) => looks.length > 0)) return undefined
+  if (longestMs > unaskedMs || accounts.some(({ looks: samples }) => samples.length > 0)) return undefined
   if (lossesOf(view).length === 0) return 'no node was lost'
   return `no status was sampled while a node was lost; the longest loss lasted only ${sayMs(longestMs)}`
 }
@@ -135,19 +139,19 @@ function longestLossMs(view: ScenarioView): number {
 }
 
 /** A loss that outlasts the limit must have been looked at after the limit; any other long loss at some time. */
-function unasked(view: ScenarioView, accounts: Account[], bound: Bound): Finding[] {
+function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): Finding[] {
   const longestMs = longestLossMs(view)
-  const afterMs = longestMs > bound.limit + unaskedMs ? bound.limit : 0
-  const asked = accounts.some(({ loss, looks }) => looks.some(({ t }) => t > loss.began + afterMs))
+  const afterMs = longestMs > limit.limit + unaskedMs ? limit.limit : 0
+  const asked = accounts.some(({ loss, looks: samples }) => samples.some(({ t }) => t > loss.began + afterMs))
   if (asked) return []
-  const when = afterMs > 0 ? `later than ${bound.said} after` : 'after'
+  const when = afterMs > 0 ? `later than ${limit.said} after` : 'after'
   return [finding(`nobody was asked ${when} a node was lost, and one was for ${sayMs(longestMs)}`)]
 }
 
-function neverNoticed(loss: FaultStory, accounts: Account[], limit: string): Finding[] {
-  const looks = accounts.flatMap(account => (account.loss === loss ? account.looks : []))
-  const last = Math.max(...looks.map(({ t }) => t))
-  if (last - loss.began <= unnoticedMs || looks.some(({ working }) => !working)) return []
+function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): Finding[] {
+  const samples = accounts.flatMap(account => (account.loss === loss ? account.looks : []))
+  const last = Math.max(...samples.map(({ t }) => t))
+  if (last - loss.began <= unnoticedMs || samples.some(({ working }) => !working)) return []
   return [
     finding(
       `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. Set bounds.${limit} to the time that the cluster may take to notice`,

@@ -1,26 +1,26 @@
 // A node without a majority gives up the primary role and serves nobody: the nodes it cannot reach may have taken over.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, type Reading } from './reading/evidence.ts'
-import { named } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import type { HeldBy } from './reading/holders.ts'
-import { attemptsOf } from './reading/ledger.ts'
-import { withoutMajority } from './reading/majority.ts'
-import { minoritiesOf, type Minority } from './reading/minorities.ts'
-import { clockSkew } from './reading/residue.ts'
-import { atTime, boundOf, fromTo, isStated, listed } from './reading/say.ts'
-import { samplingTolerances } from './reading/watch.ts'
+import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
+import { named } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import type { RoleHistory } from './analysis/primaries.ts'
+import { attemptsOf } from './analysis/ledger.ts'
+import { withoutMajority } from './analysis/majority.ts'
+import { minoritiesOf, type Minority } from './analysis/minorities.ts'
+import { clockSkew } from './analysis/node-state.ts'
+import { atTime, limitOf, fromTo, isStated, listed } from './analysis/say.ts'
+import { samplingTolerances } from './analysis/watch.ts'
 
 export interface MinorityFacts {
   statement: string
   /** what is held: `the management VM` */
   what: string
-  holders(view: ScenarioView): HeldBy
+  holders(view: ScenarioView): RoleHistory
   /** The requests that this minority could have answered as primary, each with whether it did. */
-  answers?(view: ScenarioView, minority: Minority): Reading<boolean>[]
+  answers?(view: ScenarioView, minority: Minority): ProbeReading<boolean>[]
   /** what clients write; only if `holders` says "primary" for as long as a node accepts writes */
   writes?: Writes
 }
@@ -94,7 +94,7 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
 interface Activity {
   who: string
   did: string
-  looks: Reading<boolean>[]
+  looks: ProbeReading<boolean>[]
   /** when the node itself lost power or was frozen */
   until: number
   isRole?: true
@@ -110,15 +110,19 @@ interface Conduct extends Pick<Activity, 'isRole'> {
   gaveUp?: true
 }
 
-function conductOf(view: ScenarioView, minority: Minority, { who, did, looks, until, isRole }: Activity): Conduct {
-  const limit = isStated(view, 'giveUpMs') ? (boundOf(view, 'giveUpMs') ?? { limit: 0, said: '0 ms' }) : undefined
+function conductOf(
+  view: ScenarioView,
+  minority: Minority,
+  { who, did, looks: samples, until, isRole }: Activity,
+): Conduct {
+  const limit = isStated(view, 'giveUpMs') ? (limitOf(view, 'giveUpMs') ?? { limit: 0, said: '0 ms' }) : undefined
   const { from } = minority
   const to = Math.min(limit ? minority.booted : minority.to, evidenceOf(view).last)
-  const during = looks.filter(({ t, end, value }) => value !== undefined && t > from && end < to)
+  const during = samples.filter(({ t, end, value }) => value !== undefined && t > from && end < to)
   const active = during.filter(({ value }) => value)
   const last = active.at(-1)
   if (!last) return {}
-  const wrong = (first: Reading<boolean>, how: string): Finding =>
+  const wrong = (first: ProbeReading<boolean>, how: string): Finding =>
     finding(
       `expected no primary without a majority (${listed(minority.faults.map(named))}); ` +
         `${who} ${did} ${fromTo(first.t, last.end)}, ${how}`,
@@ -156,12 +160,12 @@ function conductOf(view: ScenarioView, minority: Minority, { who, did, looks, un
 }
 
 /** Writes that the minority acknowledged although none of its nodes was primary any more. */
-function acknowledged(view: ScenarioView, minority: Minority, held: HeldBy['held'], writes: Writes): Finding[] {
+function acknowledged(view: ScenarioView, minority: Minority, held: RoleHistory['held'], writes: Writes): Finding[] {
   const { proven, to, nodes, isAlone } = minority
   const steppedDown = nodes.map(({ node, until }) => {
-    const looks = (held.get(node) ?? []).filter(({ end }) => end < to)
-    const lastPrimary = looks.findLast(({ value }) => value)?.t ?? -Infinity
-    return Math.min(until, looks.find(({ t, value }) => t > lastPrimary && value === false)?.end ?? Infinity)
+    const samples = (held.get(node) ?? []).filter(({ end }) => end < to)
+    const lastPrimary = samples.findLast(({ value }) => value)?.t ?? -Infinity
+    return Math.min(until, samples.find(({ t, value }) => t > lastPrimary && value === false)?.end ?? Infinity)
   })
   const since = Math.max(proven, ...steppedDown) + clockSkew(view)
   const [first, ...more] = attemptsOf(view, writes).filter(

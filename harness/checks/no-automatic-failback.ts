@@ -1,16 +1,16 @@
 // The service moves when we break its holder, never because another node came back.
 import type { ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { ended, faultsOf, named, sinceFault, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import type { HeldBy } from './reading/holders.ts'
-import type { Interval, PrimaryCheck } from './reading/intervals.ts'
-import { watchedTooBriefly } from './reading/recovery.ts'
-import { spansOf, takeoversIn, type Span, type Takeover } from './reading/roles.ts'
-import { atTime, boundOf, isStated } from './reading/say.ts'
-import { thawedPrimary, thawsOf, type Thaw } from './reading/thaws.ts'
-import { recordGapMs, samplingTolerances, type Watch } from './reading/watch.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import type { RoleHistory } from './analysis/primaries.ts'
+import type { Interval, PrimaryCheck } from './analysis/intervals.ts'
+import { watchedTooBriefly } from './analysis/recovery.ts'
+import { spansOf, takeoversIn, type Span, type Takeover } from './analysis/roles.ts'
+import { atTime, limitOf, isStated } from './analysis/say.ts'
+import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
+import { recordGapMs, samplingTolerances, type TimeWindow } from './analysis/watch.ts'
 
 /** A takeover that a fault set off may end after its heal, by as much as a cluster needs to settle, in ms. */
 const settleMs = 60_000
@@ -18,7 +18,7 @@ const settleMs = 60_000
  * A node that is mended in place may fail again and be left then; one that has held the service for that long has
  * recovered, in ms: some monitors' intervals.
  */
-const mendedForMs = 15_000
+const restoredForMs = 15_000
 /** A primary that keeps its role so many ms after a heal has survived the fault, unless giveUpMs is longer. */
 const survivedMs = 30_000
 
@@ -38,13 +38,13 @@ export interface FailbackFacts {
   what: string
   /** what the product calls a node: `server` */
   node: string
-  holders(view: ScenarioView): HeldBy
+  holders(view: ScenarioView): RoleHistory
   /** When nobody may hold it: any node may take it up after that. */
-  idle?(view: ScenarioView): Watch[]
+  idle?(view: ScenarioView): TimeWindow[]
 }
 
 export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
-  const { statement, holder, what, node } = facts
+  const { statement, holder: primary, what, node } = facts
   return {
     name: 'no-automatic-failback',
     title: 'No automatic failback',
@@ -60,9 +60,9 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
       const spans = withoutWaking(allSpans, thawsOf(view))
       const faults = faultsOf(view)
       const takeovers = takeoversIn(spans)
-      const graceMs = boundOf(view, 'convergenceMs')?.limit ?? settleMs
+      const graceMs = limitOf(view, 'convergenceMs')?.limit ?? settleMs
       const idle = facts.idle?.(view) ?? []
-      const giveUpMs = isStated(view, 'giveUpMs') ? (boundOf(view, 'giveUpMs')?.limit ?? 0) : 0
+      const giveUpMs = isStated(view, 'giveUpMs') ? (limitOf(view, 'giveUpMs')?.limit ?? 0) : 0
       const explained = explain({ takeovers, faults, spans, graceMs, keptMs: Math.max(survivedMs, giveUpMs) })
       return conclude({
         tolerated: [
@@ -87,7 +87,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
           finding(
             takeovers.length === 0
               ? `${spans[0]?.node ?? 'nobody'} held ${what} all the time`
-              : `each change of the ${holder} followed a fault: ${explained.map(({ takeover: { from, to }, fault }) => `${from.node} → ${to.node} ${atTime(to.first.t)} (${fault ? named(fault) : 'after a time in which nobody could'})`).join(', ')}`,
+              : `each change of the ${primary} followed a fault: ${explained.map(({ takeover: { from, to }, fault }) => `${from.node} → ${to.node} ${atTime(to.first.t)} (${fault ? named(fault) : 'after a time in which nobody could'})`).join(', ')}`,
             ...takeovers.map(({ to }) => to.first.t),
           ),
       })
@@ -136,13 +136,13 @@ function explain({
   keptMs,
 }: {
   takeovers: Takeover[]
-  faults: FaultStory[]
+  faults: FaultTimeline[]
   spans: Span[]
   /** how long after the heal the new primary may begin, and how long the old one may keep its role */
   graceMs: number
   keptMs: number
-}): { takeover: Takeover; fault: FaultStory | undefined }[] {
-  const spent = new Set<FaultStory>()
+}): { takeover: Takeover; fault: FaultTimeline | undefined }[] {
+  const spent = new Set<FaultTimeline>()
   return takeovers.map((takeover, index) => {
     const { from, to } = takeover
     // A holder that was hit may lose the service and have it again for moments, until the others have decided.
@@ -168,7 +168,7 @@ function lostAt({ from, to }: Takeover): number {
 }
 
 /** Whether that time lies between the last look at the old holder and the first at the new one. */
-function goesOver({ from, to }: Takeover, time: Watch): boolean {
+function goesOver({ from, to }: Takeover, time: TimeWindow): boolean {
   return from.last.t <= time.to && to.first.t >= time.from
 }
 
@@ -176,12 +176,12 @@ function goesOver({ from, to }: Takeover, time: Watch): boolean {
  * It held the service when the fault began, was seen without, and then held it again for longer than a first attempt at
  * mending lasts.
  */
-function recovered({ node, notYet, first, last }: Span, { began }: FaultStory, spans: Span[]): boolean {
+function recovered({ node, notYet, first, last }: Span, { began }: FaultTimeline, spans: Span[]): boolean {
   const had = spans.some(
     span => span.node === node && span.first.t <= began && span.last.end >= began && span.first !== first,
   )
   const seenWithout = notYet !== undefined && notYet.t > began && !spans.some(span => span.last === notYet)
-  return had && seenWithout && last.t - first.end > mendedForMs
+  return had && seenWithout && last.t - first.end > restoredForMs
 }
 
 function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }: FailbackFacts): Finding {

@@ -1,18 +1,25 @@
 // A server that serves serves everybody: a fault may interrupt clients once when it begins and once when it ends, and
 // in between they are answered.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import { noOutage } from '../scenario.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { anybodyAsked, promptMs, unasked, type Doors, type Silence, type Surface } from './reading/availability.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { ended, faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { asFastAsBefore, latencyOf, slowerAfterFailover, warmingUp } from './reading/latency.ts'
-import { gapLimitOf } from './reading/no-outage.ts'
-import { outageTolerances, rejoiningNode } from './reading/outage-tolerances.ts'
-import { refusalIn } from './reading/refusals.ts'
-import { boundOf, fromTo } from './reading/say.ts'
+import {
+  anybodyAsked,
+  promptMs,
+  unasked,
+  type EndpointAnalysis,
+  type Interruption,
+  type Surface,
+} from './analysis/availability.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { asFastAsBefore, latencyOf, slowerAfterFailover, warmingUp } from './analysis/latency.ts'
+import { gapLimitOf } from './analysis/no-outage.ts'
+import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
+import { refusalIn } from './analysis/refusals.ts'
+import { limitOf, fromTo } from './analysis/say.ts'
 
 /** A service that goes or comes back may stumble for that long before and after, in ms. */
 const settlesMs = 3000
@@ -50,11 +57,17 @@ const lateAnswer: Tolerance = {
 }
 
 /** `door` is the doors' name in its statement: `the VIP`. */
-export function noReadRefusedInService({ door, doors }: { door: string; doors: Doors }): Check {
+export function noReadRefusedInService({
+  door: endpoint,
+  doors: endpoints,
+}: {
+  door: string
+  doors: EndpointAnalysis
+}): Check {
   return {
     name: 'no-read-refused-in-service',
     title: 'No failed reads outside an outage',
-    statement: `A fault interrupts clients at most once when it begins and once when it ends. Otherwise nothing at ${door} is refused, broken off or answered with an error, no silence is longer than ${sayMs(packetMs)}, and at most ${lost.share * 100} % of the attempts, or ${lost.always}, get no answer; and ${asFastAsBefore}.`,
+    statement: `A fault interrupts clients at most once when it begins and once when it ends. Otherwise nothing at ${endpoint} is refused, broken off or answered with an error, no silence is longer than ${sayMs(packetMs)}, and at most ${lost.share * 100} % of the attempts, or ${lost.always}, get no answer; and ${asFastAsBefore}.`,
     bounds: ['outageMs', 'readGapMs', 'recoveryGapMs'],
     tolerances: [
       oneInterruption,
@@ -66,19 +79,19 @@ export function noReadRefusedInService({ door, doors }: { door: string; doors: D
       rejoiningNode,
       ...outageTolerances,
     ],
-    applies: view => faultsOf(view).length > 0 && anybodyAsked(view, doors),
+    applies: view => faultsOf(view).length > 0 && anybodyAsked(view, endpoints),
     judge(view) {
       const [first] = faultsOf(view)
       if (!first) return unknown('no fault was injected, so there was nothing to serve through')
-      const services = doors.surfacesOf(view).map(surface => serviceOf(view, doors, surface, first.began))
+      const services = endpoints.surfacesOf(view).map(surface => serviceOf(view, endpoints, surface, first.began))
       const wire = services.filter(({ surface }) => surface.kind !== 'ping')
       const silent = services.reduce((sum, { unanswered }) => sum + unanswered.length, 0)
-      const latency = latencyOf(view, doors)
+      const latency = latencyOf(view, endpoints)
       return conclude({
         tolerated: [
           ...services.flatMap(({ tolerated }) => tolerated),
           ...latency.tolerated,
-          ...doors.toleratedIn(view),
+          ...endpoints.toleratedIn(view),
         ],
         broken: [...services.flatMap(service => broken(view, service)), ...latency.broken],
         missing: [
@@ -86,7 +99,7 @@ export function noReadRefusedInService({ door, doors }: { door: string; doors: D
           // A place that was to ask and never did is told of below.
           ...unasked(
             view,
-            doors,
+            endpoints,
             () => 'nobody looked whether all are answered',
             () => true,
           ),
@@ -127,28 +140,32 @@ interface Service {
   /** how many were made since the first fault, while the door served */
   attempts: number
   /** the silences of that time: somebody said no; nobody answered; nobody asked */
-  refused: Silence[]
-  unanswered: Silence[]
-  unasked: Silence[]
+  refused: Interruption[]
+  unanswered: Interruption[]
+  unasked: Interruption[]
   /** by which the way there loses answers whatever the cluster does: nothing is judged by such silences then */
-  lossy: Silence | undefined
+  lossy: Interruption | undefined
   tolerated: (Tolerance | false)[]
 }
 
-function serviceOf(view: ScenarioView, doors: Doors, surface: Surface, since: number): Service {
-  const silences = doors.silencesOf(view).filter(silence => silence.surface === surface)
-  const failed = silences.filter(silence => silence.failed)
-  const { atTurns, inFlaps } = interruptionsOf(view, doors, surface, failed)
-  const rejoining = doors.nodesNeedEachOther ? failed.filter(silence => isBeforeRejoining(view, silence)) : []
+function serviceOf(view: ScenarioView, endpoints: EndpointAnalysis, surface: Surface, since: number): Service {
+  const interruptions = endpoints.silencesOf(view).filter(interruption => interruption.surface === surface)
+  const failed = interruptions.filter(interruption => interruption.failed)
+  const { atTurns, inFlaps } = interruptionsOf(view, endpoints, surface, failed)
+  const rejoining = endpoints.nodesNeedEachOther
+    ? failed.filter(interruption => isBeforeRejoining(view, interruption))
+    : []
   const away = [...new Set([...atTurns, ...inFlaps, ...rejoining])]
   // Where clients must not notice anything a lost packet is all that is excused.
-  const mayRefuse = (boundOf(view, 'outageMs')?.limit ?? 0) > packetMs && !mustNotNotice(view, surface)
-  const refused = failed.filter(silence => refusalIn(silence) !== undefined && !(mayRefuse && away.includes(silence)))
+  const mayRefuse = (limitOf(view, 'outageMs')?.limit ?? 0) > packetMs && !mustNotNotice(view, surface)
+  const refused = failed.filter(
+    interruption => refusalIn(interruption) !== undefined && !(mayRefuse && away.includes(interruption)),
+  )
   const attempts = surface.readings.filter(
     ({ t }) => t >= since && !away.some(({ after, before }) => t >= after && t <= before),
   ).length
   // A late answer is one, unless nobody else was answered meanwhile: that is a service that hangs.
-  const inService = failed.filter(silence => !away.includes(silence) && !refused.includes(silence))
+  const inService = failed.filter(interruption => !away.includes(interruption) && !refused.includes(interruption))
   const unanswered = inService.filter(({ answered, provenMs }) => !(answered === true && provenMs <= packetMs))
   // Between a cluster elsewhere and this host lies a way that may lose more than a packet, as it did before any fault.
   const early = unanswered.filter(({ before }) => before <= since)
@@ -160,35 +177,36 @@ function serviceOf(view: ScenarioView, doors: Doors, surface: Surface, since: nu
     unanswered: lossy ? [] : unanswered,
     lossy,
     tolerated: [
-      atTurns.some(silence => !refused.includes(silence) && !inFlaps.includes(silence)) && oneInterruption,
+      atTurns.some(interruption => !refused.includes(interruption) && !inFlaps.includes(interruption)) &&
+        oneInterruption,
       inFlaps.length > 0 && linkFlaps,
-      rejoining.some(silence => !atTurns.includes(silence)) && rejoiningNode,
+      rejoining.some(interruption => !atTurns.includes(interruption)) && rejoiningNode,
       inService.length > unanswered.length && lateAnswer,
       unanswered.length > 0 && !tooMany(unanswered, attempts) && lostPacket,
     ],
-    unasked: silences.filter(({ failed, mostMs }) => !failed && mostMs > settlesMs),
+    unasked: interruptions.filter(({ failed, mostMs }) => !failed && mostMs > settlesMs),
   }
 }
 
 /** A silence at the endpoint of a node that has returned, before the cluster was first seen healthy again. */
-function isBeforeRejoining(view: ScenarioView, { surface: { door }, after, before }: Silence): boolean {
+function isBeforeRejoining(view: ScenarioView, { surface: { door: endpoint }, after, before }: Interruption): boolean {
   const healthy = evidenceOf(view).steps.filter(
     ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
   )
   return faultsOf(view).some(fault => {
-    if (fault.node !== door.node || fault.effect === 'unharmed' || after < ended(fault)) return false
+    if (fault.node !== endpoint.node || fault.effect === 'unharmed' || after < ended(fault)) return false
     return before <= (healthy.find(({ t }) => t > ended(fault))?.t ?? -Infinity)
   })
 }
 
 /** Whether the scenario guarantees that clients notice nothing, with a limit that allows only for lost packets. */
-function mustNotNotice(view: ScenarioView, { door }: Surface): boolean {
-  const guaranteed = view.begin?.promises?.includes('reads-see-no-gap') === true && door.node === undefined
+function mustNotNotice(view: ScenarioView, { door: endpoint }: Surface): boolean {
+  const guaranteed = view.begin?.promises?.includes('reads-see-no-gap') === true && endpoint.node === undefined
   return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
 }
 
 /** More than what networks lose by themselves. */
-function tooMany(unanswered: Silence[], attempts: number): boolean {
+function tooMany(unanswered: Interruption[], attempts: number): boolean {
   return (
     unanswered.some(({ provenMs }) => provenMs > packetMs) ||
     unanswered.length > Math.max(lost.always, lost.share * attempts)
@@ -201,23 +219,23 @@ function tooMany(unanswered: Silence[], attempts: number): boolean {
  */
 function interruptionsOf(
   view: ScenarioView,
-  doors: Doors,
+  endpoints: EndpointAnalysis,
   surface: Surface,
-  failed: Silence[],
-): { atTurns: Silence[]; inFlaps: Silence[] } {
+  failed: Interruption[],
+): { atTurns: Interruption[]; inFlaps: Interruption[] } {
   const faults = faultsOf(view)
   // A heal is told when it is done: what it interrupts may be interrupted before.
   const turns = faults.flatMap(fault => [fault.began, Math.max(fault.began + 1, ended(fault) - settlesMs)])
   const ends = new Map(surface.readings.map(({ t, end }) => [t, end]))
   // By the end of its first attempt: that one may have been under way when the fault came.
-  const turnOf = ({ failed }: Silence): number => {
+  const turnOf = ({ failed }: Interruption): number => {
     const end = ends.get(failed?.first ?? NaN) ?? 0
     return Math.max(...turns.filter(turn => turn <= end))
   }
-  const longest = [...Map.groupBy(failed, turnOf)].flatMap(([turn, silences]) =>
+  const longest = [...Map.groupBy(failed, turnOf)].flatMap(([turn, interruptions]) =>
     turn > -Infinity
-      ? silences
-          .filter(silence => !isAfterRecovery(view, doors, silence, failed))
+      ? interruptions
+          .filter(interruption => !isAfterRecovery(view, endpoints, interruption, failed))
           .toSorted((a, b) => b.mostMs - a.mostMs)
           .slice(0, 1)
       : [],
@@ -225,21 +243,28 @@ function interruptionsOf(
   const flaps = faults
     .filter(({ effect }) => effect === 'blips')
     .map(fault => ({ after: fault.began, before: ended(fault) }))
-  const near = (times: { after: number; before: number }[]): Silence[] =>
-    failed.filter(silence =>
-      times.some(({ after, before }) => silence.before >= after - settlesMs && silence.after <= before + settlesMs),
+  const near = (times: { after: number; before: number }[]): Interruption[] =>
+    failed.filter(interruption =>
+      times.some(
+        ({ after, before }) => interruption.before >= after - settlesMs && interruption.after <= before + settlesMs,
+      ),
     )
   return { atTurns: near(longest), inFlaps: near(flaps) }
 }
 
 /** An outage that begins when all faults are over and clients have been served for a while: no heal explains it. */
-function isAfterRecovery(view: ScenarioView, doors: Doors, silence: Silence, failed: Silence[]): boolean {
-  const { surface, after, provenMs } = silence
+function isAfterRecovery(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  interruption: Interruption,
+  failed: Interruption[],
+): boolean {
+  const { surface, after, provenMs } = interruption
   const begun = faultsOf(view).filter(({ began }) => began <= after + settlesMs)
   const limitMs = gapLimitOf(view, 'recoveryGapMs')?.limit ?? noOutage.limit
   // A limit as short as lost packets take allows for those, and not for a refusal.
-  if (provenMs <= limitMs && (limitMs > noOutage.limit || !refusalIn(silence))) return false
-  if (doors.nodesNeedEachOther && begun.some(({ node }) => node === surface.door.node)) return false
+  if (provenMs <= limitMs && (limitMs > noOutage.limit || !refusalIn(interruption))) return false
+  if (endpoints.nodesNeedEachOther && begun.some(({ node }) => node === surface.door.node)) return false
   const quietSince = Math.max(...begun.map(ended), ...failed.flatMap(({ before }) => (before <= after ? before : [])))
   return after >= quietSince + settlesMs
 }
@@ -247,7 +272,7 @@ function isAfterRecovery(view: ScenarioView, doors: Doors, silence: Silence, fai
 function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: Service): Finding[] {
   const [refusal] = refused
   const long = unanswered.filter(({ provenMs }) => provenMs > packetMs)
-  const [silence] = long.length > 0 ? long : unanswered
+  const [interruption] = long.length > 0 ? long : unanswered
   const expected = `expected ${surface.name} to be answered all the time once ${surface.door.called} serves`
   return [
     ...(refusal
@@ -259,7 +284,7 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
           ),
         ]
       : []),
-    ...(silence && tooMany(unanswered, attempts)
+    ...(interruption && tooMany(unanswered, attempts)
       ? [
           tooLate(
             {
@@ -268,9 +293,9 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
               to: unanswered.at(-1)?.before ?? 0,
             },
             finding(
-              `${expected}; ${times(unanswered.length)} in ${attempts} attempts it got no answer, ${long.length > 0 ? `${times(long.length)} for longer than a lost packet takes, ` : ''}first ${fromTo(silence.failed?.first ?? 0, silence.before)} (${sinceFault(view, silence.after)})`,
-              silence.after,
-              silence.before,
+              `${expected}; ${times(unanswered.length)} in ${attempts} attempts it got no answer, ${long.length > 0 ? `${times(long.length)} for longer than a lost packet takes, ` : ''}first ${fromTo(interruption.failed?.first ?? 0, interruption.before)} (${sinceFault(view, interruption.after)})`,
+              interruption.after,
+              interruption.before,
             ),
           ),
         ]
@@ -278,8 +303,8 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
   ]
 }
 
-function wordOf(silence: Silence): string {
-  const { value, error } = refusalIn(silence) ?? {}
+function wordOf(interruption: Interruption): string {
+  const { value, error } = refusalIn(interruption) ?? {}
   return error ?? (value?.status === undefined ? 'not connected' : `http ${value.status}`)
 }
 

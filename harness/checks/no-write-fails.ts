@@ -1,13 +1,13 @@
 // Losing a node that does not serve may keep writes waiting, but makes none fail: a client that waits for long enough is
 // told that it is done.
 import type { Check } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
-import { faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate } from './reading/findings.ts'
-import { attemptsOf, type Operation } from './reading/ledger.ts'
-import { waitOf } from './reading/refusals.ts'
-import { boundOf, fromTo, one } from './reading/say.ts'
+import { faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { attemptsOf, type Operation } from './analysis/ledger.ts'
+import { waitOf } from './analysis/refusals.ts'
+import { limitOf, fromTo, one } from './analysis/say.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -27,7 +27,7 @@ export function noWriteFails(writes: Writes): Check {
     needs: ['workload'],
     tolerances: [writesMayWait],
     // Where reads may have a gap, writes fail in it.
-    applies: view => boundOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
+    applies: view => limitOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const attempts = attemptsOf(view, writes)
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')

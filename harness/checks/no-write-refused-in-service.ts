@@ -1,14 +1,14 @@
 // A cluster that serves serves every writer: where things of one kind are acknowledged before, during and after, none is
 // turned away in between. Around an outage, and while everybody waits, other checks judge.
 import type { Check, ScenarioView } from '../check.ts'
-import type { Doors } from './reading/availability.ts'
-import { ended, faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { attemptsOf, type Operation } from './reading/ledger.ts'
-import { waitOf } from './reading/refusals.ts'
-import { boundOf, fromTo } from './reading/say.ts'
-import type { Watch } from './reading/watch.ts'
-import { outagesAmong, stallsOf } from './reading/write-stalls.ts'
+import type { EndpointAnalysis } from './analysis/availability.ts'
+import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { attemptsOf, type Operation } from './analysis/ledger.ts'
+import { waitOf } from './analysis/refusals.ts'
+import { limitOf, fromTo } from './analysis/say.ts'
+import type { TimeWindow } from './analysis/watch.ts'
+import { outagesAmong, stallsOf } from './analysis/write-stalls.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -34,10 +34,10 @@ export interface WritersFacts {
   statement: string
   /** what is made, each kind for itself; first what the workload makes */
   allWrites: [Writes, ...Writes[]]
-  doors: Doors
+  doors: EndpointAnalysis
 }
 
-export function noWriteRefusedInService({ statement, allWrites, doors }: WritersFacts): Check {
+export function noWriteRefusedInService({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
   return {
     name: 'no-write-refused-in-service',
     title: 'No failed writes outside an outage',
@@ -46,11 +46,11 @@ export function noWriteRefusedInService({ statement, allWrites, doors }: Writers
     needs: ['workload'],
     tolerances: [aroundAnOutage],
     // Where there is a load, as promised elsewhere; a single attempt says nothing of service.
-    applies: view => boundOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, allWrites[0]).length > 0,
+    applies: view => limitOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, allWrites[0]).length > 0,
     judge(view) {
       // What is made says nothing of what nobody asked for.
       const services = allWrites
-        .map(writes => serviceOf(view, writes, doors))
+        .map(writes => serviceOf(view, writes, endpoints))
         .filter(({ attempts }) => attempts.length > 0)
       return conclude({
         tolerated: [
@@ -59,7 +59,7 @@ export function noWriteRefusedInService({ statement, allWrites, doors }: Writers
           ) && aroundAnOutage,
         ],
         broken: [
-          ...services.flatMap(service => refusedAgain(view, service, doors)),
+          ...services.flatMap(service => refusedAgain(view, service, endpoints)),
           ...services.flatMap(({ writes: { thing }, within, refused }) =>
             refused.slice(0, 1).map(first => {
               const found = finding(
@@ -94,13 +94,13 @@ export function noWriteRefusedInService({ statement, allWrites, doors }: Writers
 }
 
 /** Further times in which all writes were refused, after the one interruption that each end of a fault may cause. */
-function refusedAgain(view: ScenarioView, { writes, attempts }: Service, doors: Doors): Finding[] {
+function refusedAgain(view: ScenarioView, { writes, attempts }: Service, endpoints: EndpointAnalysis): Finding[] {
   const stalls = outagesAmong(stallsOf(view, writes, []))
   const turns = faultsOf(view).flatMap(fault => [fault.began, ended(fault) - settlesMs])
   const byTurn = Map.groupBy(stalls, ({ from }) => Math.max(...turns.filter(turn => turn <= from + settlesMs / 3)))
-  const interruptions: Watch[] = [
+  const interruptions: TimeWindow[] = [
     ...[...byTurn.values()].flatMap(longestFirst => longestFirst.slice(0, 1)),
-    ...doors.servicesOf(view).flatMap(({ interruptions: seen }) => seen),
+    ...endpoints.servicesOf(view).flatMap(({ interruptions: seen }) => seen),
   ]
   const refusals = attempts.filter(({ outcome, error }) => outcome === 'fail' && !error?.endsWith('timeout'))
   const again = stalls
@@ -121,17 +121,17 @@ function refusedAgain(view: ScenarioView, { writes, attempts }: Service, doors: 
 interface Service {
   writes: Writes
   attempts: Operation[]
-  stretches: Watch[]
+  stretches: TimeWindow[]
   /** how many of the attempts fell into these, and those of them that were turned away */
   within: number
   refused: Operation[]
 }
 
-function serviceOf(view: ScenarioView, writes: Writes, doors: Doors): Service {
+function serviceOf(view: ScenarioView, writes: Writes, endpoints: EndpointAnalysis): Service {
   const attempts = attemptsOf(view, writes)
   const stretches = stretchesOf(
     attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? [completed] : [])),
-    doors.silencesOf(view),
+    endpoints.silencesOf(view),
   )
   const within = attempts.filter(({ invoked, completed }) =>
     stretches.some(({ from, to }) => invoked >= from && completed <= to),
@@ -152,14 +152,14 @@ function serviceOf(view: ScenarioView, writes: Writes, doors: Doors): Service {
  * When acknowledgements came without a pause and without an outage, however short and whoever saw it; without the
  * edges.
  */
-function stretchesOf(acknowledged: number[], outages: { after: number; before: number }[]): Watch[] {
+function stretchesOf(acknowledged: number[], outages: { after: number; before: number }[]): TimeWindow[] {
   const times = acknowledged.toSorted((a, b) => a - b)
   const pauses = times
     .slice(1)
     .map((t, index) => t - (times[index] as number))
     .sort((a, b) => a - b)
   const limitMs = Math.max(pauseMs, usualPauses * (pauses[Math.floor(pauses.length / 2)] ?? 0))
-  const stretches: Watch[] = []
+  const stretches: TimeWindow[] = []
   for (const t of times) {
     const last = stretches.at(-1)
     if (last && t - last.to <= limitMs && !outages.some(({ after, before }) => before > last.to && after < t))

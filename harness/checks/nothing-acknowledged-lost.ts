@@ -1,12 +1,12 @@
 // Whether what a workload made, and was told is kept, is there in the end: once, wherever it is read, and nothing
 // that was refused.
 import type { Check, ScenarioView } from '../check.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { sinceFault } from './reading/faults.ts'
-import { finalReads } from './reading/final-reads.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { attemptsOf, ledgerOf, type Made } from './reading/ledger.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { finalReads } from './analysis/final-reads.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { attemptsOf, ledgerOf, type LedgerEntry } from './analysis/ledger.ts'
+import { atTime } from './analysis/say.ts'
 import type { Writes, Tally } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -55,15 +55,18 @@ export function nothingAcknowledgedLost({
       const acknowledged = tried.filter(one => one.acknowledged.length > 0)
       const { surfaces, missing } = finalReads(ledger, thing, readers(view))
       const twice = acknowledged.filter(one => one.acknowledged.length > 1)
-      const last = (one: Made): number => Math.max(...one.acknowledged.map(({ completed }) => completed))
+      const last = (one: LedgerEntry): number => Math.max(...one.acknowledged.map(({ completed }) => completed))
       const found = surfaces.map(({ surface, read }) => {
         const there = new Map<string, number>()
         for (const name of read.names) there.set(name, (there.get(name) ?? 0) + 1)
         return { by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
       })
       /** What is wrong, with all the readings that show just these. */
-      const wrong = (which: (there: Map<string, number>) => Made[], say: (made: Made[]) => string): Finding[] => {
-        const groups = new Map<string, { made: Made[]; by: string[]; at: number[] }>()
+      const wrong = (
+        which: (there: Map<string, number>) => LedgerEntry[],
+        say: (made: LedgerEntry[]) => string,
+      ): Finding[] => {
+        const groups = new Map<string, { made: LedgerEntry[]; by: string[]; at: number[] }>()
         for (const { by, t, there } of found) {
           const made = which(there)
           if (made.length === 0) continue
@@ -76,7 +79,7 @@ export function nothingAcknowledgedLost({
           finding(`${say(made)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
         )
       }
-      const lossOf = (one: Made): string =>
+      const lossOf = (one: LedgerEntry): string =>
         `${one.name} (acknowledged ${atTime(last(one))}${servers(one)}, ${sinceFault(view, last(one))})`
       const unclear = tried.filter(one => one.acknowledged.length === 0 && !one.refused)
       const somewhere = unclear.filter(({ name }) => found.some(({ there }) => there.has(name)))
@@ -144,12 +147,12 @@ function tallyOf(view: ScenarioView, writes: Writes, readers: string[]): Tally[]
   ]
 }
 
-function servers({ acknowledged }: Made): string {
+function servers({ acknowledged }: LedgerEntry): string {
   const by = [...new Set(acknowledged.flatMap(({ node }) => node ?? []))]
   return by.length > 0 ? ` by ${by.join(' and ')}` : ''
 }
 
-function names(made: Made[]): string {
+function names(made: LedgerEntry[]): string {
   return (
     made
       .slice(0, spelled)
@@ -158,6 +161,6 @@ function names(made: Made[]): string {
   )
 }
 
-function rest(made: Made[]): string {
+function rest(made: LedgerEntry[]): string {
   return made.length > spelled ? ` and ${made.length - spelled} more` : ''
 }

@@ -1,15 +1,15 @@
 // After the scenario each node is as it was before: nothing of ours is left, and nothing of the cluster's own was
 // changed. Roles may have moved.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, isRecord } from './reading/evidence.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { auditsOf, type Audit } from './reading/residue.ts'
-import { atTime, boundOf, listed, type Bound } from './reading/say.ts'
-import { watchOf } from './reading/watch.ts'
+import { evidenceOf, isRecord } from './analysis/evidence.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { auditsOf, type Audit } from './analysis/node-state.ts'
+import { atTime, limitOf, listed, type AppliedLimit } from './analysis/say.ts'
+import { watchOf } from './analysis/watch.ts'
 
-export interface ResidueFacts {
+export interface LeakedStateFacts {
   statement: string
   /** addresses that move with the service, on whichever node it is; where the history may not say so, why not */
   moves?: { addresses(view: ScenarioView): string[] | undefined; unsaid: string }
@@ -35,7 +35,7 @@ const clockCorrection: Tolerance = {
   reason: 'NTP corrects a clock by small steps.',
 }
 
-export function nothingLeftBehind(facts: ResidueFacts): Check {
+export function nothingLeftBehind(facts: LeakedStateFacts): Check {
   return {
     name: 'nothing-left-behind',
     title: 'No leaked state',
@@ -115,7 +115,7 @@ const nft: Section<string> = {
   problem: (was, is) => (was === is ? undefined : `the firewall rules changed from ${was} to ${is}`),
 }
 /** What a scenario writes takes room, too; so much of it is no accident. */
-const disks = (growth: Bound): Section<Record<string, unknown>> => ({
+const disks = (growth: AppliedLimit): Section<Record<string, unknown>> => ({
   read: value => (isRecord(value) ? value : undefined),
   problem(was, is) {
     const grown = Object.entries(is).flatMap(([mount, used]) => {
@@ -145,13 +145,13 @@ const units: Section<string[]> = {
 function compare(
   view: ScenarioView,
   audit: Audit,
-  { moves, sections }: ResidueFacts,
+  { moves, sections }: LeakedStateFacts,
 ): { broken: Finding[]; missing: Finding[] } {
   const broken: Finding[] = []
   const missing: Finding[] = []
   const { node, before, after } = audit
   if (!before || !after) return { broken, missing: missingSnapshots(view, audit) }
-  const look = <T>(field: string, { read, problem }: Section<T>): void => {
+  const compareSection = <T>(field: string, { read, problem }: Section<T>): void => {
     const was = read(before.fields[field])
     const is = read(after.fields[field])
     if (was === undefined || is === undefined) {
@@ -175,29 +175,29 @@ function compare(
   }
   /** Older histories do not tell of everything. */
   const told = (field: string): boolean => field in before.fields || field in after.fields
-  look('ours', ours)
-  look('nft', nft)
+  compareSection('ours', ours)
+  compareSection('nft', nft)
   const moving = moves ? moves.addresses(view) : []
   if (moving === undefined)
     missing.push(finding(`${moves?.unsaid}, so it is not known which addresses of ${node} may have moved`))
   else {
     const own = (addresses: string[]): string[] =>
       addresses.filter(address => !moving.some(one => address === one || address.startsWith(`${one}/`)))
-    look('addresses', { read: listOf, problem: (was, is) => changed('addresses', own(was), own(is)) })
+    compareSection('addresses', { read: listOf, problem: (was, is) => changed('addresses', own(was), own(is)) })
     // A route may name the address that it goes out by.
     const ownRoutes = (routes: string[]): string[] =>
       routes.filter(route => !moving.some(one => route.split(' ').includes(one)))
     if (told('routes'))
-      look('routes', { read: listOf, problem: (was, is) => changed('routes', ownRoutes(was), ownRoutes(is)) })
+      compareSection('routes', { read: listOf, problem: (was, is) => changed('routes', ownRoutes(was), ownRoutes(is)) })
   }
-  const growth = boundOf(view, 'diskGrowthMb')
-  if (growth && told('usedMb')) look('usedMb', disks(growth))
-  for (const [field, section] of Object.entries(sections)) look(field, section)
-  look('enabledUnits', units)
-  look('files', sameList('files of the product'))
-  look('clockOffsetMs', clock)
-  look('power', sameWord('power'))
-  look('stoppedProcesses', sameList('stopped processes'))
+  const growth = limitOf(view, 'diskGrowthMb')
+  if (growth && told('usedMb')) compareSection('usedMb', disks(growth))
+  for (const [field, section] of Object.entries(sections)) compareSection(field, section)
+  compareSection('enabledUnits', units)
+  compareSection('files', sameList('files of the product'))
+  compareSection('clockOffsetMs', clock)
+  compareSection('power', sameWord('power'))
+  compareSection('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }
 }
 

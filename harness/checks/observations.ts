@@ -1,8 +1,8 @@
 // What a scenario records for a user's check, and how that check reads it and the faults from the history.
 import type { ScenarioView } from '../check.ts'
-import { ended, faultsOf } from './reading/faults.ts'
+import { ended, faultsOf } from './analysis/faults.ts'
 import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
-import type { Story } from '../story.ts'
+import type { Story } from '../steps/story.ts'
 
 /** One value that a scenario recorded with `t.observe()`. */
 export interface Observation<Value = string> {

@@ -1,22 +1,22 @@
 // At no moment do two nodes hold what only one may hold: not by their own records, not by anybody who sees them from
 // outside. One that was frozen needs a moment to know.
 import type { ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { deposalsOf, deposedLeader } from './reading/deposed.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import type { HeldBy } from './reading/holders.ts'
-import type { PrimaryCheck } from './reading/intervals.ts'
-import { overlapsOf, spansOf, takeoversIn, type Overlap } from './reading/roles.ts'
-import { fromTo, listed } from './reading/say.ts'
-import { countBelow } from './reading/sorted.ts'
-import { thawedPrimary, thawsOf, type Thaw } from './reading/thaws.ts'
-import { recordGapMs, samplingTolerances } from './reading/watch.ts'
+import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import type { RoleHistory } from './analysis/primaries.ts'
+import type { PrimaryCheck } from './analysis/intervals.ts'
+import { overlapsOf, spansOf, takeoversIn, type Overlap } from './analysis/roles.ts'
+import { fromTo, listed } from './analysis/say.ts'
+import { countBelow } from './analysis/sorted.ts'
+import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
+import { recordGapMs, samplingTolerances } from './analysis/watch.ts'
 
-export interface HolderFacts {
+export interface PrimaryFacts {
   name: string
   /** default: `No split brain` */
   title?: string
@@ -31,13 +31,13 @@ export interface HolderFacts {
   /** What is said of each node, look by look; first by the nodes' own records. */
   claimed(view: ScenarioView): Claimed[]
   /** Who was seen at work, one after the other. */
-  seen(view: ScenarioView): Sighting[]
+  seen(view: ScenarioView): PrimaryActivity[]
   /** what clients write; with it, a target may allow for a deposed leader */
   writes?: Writes
 }
 
 /** Two nodes that hold at the same moment by the same teller. */
-export interface Claimed extends HeldBy {
+export interface Claimed extends RoleHistory {
   /** of both: `by SQL neither database was in recovery` */
   what: string
   /** how far apart the tellers' clocks may be */
@@ -45,7 +45,7 @@ export interface Claimed extends HeldBy {
 }
 
 /** What only the holder does; it is wrong if two take turns without a handover and back. */
-export interface Sighting {
+export interface PrimaryActivity {
   /** of both: `on the wire the VIP was claimed by both in turn` */
   what: string
   deeds: Deed[]
@@ -62,8 +62,8 @@ export interface Deed {
 /** No cluster hands over and back within that, in ms: an answer from another node in between means that both serve. */
 const thereAndBackMs = 3000
 
-export function oneHolderAtATime(facts: HolderFacts): PrimaryCheck {
-  const { name, title = 'No split brain', statement, holder, door } = facts
+export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
+  const { name, title = 'No split brain', statement, holder: primary, door: endpoint } = facts
   return {
     name,
     title,
@@ -93,13 +93,13 @@ export function oneHolderAtATime(facts: HolderFacts): PrimaryCheck {
         ],
         seen: () => {
           const nodes = [...(claims[0]?.held.keys() ?? [])]
-          const looks = (evidenceOf(view).samples.get('flight') ?? []).filter(({ value }) => value !== undefined).length
+          const polls = (evidenceOf(view).samples.get('flight') ?? []).filter(({ value }) => value !== undefined).length
           const but =
             excused.length > 0
               ? `, but for what a ${excused[0]?.by === deposedLeader ? 'deposed' : 'thawed'} one held ${fromTo(Math.min(...excused.map(({ from }) => from)), Math.max(...excused.map(({ to }) => to)))}, as it may`
               : ''
           return finding(
-            `never two ${holder}s${but}: ${listed([...(looks > 0 ? [`${looks} flight records of ${listed(nodes)}`] : []), ...witnesses])}, and every answer at ${door} agree`,
+            `never two ${primary}s${but}: ${listed([...(polls > 0 ? [`${polls} flight records of ${listed(nodes)}`] : []), ...witnesses])}, and every answer at ${endpoint} agree`,
           )
         },
       })
@@ -115,7 +115,7 @@ interface SplitBrain {
   excused: (Overlap & { by: Tolerance })[]
 }
 
-function splitBrainIn(view: ScenarioView, facts: HolderFacts): SplitBrain {
+function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
   const thaws = thawsOf(view)
   const claims = facts.claimed(view)
   const expected = `expected one ${facts.holder}`

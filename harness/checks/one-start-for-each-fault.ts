@@ -1,9 +1,9 @@
 // What serves starts anew only where a fault took it away, and once: clients do not pay twice for one failure.
 import type { Check, ScenarioView } from '../check.ts'
-import { evidenceOf } from './reading/evidence.ts'
-import { faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding } from './reading/findings.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf } from './analysis/evidence.ts'
+import { faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding } from './analysis/findings.ts'
+import { atTime } from './analysis/say.ts'
 
 export interface StartsFacts {
   statement: string

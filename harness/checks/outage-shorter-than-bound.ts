@@ -1,7 +1,7 @@
 // However a fault hits, clients get answers where they come in again before the bound, from every place and by every
 // protocol that asks.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import { noOutage } from '../scenario.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -11,17 +11,17 @@ import {
   pingsMissing,
   sayOutageOf,
   unasked,
-  type Doors,
-  type Silence,
-} from './reading/availability.ts'
-import { clientOutages } from './reading/client-outages.ts'
-import { faultsOf } from './reading/faults.ts'
-import { conclude, finding, tooLate } from './reading/findings.ts'
-import { lateHost } from './reading/host.ts'
-import { outageTolerances } from './reading/outage-tolerances.ts'
-import { refusalIn } from './reading/refusals.ts'
-import { boundOf, fromTo, isStated, listed, margin, noBound } from './reading/say.ts'
-import { gapsIn } from './reading/watch.ts'
+  type EndpointAnalysis,
+  type Interruption,
+} from './analysis/availability.ts'
+import { clientOutages } from './analysis/client-outages.ts'
+import { faultsOf } from './analysis/faults.ts'
+import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { lateHost } from './tolerances/overloaded-host.ts'
+import { outageTolerances } from './tolerances/outages.ts'
+import { refusalIn } from './analysis/refusals.ts'
+import { limitOf, fromTo, isStated, listed, margin, missingLimit } from './analysis/say.ts'
+import { gapsIn } from './analysis/watch.ts'
 import { limitName } from '../limit-names.ts'
 
 /**
@@ -36,12 +36,12 @@ const silentAtTheEnd: Tolerance = {
   reason: 'The last attempts may have lost a packet, which is sent again after 1 s (RFC 6298).',
 }
 
-export function outageShorterThanBound({
+export function outageShorterThanLimit({
   name = 'outage-shorter-than-bound',
   limit = 'outageMs',
   title = 'Outage within the limit',
   statement,
-  doors,
+  doors: endpoints,
   writes,
 }: {
   name?: string
@@ -49,7 +49,7 @@ export function outageShorterThanBound({
   /** the bound's name */
   limit?: string
   statement: string
-  doors: Doors
+  doors: EndpointAnalysis
   /** what clients write all the time: the outage that is reported includes its stalls */
   writes?: Writes
 }): Check {
@@ -59,24 +59,27 @@ export function outageShorterThanBound({
     statement,
     bounds: [limit],
     tolerances: [silentAtTheEnd, ...outageTolerances],
-    applies: view => boundOf(view, limit) !== undefined && anybodyAsked(view, doors),
+    applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
     // Once, whichever limits they are held to.
-    ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, doors, writes) } : {}),
+    ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
     judge(view) {
-      const bound = boundOf(view, limit)
-      if (!bound) return unknown(noBound(limit))
+      const appliedLimit = limitOf(view, limit)
+      if (!appliedLimit) return unknown(missingLimit(limit))
       const faults = faultsOf(view)
-      const silences = doors.silencesOf(view)
-      const tooLong = silences.filter(({ provenMs }) => provenMs > bound.limit)
-      const unended = silences.filter(
-        ({ open, ms, provenMs }) => open && ms > silentAtTheEndMs && provenMs <= bound.limit,
+      const interruptions = endpoints.silencesOf(view)
+      const tooLong = interruptions.filter(({ provenMs }) => provenMs > appliedLimit.limit)
+      const unended = interruptions.filter(
+        ({ open, ms, provenMs }) => open && ms > silentAtTheEndMs && provenMs <= appliedLimit.limit,
       )
-      const unclear = silences.filter(
-        silence => silence.provenMs <= bound.limit && silence.mostMs > bound.limit && !unended.includes(silence),
+      const unclear = interruptions.filter(
+        interruption =>
+          interruption.provenMs <= appliedLimit.limit &&
+          interruption.mostMs > appliedLimit.limit &&
+          !unended.includes(interruption),
       )
       // An outage of any length could hide there, and whether there may be one does not depend on the limit.
-      const unwatched = silences
-        .filter(({ mostMs }) => mostMs > noOutage.limit && mostMs <= bound.limit)
+      const unchecked = interruptions
+        .filter(({ mostMs }) => mostMs > noOutage.limit && mostMs <= appliedLimit.limit)
         .flatMap(({ surface, after, before }) =>
           gapsIn(surface.readings, { from: after, to: before }, Math.max(noOutage.limit, surface.gapMs)).map(gap => ({
             surface,
@@ -85,57 +88,57 @@ export function outageShorterThanBound({
         )
       return conclude({
         tolerated: [
-          ...doors.toleratedIn(view),
-          silences.some(({ open, failed, ms }) => open && failed && ms <= silentAtTheEndMs) && silentAtTheEnd,
+          ...endpoints.toleratedIn(view),
+          interruptions.some(({ open, failed, ms }) => open && failed && ms <= silentAtTheEndMs) && silentAtTheEnd,
         ],
-        broken: tooLong.map(silence =>
+        broken: tooLong.map(interruption =>
           tooLate(
-            { byMs: silence.provenMs - bound.limit, from: silence.after, to: silence.before },
+            { byMs: interruption.provenMs - appliedLimit.limit, from: interruption.after, to: interruption.before },
             finding(
-              `expected answers at ${silence.surface.door.called} again within ${bound.said}; ${silence.surface.name} got none for ${sayMs(silence.ms)} ± ${sayMs(silence.errorMs)}, ${fromTo(silence.failed?.first ?? silence.after, silence.before)}, ${sayOutageOf(faults, silence)}${sayWrongAnswer(silence)}`,
-              silence.failed?.first ?? silence.after,
-              silence.before,
+              `expected answers at ${interruption.surface.door.called} again within ${appliedLimit.said}; ${interruption.surface.name} got none for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}, ${fromTo(interruption.failed?.first ?? interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
+              interruption.failed?.first ?? interruption.after,
+              interruption.before,
             ),
           ),
         ),
         missing: [
           ...[lateHost(view) ?? []].flat(),
-          ...unwatched.map(({ surface, from, to }) =>
+          ...unchecked.map(({ surface, from, to }) =>
             finding(`${surface.name} did not ask for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
           ),
-          ...unasked(view, doors, ({ called }) => `it cannot be said how long ${called} was silent`),
-          ...doors.surfacesOf(view).flatMap(({ odd }) => odd),
-          ...pingsMissing(view, doors),
-          ...unended.map(silence =>
+          ...unasked(view, endpoints, ({ called }) => `it cannot be said how long ${called} was silent`),
+          ...endpoints.surfacesOf(view).flatMap(({ odd }) => odd),
+          ...pingsMissing(view, endpoints),
+          ...unended.map(interruption =>
             finding(
-              `${silence.surface.name} got no answer for the last ${sayMs(silence.ms)}, ${fromTo(silence.after, silence.before)}, ${sayOutageOf(faults, silence)}: nobody knows when it would have ended`,
-              silence.after,
-              silence.before,
+              `${interruption.surface.name} got no answer for the last ${sayMs(interruption.ms)}, ${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}: nobody knows when it would have ended`,
+              interruption.after,
+              interruption.before,
             ),
           ),
-          ...unclear.map(silence =>
+          ...unclear.map(interruption =>
             finding(
-              `whether ${silence.surface.door.called} answered within ${bound.said} cannot be told: ${
-                silence.failed
-                  ? `${silence.surface.name} got no answer for ${sayMs(silence.ms)} ± ${sayMs(silence.errorMs)}`
-                  : `${silence.surface.name} did not ask for ${sayMs(silence.mostMs)}`
-              }, ${fromTo(silence.after, silence.before)}, ${sayOutageOf(faults, silence)}`,
-              silence.after,
-              silence.before,
+              `whether ${interruption.surface.door.called} answered within ${appliedLimit.said} cannot be told: ${
+                interruption.failed
+                  ? `${interruption.surface.name} got no answer for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}`
+                  : `${interruption.surface.name} did not ask for ${sayMs(interruption.mostMs)}`
+              }, ${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}`,
+              interruption.after,
+              interruption.before,
             ),
           ),
         ],
         seen: () => {
-          const worst = outages(view, doors).sort((a, b) => b.ms - a.ms)[0]
+          const worst = outages(view, endpoints).sort((a, b) => b.ms - a.ms)[0]
           if (!worst)
             return finding(
               `no fault was injected, and ${listed(
-                doors.doorsIn(view).map(({ called }) => called),
+                endpoints.doorsIn(view).map(({ called }) => called),
                 'or',
-              )} was never silent for ${bound.said}`,
+              )} was never silent for ${appliedLimit.said}`,
             )
           return finding(
-            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${worst.fault} on ${worst.node}, by ${worst.seenBy}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limitName(limit)})`}`,
+            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${worst.fault} on ${worst.node}, by ${worst.seenBy}; ${isStated(view, limit) ? `allowed are ${appliedLimit.said}: ${margin(worst.ms, appliedLimit.limit)}` : `no limit is set (${limitName(limit)})`}`,
             worst.from,
             worst.to,
           )
@@ -146,7 +149,7 @@ export function outageShorterThanBound({
 }
 
 /** Answers that came and were no service are easy to mistake for a working endpoint. */
-function sayWrongAnswer(silence: Silence): string {
-  const { value, error } = refusalIn(silence) ?? {}
+function sayWrongAnswer(interruption: Interruption): string {
+  const { value, error } = refusalIn(interruption) ?? {}
   return value && error !== undefined ? ` (the answer was: ${error})` : ''
 }

@@ -1,24 +1,24 @@
 // Losing a node that serves nobody, or not alone, is nothing that a client notices: no attempt fails for longer than the
 // bound, and pages come.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import { readingsOf, type Reading } from './reading/evidence.ts'
+import { sayMs } from '../time/duration.ts'
+import { readingsOf, type ProbeReading } from './analysis/evidence.ts'
 import {
   anybodyAsked,
   pingsMissing,
   sayOutageOf,
-  takesDoorAway,
+  takesEndpointAway,
   unasked,
-  type Doors,
+  type EndpointAnalysis,
   type Surface,
-} from './reading/availability.ts'
-import { faultsOf } from './reading/faults.ts'
-import { conclude, finding, tooLate } from './reading/findings.ts'
-import { gapLimitOf } from './reading/no-outage.ts'
-import { outageTolerances } from './reading/outage-tolerances.ts'
-import { lateUnlessRefused } from './reading/refusals.ts'
-import { boundOf, fromTo, noBound } from './reading/say.ts'
-import { watchOf } from './reading/watch.ts'
+} from './analysis/availability.ts'
+import { faultsOf } from './analysis/faults.ts'
+import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { gapLimitOf } from './analysis/no-outage.ts'
+import { outageTolerances } from './tolerances/outages.ts'
+import { lateUnlessRefused } from './analysis/refusals.ts'
+import { limitOf, fromTo, missingLimit } from './analysis/say.ts'
+import { watchOf } from './analysis/watch.ts'
 
 /** A page that is asked for again and again, at the doors. */
 export interface PageFacts {
@@ -35,76 +35,84 @@ const noPage = /^(timeout|refused|unreachable|reset|http .*)$/
  * `door` is the doors' name in its statement: `the VIP`. A door that belongs to a node need not go on without that node:
  * of those, the others are judged.
  */
-export function readsSeeNoGap({ door, doors, page }: { door: string; doors: Doors; page?: PageFacts }): Check {
+export function readsSeeNoGap({
+  door: endpoint,
+  doors: endpoints,
+  page,
+}: {
+  door: string
+  doors: EndpointAnalysis
+  page?: PageFacts
+}): Check {
   return {
     name: 'reads-see-no-gap',
     title: 'No read outage',
-    statement: `Connections and pages at ${door} go on through the fault: no attempt fails for longer than the bound, and no page fails to come.`,
+    statement: `Connections and pages at ${endpoint} go on through the fault: no attempt fails for longer than the bound, and no page fails to come.`,
     bounds: ['readGapMs'],
     tolerances: outageTolerances,
-    applies: view => boundOf(view, 'readGapMs') !== undefined && anybodyAsked(view, doors),
+    applies: view => limitOf(view, 'readGapMs') !== undefined && anybodyAsked(view, endpoints),
     judge(view) {
-      const bound = gapLimitOf(view, 'readGapMs')
-      if (!bound) return unknown(noBound('readGapMs'))
+      const limit = gapLimitOf(view, 'readGapMs')
+      if (!limit) return unknown(missingLimit('readGapMs'))
       const faults = faultsOf(view)
       const gone = (node: string | undefined): boolean =>
-        faults.some(fault => fault.node === node && takesDoorAway(fault))
-      const surfaces = doors.surfacesOf(view).filter(surface => !gone(surface.door.node))
-      const silences = doors.silencesOf(view).filter(({ surface }) => surfaces.includes(surface))
+        faults.some(fault => fault.node === node && takesEndpointAway(fault))
+      const surfaces = endpoints.surfacesOf(view).filter(surface => !gone(surface.door.node))
+      const interruptions = endpoints.silencesOf(view).filter(({ surface }) => surfaces.includes(surface))
       const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }
       return conclude({
-        tolerated: doors.toleratedIn(view),
+        tolerated: endpoints.toleratedIn(view),
         broken: [
-          ...pagesMissed(view, surfaces, pages.readings, bound.limit).map(({ t, end, error }) => {
+          ...pagesMissed(view, surfaces, pages.readings, limit.limit).map(({ t, end, error }) => {
             const missed = finding(
-              `expected pages to come; ${page?.called} did not (${error}), ${fromTo(t, end)}, though ${door} answered all the time`,
+              `expected pages to come; ${page?.called} did not (${error}), ${fromTo(t, end)}, though ${endpoint} answered all the time`,
               t,
               end,
             )
-            return error === 'timeout' ? tooLate({ byMs: end - t - bound.limit, from: t, to: end }, missed) : missed
+            return error === 'timeout' ? tooLate({ byMs: end - t - limit.limit, from: t, to: end }, missed) : missed
           }),
-          ...silences
-            .filter(({ failed, ms }) => failed && ms > bound.limit)
-            .map(silence =>
+          ...interruptions
+            .filter(({ failed, ms }) => failed && ms > limit.limit)
+            .map(interruption =>
               lateUnlessRefused(
-                silence,
-                silence.ms - bound.limit,
+                interruption,
+                interruption.ms - limit.limit,
                 finding(
-                  `expected no failed attempt for longer than ${bound.said}; ${silence.surface.name} got no answer for ${sayMs(silence.ms)} ± ${sayMs(silence.errorMs)}, ${fromTo(silence.failed?.first ?? silence.after, silence.before)}, ${sayOutageOf(faults, silence)}`,
-                  silence.failed?.first ?? silence.after,
-                  silence.before,
+                  `expected no failed attempt for longer than ${limit.said}; ${interruption.surface.name} got no answer for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}, ${fromTo(interruption.failed?.first ?? interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}`,
+                  interruption.failed?.first ?? interruption.after,
+                  interruption.before,
                 ),
               ),
             ),
         ],
         missing: [
           ...(faults.length === 0 ? [finding('no fault was injected, so there was nothing to go on through')] : []),
-          ...unasked(view, doors, () => 'nobody looked for a gap'),
-          ...(surfaces.length === 0 && doors.surfacesOf(view).length > 0
+          ...unasked(view, endpoints, () => 'nobody looked for a gap'),
+          ...(surfaces.length === 0 && endpoints.surfacesOf(view).length > 0
             ? [finding('every door went with its node, so none could go on')]
             : []),
           ...(page && pages.readings.length === 0
             ? [finding(`there are no ${page.probe} samples, so nobody looked at a page`)]
             : []),
           ...[pages, ...surfaces].flatMap(({ odd }) => odd),
-          ...pingsMissing(view, doors),
-          ...silences
-            .filter(({ ms, mostMs }) => ms <= bound.limit && mostMs > bound.limit)
-            .map(silence =>
+          ...pingsMissing(view, endpoints),
+          ...interruptions
+            .filter(({ ms, mostMs }) => ms <= limit.limit && mostMs > limit.limit)
+            .map(interruption =>
               finding(
-                `${silence.surface.name} ${silence.failed ? 'got few answers' : 'did not ask'} ${fromTo(silence.after, silence.before)} (${sayMs(silence.mostMs)}), so a gap longer than ${bound.said} could hide there`,
-                silence.after,
-                silence.before,
+                `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'did not ask'} ${fromTo(interruption.after, interruption.before)} (${sayMs(interruption.mostMs)}), so a gap longer than ${limit.said} could hide there`,
+                interruption.after,
+                interruption.before,
               ),
             ),
         ],
         seen: () => {
           const attempts = surfaces.reduce((sum, { readings }) => sum + readings.length, 0)
-          const worst = silences.toSorted((a, b) => b.ms - a.ms)[0]
+          const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
           return finding(
             worst
-              ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, by ${worst.surface.name}; allowed are ${bound.said}`
-              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; allowed are ${bound.said}`,
+              ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, by ${worst.surface.name}; allowed are ${limit.said}`
+              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; allowed are ${limit.said}`,
           )
         },
       })
@@ -119,13 +127,13 @@ export function readsSeeNoGap({ door, doors, page }: { door: string; doors: Door
 function pagesMissed(
   view: ScenarioView,
   surfaces: Surface[],
-  pages: Reading<unknown>[],
+  pages: ProbeReading<unknown>[],
   limitMs: number,
-): Reading<unknown>[] {
+): ProbeReading<unknown>[] {
   const { from, to } = watchOf(view)
   return pages.filter(({ t, end, error, node }) => {
     const answers = surfaces
-      .filter(({ kind, door }) => kind === 'http' && door.node === node)
+      .filter(({ kind, door: endpoint }) => kind === 'http' && endpoint.node === node)
       .flatMap(({ readings }) => readings)
     const around = [
       answers.findLast(answer => answer.end <= t),

@@ -1,19 +1,19 @@
 // What was broken comes back while clients are served again: nobody pays for that with another outage.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import { noOutage } from '../scenario.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { anybodyAsked, skewMs, unasked, type Doors, type Silence } from './reading/availability.ts'
-import { ended, faultsOf, sinceFault, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { gapLimitOf } from './reading/no-outage.ts'
-import { outageTolerances, rejoiningNode } from './reading/outage-tolerances.ts'
-import { watchedTooBriefly } from './reading/recovery.ts'
-import { lateUnlessRefused } from './reading/refusals.ts'
-import { boundOf, fromTo, noBound, type Bound } from './reading/say.ts'
-import type { Watch } from './reading/watch.ts'
-import { longestPauseMs, outagesAmong, stallsOf } from './reading/write-stalls.ts'
+import { anybodyAsked, skewMs, unasked, type EndpointAnalysis, type Interruption } from './analysis/availability.ts'
+import { ended, faultsOf, sinceFault, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { gapLimitOf } from './analysis/no-outage.ts'
+import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
+import { watchedTooBriefly } from './analysis/recovery.ts'
+import { lateUnlessRefused } from './analysis/refusals.ts'
+import { limitOf, fromTo, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import type { TimeWindow } from './analysis/watch.ts'
+import { longestPauseMs, outagesAmong, stallsOf } from './analysis/write-stalls.ts'
 
 /**
  * A door has to answer for that long after a heal, and after its last silence, in ms: before, the outage of the fault
@@ -30,88 +30,95 @@ const stillSettling: Tolerance = {
 
 /** `door` is the doors' name in its statement: `the VIP`. With `writes`, a stall of those is an interruption, too. */
 export function recoveryInterruptsNobody({
-  door,
-  doors,
+  door: endpoint,
+  doors: endpoints,
   writes,
 }: {
   door: string
-  doors: Doors
+  doors: EndpointAnalysis
   writes?: Writes
 }): Check {
   return {
     name: 'recovery-interrupts-nobody',
     title: 'No outage during recovery',
-    statement: `Once ${door} has answered for ${sayMs(servedForMs)} after a heal, what recovers interrupts no client for longer than the bound.`,
+    statement: `Once ${endpoint} has answered for ${sayMs(servedForMs)} after a heal, what recovers interrupts no client for longer than the bound.`,
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
     tolerances: [stillSettling, rejoiningNode, ...outageTolerances],
-    applies: view => boundOf(view, 'recoveryGapMs') !== undefined && anybodyAsked(view, doors),
+    applies: view => limitOf(view, 'recoveryGapMs') !== undefined && anybodyAsked(view, endpoints),
     judge(view) {
-      const bound = gapLimitOf(view, 'recoveryGapMs')
-      if (!bound) return unknown(noBound('recoveryGapMs'))
+      const limit = gapLimitOf(view, 'recoveryGapMs')
+      if (!limit) return unknown(missingLimit('recoveryGapMs'))
       const faults = faultsOf(view)
       const healed = faults.filter(fault => ended(fault) < Infinity)
-      const silences = doors.silencesOf(view)
+      const interruptions = endpoints.silencesOf(view)
       const bySurface = Map.groupBy(
-        silences.filter(({ failed }) => failed),
+        interruptions.filter(({ failed }) => failed),
         ({ surface }) => surface,
       )
-      const afterHeals = silences.flatMap(silence => {
-        const earlier = bySurface.get(silence.surface)?.map(({ after, before }) => ({ from: after, to: before })) ?? []
+      const afterHeals = interruptions.flatMap(interruption => {
+        const earlier =
+          bySurface.get(interruption.surface)?.map(({ after, before }) => ({ from: after, to: before })) ?? []
         const limitMs = limitAt(
-          silence.failed?.first ?? silence.before,
-          earlier.filter(({ to }) => to <= silence.after),
+          interruption.failed?.first ?? interruption.before,
+          earlier.filter(({ to }) => to <= interruption.after),
           faults,
-          bound,
+          limit,
         )
-        return limitMs === undefined ? [] : [{ silence, limitMs, rejoins: isRejoining(view, doors, silence) }]
+        return limitMs === undefined
+          ? []
+          : [{ silence: interruption, limitMs, rejoins: isRejoining(view, endpoints, interruption) }]
       })
       const late = afterHeals.filter(({ rejoins }) => !rejoins)
-      const said = ({ surface, failed, after, before, ms, errorMs }: Silence): string =>
+      const said = ({ surface, failed, after, before, ms, errorMs }: Interruption): string =>
         `${surface.name} ${failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)}` : 'did not ask'}, ${fromTo(failed?.first ?? after, before)}, ${sinceFault(view, failed?.first ?? after)}`
-      const overBound = afterHeals.filter(({ silence }) => silence.provenMs > bound.limit)
+      const overLimit = afterHeals.filter(({ silence: interruption }) => interruption.provenMs > limit.limit)
       return conclude({
         tolerated: [
-          ...doors.toleratedIn(view),
-          overBound.some(({ rejoins }) => rejoins) && rejoiningNode,
-          overBound.some(({ silence, limitMs }) => silence.provenMs <= limitMs) && stillSettling,
+          ...endpoints.toleratedIn(view),
+          overLimit.some(({ rejoins }) => rejoins) && rejoiningNode,
+          overLimit.some(({ silence: interruption, limitMs }) => interruption.provenMs <= limitMs) && stillSettling,
         ],
         broken: [
           ...late
-            .filter(({ silence, limitMs }) => silence.provenMs > limitMs)
-            .map(({ silence, limitMs }) =>
+            .filter(({ silence: interruption, limitMs }) => interruption.provenMs > limitMs)
+            .map(({ silence: interruption, limitMs }) =>
               lateUnlessRefused(
-                silence,
-                silence.provenMs - limitMs,
+                interruption,
+                interruption.provenMs - limitMs,
                 finding(
-                  `expected no interruption longer than ${bound.said} once ${silence.surface.door.called} answers again and nothing is broken any more; ${said(silence)}`,
-                  silence.after,
-                  silence.before,
+                  `expected no interruption longer than ${limit.said} once ${interruption.surface.door.called} answers again and nothing is broken any more; ${said(interruption)}`,
+                  interruption.after,
+                  interruption.before,
                 ),
               ),
             ),
-          ...(writes ? stalledWrites(view, doors, writes, bound.limit < noOutage.limit ? twoLostPackets : bound) : []),
+          ...(writes
+            ? stalledWrites(view, endpoints, writes, limit.limit < noOutage.limit ? twoLostPackets : limit)
+            : []),
         ],
         missing: [
           ...(healed.length === 0 ? [finding('no fault was healed, so nothing could recover')] : []),
           ...watchedTooBriefly(view),
-          ...unasked(view, doors, () => 'nobody looked for an interruption'),
+          ...unasked(view, endpoints, () => 'nobody looked for an interruption'),
           ...late
             .filter(({ silence: { provenMs, mostMs }, limitMs }) => provenMs <= limitMs && mostMs > limitMs)
-            .map(({ silence }) =>
+            .map(({ silence: interruption }) =>
               finding(
-                `whether it was shorter than ${bound.said} cannot be told: ${said(silence)}`,
-                silence.after,
-                silence.before,
+                `whether it was shorter than ${limit.said} cannot be told: ${said(interruption)}`,
+                interruption.after,
+                interruption.before,
               ),
             ),
         ],
         seen: () => {
           const [longest] = late
-            .flatMap(({ silence, limitMs }) => (silence.failed && limitMs === bound.limit ? silence : []))
+            .flatMap(({ silence: interruption, limitMs }) =>
+              interruption.failed && limitMs === limit.limit ? interruption : [],
+            )
             .toSorted((a, b) => b.ms - a.ms)
           return finding(
             longest
-              ? `the longest interruption after a heal: ${said(longest)}; allowed are ${bound.said}`
+              ? `the longest interruption after a heal: ${said(longest)}; allowed are ${limit.said}`
               : `nothing interrupted clients after ${healed.length === 1 ? 'the heal' : `the ${healed.length} heals`}`,
           )
         },
@@ -124,7 +131,12 @@ export function recoveryInterruptsNobody({
  * How long an interruption that begins at `start` may last, in ms, given the `earlier` ones of the same observer;
  * undefined while a fault is in force.
  */
-function limitAt(start: number, earlier: Watch[], faults: FaultStory[], { limit }: Bound): number | undefined {
+function limitAt(
+  start: number,
+  earlier: TimeWindow[],
+  faults: FaultTimeline[],
+  { limit }: AppliedLimit,
+): number | undefined {
   const begun = faults.filter(({ began }) => began <= start + skewMs)
   const healedAt = Math.max(...begun.map(ended))
   if (begun.length === 0 || start < healedAt) return undefined
@@ -140,33 +152,42 @@ function limitAt(start: number, earlier: Watch[], faults: FaultStory[], { limit 
   return failedOver ? Math.max(limit, noOutage.limit) : Infinity
 }
 
-function isRejoining(view: ScenarioView, doors: Doors, { surface: { door }, after, before }: Silence): boolean {
+function isRejoining(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  { surface: { door: endpoint }, after, before }: Interruption,
+): boolean {
   const hit = faultsOf(view).some(
-    ({ node, began, effect }) => node === door.node && effect !== 'unharmed' && began <= after,
+    ({ node, began, effect }) => node === endpoint.node && effect !== 'unharmed' && began <= after,
   )
   const nobodyServed = (): boolean =>
-    doors
+    endpoints
       .servicesOf(view)
       .some(({ interruptions }) => interruptions.some(({ from, to }) => from < before && to > after))
-  return doors.nodesNeedEachOther && hit && !nobodyServed()
+  return endpoints.nodesNeedEachOther && hit && !nobodyServed()
 }
 
 /** A write takes several round trips, so a limit that is meant for a single one is too short for it. */
-const twoLostPackets: Bound = { limit: noOutage.limit, said: sayMs(noOutage.limit) }
+const twoLostPackets: AppliedLimit = { limit: noOutage.limit, said: sayMs(noOutage.limit) }
 
-function stalledWrites(view: ScenarioView, doors: Doors, writes: Writes, bound: Bound): Finding[] {
-  const found = stallsOf(view, writes, doors.closed?.when(view) ?? [])
+function stalledWrites(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  writes: Writes,
+  limit: AppliedLimit,
+): Finding[] {
+  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
   const stalls = outagesAmong(found)
   return stalls.flatMap(({ from, to, ms, afterClosed }) => {
     const earlier = stalls.filter(stall => stall.to <= from)
     // The next fault may be what stopped the very next write.
-    const limitMs = afterClosed ? undefined : limitAt(from + longestPauseMs(found), earlier, faultsOf(view), bound)
+    const limitMs = afterClosed ? undefined : limitAt(from + longestPauseMs(found), earlier, faultsOf(view), limit)
     const stalledMs = ms - found.usualMs
     if (limitMs === undefined || stalledMs <= limitMs || faultsOf(view).every(fault => ended(fault) > from)) return []
     return tooLate(
       { byMs: stalledMs - limitMs, from, to },
       finding(
-        `expected no interruption longer than ${bound.said} after recovery; no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}, ${sinceFault(view, from)}`,
+        `expected no interruption longer than ${limit.said} after recovery; no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}, ${sinceFault(view, from)}`,
         from,
         to,
       ),

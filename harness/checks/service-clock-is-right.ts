@@ -1,12 +1,12 @@
 // After a failover the service keeps the right time: licences, certificates and sessions expire by its clock.
 import type { Check, ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, isRecord, once, readingsOf } from './reading/evidence.ts'
-import { ended, faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { isDown } from './reading/losses.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf, isRecord, memoized, readingsOf } from './analysis/evidence.ts'
+import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { isDown } from './analysis/losses.ts'
+import { atTime } from './analysis/say.ts'
 
 const skewMs = 5000
 /** A Date header has whole seconds, so each of two readings is up to half a second off. */
@@ -49,9 +49,11 @@ export const serviceClockIsRight: Check = {
     clocksOf(view).clocks.length > 0 ? undefined : 'no endpoint sent an HTTP Date header before the first fault',
   judge(view) {
     const { clocks, odd } = clocksOf(view)
-    const looks = clocks.flatMap(clock => clock.after.map(look => ({ clock, look, offMs: offMs(clock, look) })))
-    const wrong = looks.filter(({ offMs }) => offMs > skewMs)
-    const counted = wrong.filter(({ clock, look }) => !hasJustReturned(view, clock.node, look.t))
+    const samples = clocks.flatMap(clock =>
+      clock.after.map(sample => ({ clock, look: sample, offMs: offMs(clock, sample) })),
+    )
+    const wrong = samples.filter(({ offMs }) => offMs > skewMs)
+    const counted = wrong.filter(({ clock, look: sample }) => !hasJustReturned(view, clock.node, sample.t))
     return conclude({
       broken: clocks.flatMap(clock => {
         const first = counted.find(one => one.clock === clock)
@@ -64,9 +66,9 @@ export const serviceClockIsRight: Check = {
           after.length === 0 ? [finding(`${called} sent no Date header after the first fault`)] : [],
         ),
       ],
-      seen: () => finding(`the clock was right in ${looks.length - wrong.length} responses after the first fault`),
+      seen: () => finding(`the clock was right in ${samples.length - wrong.length} responses after the first fault`),
       tolerated: [
-        looks.some(({ offMs }) => offMs > resolutionMs && offMs <= skewMs) && clockSkew,
+        samples.some(({ offMs }) => offMs > resolutionMs && offMs <= skewMs) && clockSkew,
         counted.length < wrong.length && syncAfterBoot,
       ],
     })
@@ -74,7 +76,7 @@ export const serviceClockIsRight: Check = {
 }
 
 /** The endpoints whose clock was read before the first fault. */
-const clocksOf = once((view): { clocks: Clock[]; odd: Finding[] } => {
+const clocksOf = memoized((view): { clocks: Clock[]; odd: Finding[] } => {
   const { readings, odd } = readingsOf(view, { probe: 'service-clock' }, readClock)
   const { began = Infinity, phases } = faultsOf(view)[0] ?? {}
   const samples = readings.flatMap(({ t, end, node, value }) =>

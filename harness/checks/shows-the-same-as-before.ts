@@ -3,18 +3,18 @@
 import { unknown, type Check } from '../check.ts'
 import { message } from '../message.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { listed } from './reading/say.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { listed } from './analysis/say.ts'
 import {
   asReview,
   differencesIn,
-  excusesOf,
-  facesOf,
+  allowedDifferencesOf,
+  snapshotsOf,
   idOf,
   placeOf,
   type Difference,
-  type Face,
-} from './reading/face.ts'
+  type StateSnapshot,
+} from './analysis/snapshots.ts'
 
 /** Differences that a person reads before the rest is only counted. */
 const shown = 12
@@ -44,25 +44,27 @@ export const showsTheSameAsBefore: Check = {
     'After the last heal each page, console command and answer shows what it showed before the first fault, on every node; only roles, counters and times may differ, and what the scenario itself changed.',
   bounds: [],
   tolerances: [changingFacts, readAgain],
-  applies: view => facesOf(view).before.length > 0,
+  applies: view => snapshotsOf(view).before.length > 0,
   // A twin is known to be readable, so there the check stays and is unknown.
   unwatched: view =>
-    view.run?.target?.twin || facesOf(view).before.some(({ facts }) => facts)
+    view.run?.target?.twin || snapshotsOf(view).before.some(({ facts }) => facts)
       ? undefined
       : 'nothing of it could be read before the first fault',
   judge(view) {
-    const { before, after } = facesOf(view)
+    const { before, after } = snapshotsOf(view)
     const readable = before.filter(({ facts }) => facts)
     if (readable.length === 0)
       return unknown(message('reason.nothing-was-read-before-first-fault', 'nothing was read before the first fault'))
-    const differences = differencesIn(before, after, excusesOf(view))
-    const facts = readable.reduce((sum, face) => sum + Object.keys(face.facts ?? {}).length, 0)
+    const differences = differencesIn(before, after, allowedDifferencesOf(view))
+    const facts = readable.reduce((sum, snapshot) => sum + Object.keys(snapshot.facts ?? {}).length, 0)
     return conclude({
       broken: differences.length > 0 ? [told(differences, facts)] : [],
-      missing: readable.flatMap(face => unreadAfter(face, after)),
+      missing: readable.flatMap(snapshot => unreadAfter(snapshot, after)),
       tolerated: [
         differencesIn(before, after, []).length > differences.length && changingFacts,
-        after.some(face => face.readAgain && face.facts && !differences.some(one => one.face === face)) && readAgain,
+        after.some(
+          snapshot => snapshot.readAgain && snapshot.facts && !differences.some(one => one.face === snapshot),
+        ) && readAgain,
       ],
       seen: () =>
         finding(
@@ -82,17 +84,17 @@ function told(differences: Difference[], facts: number): Finding {
       ...differences.slice(0, shown).map(asReview),
       ...(more > 0 ? [`and ${more} more`] : []),
     ].join('\n'),
-    ...new Set(differences.slice(0, shown).map(({ face }) => face.t)),
+    ...new Set(differences.slice(0, shown).map(({ face: snapshot }) => snapshot.t)),
   )
 }
 
-function unreadAfter(face: Face, after: Face[]): Finding[] {
-  const now = after.find(one => idOf(one) === idOf(face))
+function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): Finding[] {
+  const now = after.find(one => idOf(one) === idOf(snapshot))
   if (now?.facts) return []
   return [
     finding(
-      `${placeOf(face)} could not be read after the last heal${now?.unread === undefined ? '' : ` (${now.unread})`}, so it is not known whether it shows what it did`,
-      now?.t ?? face.t,
+      `${placeOf(snapshot)} could not be read after the last heal${now?.unread === undefined ? '' : ` (${now.unread})`}, so it is not known whether it shows what it did`,
+      now?.t ?? snapshot.t,
     ),
   ]
 }

@@ -1,12 +1,21 @@
 // While a node is lost, the pages and commands of the other nodes still answer and still show their settings.
 import type { Check, ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, readingsOf } from './reading/evidence.ts'
-import { asReview, changesIn, excusesOf, faceIn, facesOf, idOf, placeOf, type Face } from './reading/face.ts'
-import { ended, named, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, type Finding } from './reading/findings.ts'
-import { lossesOf } from './reading/losses.ts'
-import { atTime } from './reading/say.ts'
+import { evidenceOf, readingsOf } from './analysis/evidence.ts'
+import {
+  asReview,
+  changesIn,
+  allowedDifferencesOf,
+  snapshotIn,
+  snapshotsOf,
+  idOf,
+  placeOf,
+  type StateSnapshot,
+} from './analysis/snapshots.ts'
+import { ended, named, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { lossesOf } from './analysis/losses.ts'
+import { atTime } from './analysis/say.ts'
 import { changingFacts } from './shows-the-same-as-before.ts'
 
 export const survivorProbe = 'survivor'
@@ -26,23 +35,23 @@ export const survivorsAnswer: Check = {
   tolerances: [secondAttempt, changingFacts],
   applies: view => evidenceOf(view).samples.has(survivorProbe),
   judge(view) {
-    const { readings, odd } = readingsOf(view, { probe: survivorProbe }, faceIn)
-    const faces = readings.flatMap(({ t, node, value }) =>
+    const { readings, odd } = readingsOf(view, { probe: survivorProbe }, snapshotIn)
+    const snapshots = readings.flatMap(({ t, node, value }) =>
       value ? [{ ...value, t, node, at: 'during' as const }] : [],
     )
     const losses = lossesOf(view).map(loss => ({
       loss,
       attempts: [
         ...Map.groupBy(
-          faces.filter(({ t }) => t > loss.began && t < ended(loss)),
+          snapshots.filter(({ t }) => t > loss.began && t < ended(loss)),
           idOf,
         ).values(),
       ],
     }))
-    const { before } = facesOf(view)
+    const { before } = snapshotsOf(view)
     const all = losses.flatMap(({ attempts }) => attempts)
     return conclude({
-      broken: losses.flatMap(({ loss, attempts }) => attempts.flatMap(looks => wrongIn(view, loss, looks))),
+      broken: losses.flatMap(({ loss, attempts }) => attempts.flatMap(samples => wrongIn(view, loss, samples))),
       missing: [
         ...odd,
         ...readings.flatMap(({ t, error }) => (error === undefined ? [] : finding(error, t))),
@@ -51,18 +60,19 @@ export const survivorsAnswer: Check = {
           attempts.length === 0 ? [finding(`the other nodes were not read during ${named(loss)}`, loss.began)] : [],
         ),
       ],
-      seen: () => finding(`${all.length} pages and commands answered while a node was lost`, faces[0]?.t ?? 0),
+      seen: () => finding(`${all.length} pages and commands answered while a node was lost`, snapshots[0]?.t ?? 0),
       tolerated: [
-        all.some(looks => looks.length > 1 && looks.at(-1)?.unread === undefined) && secondAttempt,
-        changesIn(before, faces, []).length > changesIn(before, faces, excusesOf(view)).length && changingFacts,
+        all.some(samples => samples.length > 1 && samples.at(-1)?.unread === undefined) && secondAttempt,
+        changesIn(before, snapshots, []).length > changesIn(before, snapshots, allowedDifferencesOf(view)).length &&
+          changingFacts,
       ],
     })
   },
 }
 
 /** `looks`: the attempts at one page or command during one loss. */
-function wrongIn(view: ScenarioView, loss: FaultStory, looks: Face[]): Finding[] {
-  const last = looks.at(-1)
+function wrongIn(view: ScenarioView, loss: FaultTimeline, samples: StateSnapshot[]): Finding[] {
+  const last = samples.at(-1)
   if (!last) return []
   if (last.unread !== undefined)
     return [
@@ -71,7 +81,7 @@ function wrongIn(view: ScenarioView, loss: FaultStory, looks: Face[]): Finding[]
         last.t,
       ),
     ]
-  const changes = changesIn(facesOf(view).before, [last], excusesOf(view))
+  const changes = changesIn(snapshotsOf(view).before, [last], allowedDifferencesOf(view))
   if (changes.length === 0) return []
   const head = `expected ${placeOf(last)} to show the same as before during ${named(loss)}`
   return [

@@ -1,13 +1,13 @@
 // Every surface of a cluster tells the same story: its pages, its consoles, its databases, the wire. One that lags does
 // so for less than the bound.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import type { Reading } from './reading/evidence.ts'
-import { faultsOf, sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { boundOf, fromTo, isStated, noBound, type Bound } from './reading/say.ts'
-import { missingFrom, type Watch } from './reading/watch.ts'
+import type { ProbeReading } from './analysis/evidence.ts'
+import { faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { limitOf, fromTo, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { missingFrom, type TimeWindow } from './analysis/watch.ts'
 
 /**
  * What one surface says about one question, look by look: a statement, `null` where it answers without one, undefined
@@ -21,7 +21,7 @@ export interface View {
 }
 
 /** What several surfaces have an answer to: `which server is active`. */
-export interface Question {
+export interface ViewQuestion {
   what: string
   views: View[]
 }
@@ -38,9 +38,9 @@ export interface ViewsFacts {
   /** limits that its questions go by, beside that */
   bounds?: string[]
   applies(view: ScenarioView): boolean
-  questions(view: ScenarioView): Question[]
+  questions(view: ScenarioView): ViewQuestion[]
   /** Surfaces that did not speak, or not for too long. */
-  missing(view: ScenarioView, bound: Bound): Finding[]
+  missing(view: ScenarioView, limit: AppliedLimit): Finding[]
 }
 
 const lastingMs = 30_000
@@ -57,7 +57,7 @@ export function viewsAgree({
   statement,
   agreed,
   bound: lag = 'viewsAgreeMs',
-  bounds = [],
+  bounds: limits = [],
   applies,
   questions,
   missing,
@@ -66,29 +66,29 @@ export function viewsAgree({
     name,
     title,
     statement,
-    bounds: [lag, ...bounds],
+    bounds: [lag, ...limits],
     tolerances: [lagAtTheEnd],
-    applies: view => boundOf(view, lag) !== undefined && applies(view),
+    applies: view => limitOf(view, lag) !== undefined && applies(view),
     judge(view) {
-      const bound = boundOf(view, lag)
-      if (!bound) return unknown(noBound(lag))
+      const limit = limitOf(view, lag)
+      if (!limit) return unknown(missingLimit(lag))
       const asked = questions(view)
       const open = isStated(view, lag) ? [] : asked.flatMap(question => apartAtTheEnd(view, question))
       return conclude({
-        broken: asked.flatMap(({ what, views }) => disagreements(view, what, views, bound)),
+        broken: asked.flatMap(({ what, views }) => disagreements(view, what, views, limit)),
         missing: [
-          ...missing(view, bound),
+          ...missing(view, limit),
           ...open.flatMap(({ lengthMs, doubt }) => (lengthMs > lastingMs ? doubt : [])),
         ],
         tolerated: [open.some(({ lengthMs }) => lengthMs <= lastingMs) && lagAtTheEnd],
-        seen: () => finding(`${agreed}; none lagged longer than ${bound.said}`),
+        seen: () => finding(`${agreed}; none lagged longer than ${limit.said}`),
       })
     },
   }
 }
 
 /** Where nobody states how long a view may lag, one that still did in the end may do so for ever. */
-function apartAtTheEnd(view: ScenarioView, { what, views }: Question): { lengthMs: number; doubt: Finding }[] {
+function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion): { lengthMs: number; doubt: Finding }[] {
   const worst = disagreementsOf(view, views, lastingMs).find(({ lasts }) => lasts)
   if (!worst) return []
   const why = `it is not known whether all views ever agree on ${what}: ${told(view, worst)}`
@@ -98,7 +98,7 @@ function apartAtTheEnd(view: ScenarioView, { what, views }: Question): { lengthM
 /** What a surface says by its readings; `limitMs`: how long it may be silent and still mean what it said before. */
 export function viewOf<T>(
   surface: string,
-  readings: Reading<T>[],
+  readings: ProbeReading<T>[],
   limitMs: number,
   says: (value: T) => string | null,
 ): View {
@@ -113,21 +113,21 @@ export function viewOf<T>(
 export function unspoken(
   view: ScenarioView,
   surface: string,
-  readings: Reading<unknown>[],
+  readings: ProbeReading<unknown>[],
   gapMs: number,
-  excused: Watch[] = [],
+  tolerated: TimeWindow[] = [],
 ): Finding[] {
   return readings.some(({ value }) => value !== undefined)
-    ? missingFrom(view, `look at ${surface}`, readings, gapMs, excused)
+    ? missingFrom(view, `look at ${surface}`, readings, gapMs, tolerated)
     : [finding(`${surface} never spoke`)]
 }
 
 /** The same view, but with no statement outside of these stretches. */
-export function within(stretches: Watch[], { looks, ...view }: View): View {
+export function within(stretches: TimeWindow[], { looks: samples, ...view }: View): View {
   return {
     ...view,
-    looks: looks.map(look =>
-      stretches.some(({ from, to }) => look.t >= from && look.end <= to) ? look : { ...look, says: null },
+    looks: samples.map(sample =>
+      stretches.some(({ from, to }) => sample.t >= from && sample.end <= to) ? sample : { ...sample, says: null },
     ),
   }
 }
@@ -147,17 +147,17 @@ interface Stretch {
  * One that was over when another fault was injected does not go on with the next: the cluster changes back and forth
  * then, and the steady one may lag each time, or be asked in between alone.
  */
-function disagreements(view: ScenarioView, what: string, views: View[], bound: Bound): Finding[] {
-  const found = disagreementsOf(view, views, bound.limit).filter(({ lengthMs }) => lengthMs > bound.limit)
+function disagreements(view: ScenarioView, what: string, views: View[], limit: AppliedLimit): Finding[] {
+  const found = disagreementsOf(view, views, limit.limit).filter(({ lengthMs }) => lengthMs > limit.limit)
   const [worst] = found
   if (!worst) return []
   const others = new Set(found.map(({ pair }) => pair)).size - 1
   const also = others > 0 ? `; ${others} other ${others === 1 ? 'pair' : 'pairs'} of views disagree on it too` : ''
   return [
     tooLate(
-      { byMs: worst.lengthMs - bound.limit, from: worst.from, to: worst.to },
+      { byMs: worst.lengthMs - limit.limit, from: worst.from, to: worst.to },
       finding(
-        `expected all views to agree on ${what} within ${bound.said}; ${told(view, worst)}${also}`,
+        `expected all views to agree on ${what} within ${limit.said}; ${told(view, worst)}${also}`,
         worst.from,
         worst.to,
       ),
@@ -231,10 +231,10 @@ function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: 
  * A surface that is silent for a moment has not changed its mind; one that answers otherwise, or not for too long, may
  * have.
  */
-function stretchesOf({ looks, limitMs }: View): Stretch[] {
+function stretchesOf({ looks: samples, limitMs }: View): Stretch[] {
   const stretches: Stretch[] = []
   let open: (Stretch & { asked: number }) | undefined
-  for (const { t, end, says } of looks) {
+  for (const { t, end, says } of samples) {
     if (says === undefined) continue
     if (open && open.says === says && t - open.asked <= limitMs) Object.assign(open, { to: t, asked: end })
     else {
@@ -251,9 +251,9 @@ function stretchesOf({ looks, limitMs }: View): Stretch[] {
  * say nothing.
  */
 export function silentPage(
-  gui: Reading<unknown>[],
-  answers: Reading<{ ok: boolean }>[],
-  { door, watch, limitMs }: { door: string; watch: Watch; limitMs: number },
+  gui: ProbeReading<unknown>[],
+  answers: ProbeReading<{ ok: boolean }>[],
+  { door: endpoint, watch, limitMs }: { door: string; watch: TimeWindow; limitMs: number },
 ): Finding[] {
   const spoken = gui.filter(({ value, t }) => value !== undefined && t > watch.from && t < watch.to).map(({ t }) => t)
   return [...spoken, watch.to].flatMap((moment, index) => {
@@ -263,7 +263,7 @@ export function silentPage(
     if (moment - from <= limitMs || !answers.some(({ t }) => t > from && t < moment)) return []
     return [
       finding(
-        `the GUI said nothing ${fromTo(from, moment)} (${sayMs(moment - from)}) though ${door} answered`,
+        `the GUI said nothing ${fromTo(from, moment)} (${sayMs(moment - from)}) though ${endpoint} answered`,
         from,
         moment,
       ),

@@ -1,11 +1,11 @@
 // A console that says that the service runs is believed by whoever reads it: then clients are answered.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
-import { evidenceOf, type Reading } from './reading/evidence.ts'
-import { sinceFault } from './reading/faults.ts'
-import { conclude, finding, tooLate } from './reading/findings.ts'
-import { boundOf, fromTo, noBound } from './reading/say.ts'
-import type { Watch } from './reading/watch.ts'
+import { sayMs } from '../time/duration.ts'
+import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
+import { sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { limitOf, fromTo, missingLimit } from './analysis/say.ts'
+import type { TimeWindow } from './analysis/watch.ts'
 
 export interface RunningFacts {
   statement: string
@@ -13,21 +13,21 @@ export interface RunningFacts {
   what: string
   door: string
   /** By console, whether it says so, and when it could say nothing. */
-  told(view: ScenarioView): { surface: string; readings: Reading<boolean>[]; excused: Watch[] }[]
+  told(view: ScenarioView): { surface: string; readings: ProbeReading<boolean>[]; excused: TimeWindow[] }[]
   /** When clients were answered. */
   answered(view: ScenarioView): { t: number; end: number; ok: boolean }[]
 }
 
-export function whatRunsAnswers({ statement, what, door, told, answered }: RunningFacts): Check {
+export function whatRunsAnswers({ statement, what, door: endpoint, told, answered }: RunningFacts): Check {
   return {
     name: 'what-runs-answers',
     title: 'Running service responds',
     statement,
     bounds: ['startMs'],
-    applies: view => boundOf(view, 'startMs') !== undefined && evidenceOf(view).samples.has('console'),
+    applies: view => limitOf(view, 'startMs') !== undefined && evidenceOf(view).samples.has('console'),
     judge(view) {
-      const bound = boundOf(view, 'startMs')
-      if (!bound) return unknown(noBound('startMs'))
+      const limit = limitOf(view, 'startMs')
+      if (!limit) return unknown(missingLimit('startMs'))
       const attempts = answered(view).toSorted((a, b) => a.t - b.t)
       const consoles = told(view)
       const lies = consoles.flatMap(({ surface, readings, excused }) => {
@@ -37,24 +37,24 @@ export function whatRunsAnswers({ statement, what, door, told, answered }: Runni
       const longest = Math.max(0, ...lies.map(({ ms }) => ms))
       return conclude({
         broken: lies
-          .filter(({ ms }) => ms > bound.limit)
+          .filter(({ ms }) => ms > limit.limit)
           .map(({ surface, from, to, ms }) =>
             tooLate(
-              { byMs: ms - bound.limit, from, to },
+              { byMs: ms - limit.limit, from, to },
               finding(
-                `expected ${door} to answer within ${bound.said} while ${surface} says that ${what} runs; it said so for ${sayMs(ms)} without any answer, ${fromTo(from, to)} (${sinceFault(view, from)})`,
+                `expected ${endpoint} to answer within ${limit.said} while ${surface} says that ${what} runs; it said so for ${sayMs(ms)} without any answer, ${fromTo(from, to)} (${sinceFault(view, from)})`,
                 from,
                 to,
               ),
             ),
           ),
         missing: [
-          ...(attempts.length === 0 ? [finding(`nobody asked ${door}`)] : []),
+          ...(attempts.length === 0 ? [finding(`nobody asked ${endpoint}`)] : []),
           ...(consoles.every(({ readings }) => readings.every(({ value }) => value === undefined))
             ? [finding(`no console said whether ${what} runs`)]
             : []),
         ],
-        seen: () => finding(`${what} was said to run without an answer of ${door} for ${sayMs(longest)} at most`),
+        seen: () => finding(`${what} was said to run without an answer of ${endpoint} for ${sayMs(longest)} at most`),
       })
     },
   }
@@ -62,7 +62,7 @@ export function whatRunsAnswers({ statement, what, door, told, answered }: Runni
 
 /** The stretches in which it was said again and again, and every client that asked got nothing. */
 function emptyWords(
-  { readings, excused }: { readings: Reading<boolean>[]; excused: Watch[] },
+  { readings, excused }: { readings: ProbeReading<boolean>[]; excused: TimeWindow[] },
   attempts: { t: number; end: number; ok: boolean }[],
 ): { from: number; to: number }[] {
   let since: number | undefined

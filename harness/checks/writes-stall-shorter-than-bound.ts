@@ -1,16 +1,16 @@
 // Writes may have to wait for a fault to be noticed, but not for longer than the bound: something is acknowledged again by
 // then.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
-import { sayMs } from '../duration.ts'
+import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
-import { writeLimitName } from './reading/client-outages.ts'
-import { ended, faultsOf, named, sinceFault, type FaultStory } from './reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './reading/findings.ts'
-import { attemptsOf, pauseMs } from './reading/ledger.ts'
-import { noMajority, presenterPause } from './reading/outage-tolerances.ts'
-import { atTime, boundOf, fromTo, isStated, margin, noBound } from './reading/say.ts'
-import { watchOf, type Watch } from './reading/watch.ts'
-import { stallsOf } from './reading/write-stalls.ts'
+import { writeLimitName } from './analysis/client-outages.ts'
+import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { attemptsOf, pauseMs } from './analysis/ledger.ts'
+import { noMajority, presenterPause } from './tolerances/outages.ts'
+import { atTime, limitOf, fromTo, isStated, margin, missingLimit } from './analysis/say.ts'
+import { watchOf, type TimeWindow } from './analysis/watch.ts'
+import { stallsOf } from './analysis/write-stalls.ts'
 import type { Writes } from '../presentation.ts'
 import { limitName } from '../limit-names.ts'
 
@@ -21,10 +21,13 @@ export interface StallFacts {
    * When nobody may serve: no bound can be promised for that. In doubt: the faults of which it is not known. A fault
    * stands for all the time that it is in force.
    */
-  nobodyMayServe?(view: ScenarioView): { surely: (Watch | FaultStory)[]; inDoubt: (Finding & { fault: FaultStory })[] }
+  nobodyMayServe?(view: ScenarioView): {
+    surely: (TimeWindow | FaultTimeline)[]
+    inDoubt: (Finding & { fault: FaultTimeline })[]
+  }
 }
 
-export function writesStallShorterThanBound({ statement, writes, nobodyMayServe }: StallFacts): Check {
+export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe }: StallFacts): Check {
   const { thing } = writes
   return {
     name: 'writes-stall-shorter-than-bound',
@@ -33,18 +36,19 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
     bounds: ['writeStallMs'],
     needs: ['workload'],
     tolerances: [noMajority, presenterPause],
-    applies: view => boundOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
+    applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const limit = writeLimitName(view)
-      const bound = boundOf(view, limit)
-      if (!bound) return unknown(noBound(limit))
+      const appliedLimit = limitOf(view, limit)
+      if (!appliedLimit) return unknown(missingLimit(limit))
       const { surely, inDoubt } = nobodyMayServe?.(view) ?? { surely: [], inDoubt: [] }
       const closed = surely.map(time => ('began' in time ? { from: time.began, to: ended(time) } : time))
       const { stalls, load, acknowledged } = stallsOf(view, writes, closed)
-      const during = (fault: FaultStory, { from, to }: Watch): boolean => fault.began < to && ended(fault) > from
+      const during = (fault: FaultTimeline, { from, to }: TimeWindow): boolean =>
+        fault.began < to && ended(fault) > from
       const faults = faultsOf(view)
       const lastHeal = Math.max(...faults.map(ended))
-      const tooLong = stalls.filter(({ ms }) => ms > bound.limit)
+      const tooLong = stalls.filter(({ ms }) => ms > appliedLimit.limit)
       return conclude({
         tolerated: [
           stalls.some(({ afterClosed }) => afterClosed) && noMajority,
@@ -54,9 +58,9 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
           .filter(stall => !inDoubt.some(({ fault }) => during(fault, stall)))
           .map(({ from, to, ms }) =>
             tooLate(
-              { byMs: ms - bound.limit, from, to },
+              { byMs: ms - appliedLimit.limit, from, to },
               finding(
-                `expected an acknowledged ${thing} at least every ${bound.said} while clients were trying; there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
+                `expected an acknowledged ${thing} at least every ${appliedLimit.said} while clients were trying; there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
                 from,
                 to,
               ),
@@ -78,7 +82,7 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
         seen: () => {
           const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
           return finding(
-            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ${fromTo(worst.from, worst.to)}; ${isStated(view, limit) ? `allowed are ${bound.said}: ${margin(worst.ms, bound.limit)}` : `no limit is set (${limitName(limit)})`}`,
+            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ${fromTo(worst.from, worst.to)}; ${isStated(view, limit) ? `allowed are ${appliedLimit.said}: ${margin(worst.ms, appliedLimit.limit)}` : `no limit is set (${limitName(limit)})`}`,
             worst.from,
             worst.to,
           )
@@ -89,7 +93,7 @@ export function writesStallShorterThanBound({ statement, writes, nobodyMayServe 
 }
 
 /** Where nobody tried to write around a fault, nothing is known about how long writes stalled. */
-function unloaded(view: ScenarioView, fault: FaultStory, load: { from: number; to: number }[]): Finding[] {
+function unloaded(view: ScenarioView, fault: FaultTimeline, load: { from: number; to: number }[]): Finding[] {
   const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), watchOf(view).to)
   if (load.some(({ from, to }) => from <= fault.began && to >= until - pauseMs)) return []
   return [

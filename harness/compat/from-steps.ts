@@ -1,6 +1,6 @@
 // `assertedCheck` with the positional arguments of released versions.
 import type { Check } from '../check.ts'
-import { assertedCheck } from '../checks/reading/steps.ts'
+import { assertedCheck } from '../checks/analysis/steps.ts'
 import type { Need } from '../needs.ts'
 
 export function fromSteps(name: string, statement: string, needs?: Need[]): Check {

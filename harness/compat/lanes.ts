@@ -1,8 +1,8 @@
 // `inLanes`, the released form of `inParallel`.
-import { inParallel, type Job } from '../../app/run/in-parallel.ts'
+import { inParallel, type ParallelJob } from '../../app/run/in-parallel.ts'
 
 export function inLanes(
-  jobs: Job[],
+  jobs: ParallelJob[],
   { lanes, ...options }: { lanes: number; others: Promise<unknown>; signal: AbortSignal },
 ): Promise<void> {
   return inParallel(jobs, { workers: lanes, ...options })

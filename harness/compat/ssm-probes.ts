@@ -2,13 +2,13 @@
 import { Agent, request } from 'node:https'
 import { createSecureContext } from 'node:tls'
 import type { Access } from '../access.ts'
-import type { Looking } from '../probes/looks.ts'
+import type { Sampling } from '../probes/sampling.ts'
 import { rounded, type Emit } from '../probes/samples.ts'
 import type { Tick } from '../probes/schedule.ts'
 import { watchConsole } from '../systems/ssm/probes/console.ts'
 import { watchDatabase } from '../systems/ssm/probes/sql.ts'
 import { now, type RunClock } from '../time/clock.ts'
-import { wireWord } from '../wire-error.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
 
 export const crowdPeriodMs = 100
 export const ownTcpPeriodMs = 250
@@ -17,12 +17,12 @@ export const vipTcpPeriodMs = 10
 
 const limitMs = 1000
 
-export function watchConsoles(access: Access, looking: Looking): void {
-  for (const { name } of access.target.nodes) watchConsole(access, name, looking)
+export function watchConsoles(access: Access, sampling: Sampling): void {
+  for (const { name } of access.target.nodes) watchConsole(access, name, sampling)
 }
 
-export function watchDatabases(access: Access, looking: Looking): void {
-  for (const { name } of access.target.nodes) watchDatabase(access, name, looking)
+export function watchDatabases(access: Access, sampling: Sampling): void {
+  for (const { name } of access.target.nodes) watchDatabase(access, name, sampling)
 }
 
 export function vipHttps({

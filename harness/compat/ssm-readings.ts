@@ -1,16 +1,16 @@
 // Released readers of an SSM history: the servers' flight records, and the answers at the VIP and their own addresses.
 import type { ScenarioView } from '../check.ts'
-import { readConnected } from '../checks/reading/answers.ts'
-import { isRecord, nodesOf, once, readingsOf, type Reading } from '../checks/reading/evidence.ts'
-import type { FaultStory } from '../checks/reading/faults.ts'
-import type { Finding } from '../checks/reading/findings.ts'
-import { skewMs } from '../checks/reading/joint-faults.ts'
-import { attemptsOf, type Operation } from '../checks/reading/ledger.ts'
-import { heldBy, recordsOf, spansOf, type Held, type Span } from '../checks/reading/roles.ts'
-import type { Silence } from '../checks/reading/silences.ts'
-import { usualGapMs, type Surface } from '../checks/reading/surfaces.ts'
-import { missingFrom, recordGapMs } from '../checks/reading/watch.ts'
-import { vip } from '../systems/ssm/checks/doors.ts'
+import { readConnected } from '../checks/analysis/answers.ts'
+import { isRecord, nodesOf, memoized, readingsOf, type ProbeReading } from '../checks/analysis/evidence.ts'
+import type { FaultTimeline } from '../checks/analysis/faults.ts'
+import type { Finding } from '../checks/analysis/findings.ts'
+import { skewMs } from '../checks/analysis/joint-faults.ts'
+import { attemptsOf, type Operation } from '../checks/analysis/ledger.ts'
+import { heldBy, recordsOf, spansOf, type RoleSamples, type Span } from '../checks/analysis/roles.ts'
+import type { Interruption } from '../checks/analysis/interruptions.ts'
+import { usualGapMs, type Surface } from '../checks/analysis/surfaces.ts'
+import { missingFrom, recordGapMs } from '../checks/analysis/watch.ts'
+import { vip } from '../systems/ssm/checks/endpoints.ts'
 import { gapMs } from '../systems/ssm/checks/readings.ts'
 import { accounts } from '../systems/ssm/writes.ts'
 
@@ -47,10 +47,10 @@ export function surelyHolds(flight: Flight): boolean {
   return flight.vip || (holds(flight) && !flight.outdated)
 }
 
-export const flightsOf = once(view => recordsOf(view, readFlight))
+export const flightsOf = memoized(view => recordsOf(view, readFlight))
 
-export function servingServers(view: ScenarioView): { held: Held; missing: Finding[] } {
-  const doors = nodesOf(view).map(node => ({
+export function servingServers(view: ScenarioView): { held: RoleSamples; missing: Finding[] } {
+  const endpoints = nodesOf(view).map(node => ({
     node,
     ...readingsOf(view, { probe: 'own-tcp', node }, readConnected),
   }))
@@ -58,14 +58,14 @@ export function servingServers(view: ScenarioView): { held: Held; missing: Findi
     held: heldBy(
       new Map(
         // A refusal or a timeout counts as not serving.
-        doors.map(({ node, readings }) => [
+        endpoints.map(({ node, readings }) => [
           node,
-          readings.map(({ value, ...look }) => ({ ...look, value: value ?? { ok: false } })),
+          readings.map(({ value, ...sample }) => ({ ...sample, value: value ?? { ok: false } })),
         ]),
       ),
       ({ ok }) => ok,
     ),
-    missing: doors.flatMap(({ node, odd, readings }) => [
+    missing: endpoints.flatMap(({ node, odd, readings }) => [
       ...odd,
       ...missingFrom(view, `look at the web port of ${node}'s own address`, readings, gapMs['own-tcp']),
     ]),
@@ -73,24 +73,27 @@ export function servingServers(view: ScenarioView): { held: Held; missing: Findi
 }
 
 /** `flightsOf` of the first release, which called the records `flights`. */
-export function firstFlightsOf(view: ScenarioView): { flights: Map<string, Reading<Flight>[]>; missing: Finding[] } {
+export function firstFlightsOf(view: ScenarioView): {
+  flights: Map<string, ProbeReading<Flight>[]>
+  missing: Finding[]
+} {
   const { records, missing } = flightsOf(view)
   return { flights: records, missing }
 }
 
-export function activeSpans(flights: Map<string, Reading<Flight>[]>): Span[] {
+export function activeSpans(flights: Map<string, ProbeReading<Flight>[]>): Span[] {
   return spansOf(heldBy(flights, holds))
 }
 
-export function vipSpans(flights: Map<string, Reading<Flight>[]>): Span[] {
+export function vipSpans(flights: Map<string, ProbeReading<Flight>[]>): Span[] {
   return spansOf(heldBy(flights, flight => flight.vip))
 }
 
 export const surfacesOf = (view: ScenarioView): Surface[] => vip.surfacesOf(view)
-export const silencesOf = (view: ScenarioView): Silence[] => vip.silencesOf(view)
+export const silencesOf = (view: ScenarioView): Interruption[] => vip.silencesOf(view)
 export const createsOf = (view: ScenarioView): Operation[] => attemptsOf(view, accounts)
 
-export function faultBehind(faults: FaultStory[], { before, failed }: Silence): FaultStory | undefined {
+export function faultBehind(faults: FaultTimeline[], { before, failed }: Interruption): FaultTimeline | undefined {
   const from = failed?.first ?? before
   return faults.findLast(fault => fault.began <= from + skewMs)
 }

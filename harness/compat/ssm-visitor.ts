@@ -1,6 +1,6 @@
 // The first release's client of SSM's web interface, which logs in with single HTTP requests and no browser.
 import { createSecureContext } from 'node:tls'
-import { exchangeHttp, patient, type HttpPlace, type Patience } from '../access/exchange.ts'
+import { exchangeHttp, longTimeouts, type HttpPlace, type HttpTimeouts } from '../access/exchange.ts'
 import { readSecret } from '../access/secrets.ts'
 import { portOf, type SsmTarget } from '../systems/ssm/target.ts'
 import type { WebAnswer, WebRequest } from '../systems/ssm/web.ts'
@@ -24,9 +24,9 @@ export class Visitor {
     }
   }
 
-  loggedIn(patience: Patience, signal?: AbortSignal): Promise<Session> {
+  loggedIn(timeouts: HttpTimeouts, signal?: AbortSignal): Promise<Session> {
     if (!this.#session) {
-      const session = this.logIn(patience, signal)
+      const session = this.logIn(timeouts, signal)
       this.#session = session
       session.catch(() => {
         if (this.#session === session) this.forget()
@@ -39,29 +39,29 @@ export class Visitor {
     this.#session = undefined
   }
 
-  async logIn(patience: Patience, signal: AbortSignal | undefined): Promise<Session> {
+  async logIn(timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<Session> {
     const { username, password } = this.#gui
     const { cookie } = await this.ask(
       { method: 'POST', path: '/login', form: { username, password: readSecret(password) } },
       [303],
-      patience,
+      timeouts,
       signal,
     )
     if (cookie === undefined) throw new Error('the product gave no session')
-    const { body } = await this.ask({ method: 'GET', path: '/accounts/new', cookie }, [200], patience, signal)
+    const { body } = await this.ask({ method: 'GET', path: '/accounts/new', cookie }, [200], timeouts, signal)
     const csrf = /name="csrf" value="([^"]*)"/.exec(body)?.[1]
     if (csrf === undefined) throw new Error('the form for a new account carries no token')
     return { cookie, csrf }
   }
 
   async logOut({ cookie, csrf }: Session, signal: AbortSignal): Promise<void> {
-    await this.ask({ method: 'POST', path: '/logout', cookie, form: { csrf } }, [303], patient, signal)
+    await this.ask({ method: 'POST', path: '/logout', cookie, form: { csrf } }, [303], longTimeouts, signal)
   }
 
   async ask(
     wanted: Pick<WebRequest, 'method' | 'path' | 'form'> & { cookie?: string },
     statuses: number[],
-    patience: Patience,
+    timeouts: HttpTimeouts,
     signal: AbortSignal | undefined,
   ): Promise<WebAnswer & { cookie: string | undefined }> {
     const { method, path, form, cookie } = wanted
@@ -70,7 +70,7 @@ export class Visitor {
       ...(form && { 'content-type': 'application/x-www-form-urlencoded' }),
     }
     const request = { method, path, headers, ...(form && { body: new URLSearchParams(form).toString() }) }
-    const outcome = await exchangeHttp(this.place, request, patience, signal)
+    const outcome = await exchangeHttp(this.place, request, timeouts, signal)
     signal?.throwIfAborted()
     if ('error' in outcome) throw new Error(`${wanted.path}: ${outcome.error}`)
     if (!statuses.includes(outcome.answer.status)) throw new Error(`${wanted.path}: http ${outcome.answer.status}`)

@@ -1,9 +1,9 @@
 // Released interfaces whose members have other names today.
-import type { Finding } from '../checks/reading/findings.ts'
-import type { Held } from '../checks/reading/roles.ts'
+import type { Finding } from '../checks/analysis/findings.ts'
+import type { RoleSamples } from '../checks/analysis/roles.ts'
 import type { Capability } from '../systems/capability.ts'
 import type { Target } from '../target.ts'
-import type { Writer } from '../workload.ts'
+import type { Writer } from '../workload/workload.ts'
 
 export interface Gift<T extends Target = Target> {
   called: string
@@ -20,7 +20,7 @@ export interface Maker extends Omit<Writer, 'writes'> {
 
 export interface PrimaryEvidence {
   what: string
-  held: Held
+  held: RoleSamples
   limitMs: number
   skewMs?: number
   missing: Finding[]

@@ -1,8 +1,8 @@
 // Released exports for ZStack: the readers of the nodes' flight records, and the words of the Hosts page.
 import type { ScenarioView } from '../check.ts'
-import { isRecord, once, type Reading } from '../checks/reading/evidence.ts'
-import type { Finding } from '../checks/reading/findings.ts'
-import { heldBy, recordsOf, type Held } from '../checks/reading/roles.ts'
+import { isRecord, memoized, type ProbeReading } from '../checks/analysis/evidence.ts'
+import type { Finding } from '../checks/analysis/findings.ts'
+import { heldBy, recordsOf, type RoleSamples } from '../checks/analysis/roles.ts'
 import type { Host } from '../systems/zstack/hosts.ts'
 
 export const stateWords: Record<Host['state'], RegExp> = {
@@ -23,38 +23,38 @@ interface Flight {
   worked?: number
 }
 
-export const flightsOf = once(view => {
+export const flightsOf = memoized(view => {
   const { records, missing } = recordsOf(view, readFlight)
-  return { records: new Map([...records].map(([node, looks]) => [node, running(looks)])), missing }
+  return { records: new Map([...records].map(([node, samples]) => [node, running(samples)])), missing }
 })
 
-export function running(looks: Reading<Flight>[]): Reading<Flight>[] {
-  const before = mostAtWork(looks, 0)
+export function running(samples: ProbeReading<Flight>[]): ProbeReading<Flight>[] {
+  const before = mostAtWork(samples, 0)
   // What came after the last sample is unknown.
-  const after = mostAtWork(looks.toReversed(), Infinity).toReversed()
-  return looks.map((look, index) => ({
-    ...look,
-    value: { copies: Math.min(look.value?.copies ?? 0, before[index + 1] as number, after[index + 1] as number) },
+  const after = mostAtWork(samples.toReversed(), Infinity).toReversed()
+  return samples.map((sample, index) => ({
+    ...sample,
+    value: { copies: Math.min(sample.value?.copies ?? 0, before[index + 1] as number, after[index + 1] as number) },
   }))
 }
 
-export function copyHolders(view: ScenarioView): { held: Held; missing: Finding[] } {
+export function copyHolders(view: ScenarioView): { held: RoleSamples; missing: Finding[] } {
   const { records, missing } = flightsOf(view)
-  const again = [...records].filter(([, looks]) => looks.some(({ value }) => value && value.copies > 1))
+  const again = [...records].filter(([, samples]) => samples.some(({ value }) => value && value.copies > 1))
   return {
     held: new Map([
       ...heldBy(records, ({ copies }) => copies > 0),
       ...[...heldBy(new Map(again), ({ copies }) => copies > 1)].map(
-        ([node, looks]) => [`a second copy on ${node}`, looks] as const,
+        ([node, samples]) => [`a second copy on ${node}`, samples] as const,
       ),
     ]),
     missing,
   }
 }
 
-function mostAtWork(looks: Reading<Flight>[], atFirst: number): number[] {
+function mostAtWork(samples: ProbeReading<Flight>[], atFirst: number): number[] {
   const most = [atFirst]
-  for (const { value } of looks) {
+  for (const { value } of samples) {
     const { copies = 0, worked = copies } = value ?? {}
     most.push(Math.max(Math.min(most.at(-1) as number, copies), worked))
   }

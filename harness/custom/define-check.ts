@@ -2,7 +2,7 @@
 import { inspect } from 'node:util'
 import { z } from 'zod'
 import { unknown, type Check, type ScenarioView, type Verdict } from '../check.ts'
-import { textOf } from '../error-text.ts'
+import { textOf } from '../text/error-text.ts'
 import { knownChecks } from '../systems/checks.ts'
 import { callable, fields, newName, placeOf, text, validate } from './definition.ts'
 

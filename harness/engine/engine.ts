@@ -430,7 +430,7 @@ export class Engine {
 }
 
 /** Over names, modes and contents of a folder: the same folder has the same digest everywhere. */
-export function contentOf(folder: string, ...more: string[]): string {
+export function folderDigest(folder: string, ...more: string[]): string {
   const hash = createHash('sha256')
   for (const { path, mode, content } of filesBelow(folder))
     hash.update(`${path}\0${mode}\0${content.length}\0`).update(content)

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 
-export interface Surroundings {
+export interface HostEnvironment {
   environment: Record<string, string | undefined>
   /** undefined when there is no such file */
   readFile(path: string): string | undefined
@@ -22,14 +22,14 @@ export interface Candidate {
 const usualSockets = ['/var/run/docker.sock', '/run/docker.sock']
 
 /** DOCKER_HOST, then the current docker context, then the usual sockets: as the docker command does. */
-export function candidates({ environment, readFile }: Surroundings): Candidate[] {
+export function candidates({ environment, readFile }: HostEnvironment): Candidate[] {
   if (environment.DOCKER_HOST) return [{ host: environment.DOCKER_HOST, from: 'DOCKER_HOST', chosen: true }]
   const context = contextHost({ environment, readFile })
   if (context) return [context]
   return usualSockets.map(path => ({ host: `unix://${path}`, from: 'the usual socket', chosen: false }))
 }
 
-function contextHost({ environment, readFile }: Surroundings): Candidate | undefined {
+function contextHost({ environment, readFile }: HostEnvironment): Candidate | undefined {
   const folder = environment.DOCKER_CONFIG || join(environment.HOME ?? homedir(), '.docker')
   const name = environment.DOCKER_CONTEXT || field(readFile(join(folder, 'config.json')), 'currentContext')
   if (!name || name === 'default') return undefined

@@ -1,6 +1,6 @@
 // Images are built once per content: the tag is the content's digest, so a second run builds nothing.
 import type { BaseImage } from './base.ts'
-import { contentOf, labels, type Engine } from './engine.ts'
+import { folderDigest, labels, type Engine } from './engine.ts'
 
 export interface ImagePlan {
   /** how the tags of all images of its system begin: only those make room for each other */
@@ -15,7 +15,7 @@ export interface ImagePlan {
 
 /** The image of a system's nodes, made of a folder with a Dockerfile; it has one tag for each content. */
 export function imageOf(system: string, folder: string, base: BaseImage): ImagePlan {
-  const content = contentOf(folder, base.id)
+  const content = folderDigest(folder, base.id)
   const family = `haywire/${system}-`
   return {
     family,

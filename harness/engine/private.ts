@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { milliseconds, type Duration } from '../duration.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import { identityOf, isAlive, type ProcessIdentity } from '../host/process-identity.ts'
 import { findProgram, searchPath } from '../host/programs.ts'

@@ -16,7 +16,7 @@ const slackMs = 250
 /** Longest that a script whose undo is gone may go on, in ms: its widest cut, or its pause, and nft's answer. */
 const scriptEndsWithinMs = 10_000
 
-interface Blips {
+interface LinkFlaps {
   /** of each cut, in ms: how long it is to last */
   widthsMs: number[]
   /** between two cuts, in ms */
@@ -25,7 +25,11 @@ interface Blips {
 }
 
 /** `blips(node, [5, 50, 500])`: as many cuts as there are widths, all links at once, both directions. */
-export function blips(node: NodeLike, widthsMs: number[], { pauseMs = 700 }: { pauseMs?: number } = {}): Fault<Blips> {
+export function flapLinks(
+  node: NodeLike,
+  widthsMs: number[],
+  { pauseMs = 700 }: { pauseMs?: number } = {},
+): Fault<LinkFlaps> {
   return {
     kind: 'blips',
     node: nameOf(node),
@@ -38,7 +42,7 @@ export function blips(node: NodeLike, widthsMs: number[], { pauseMs = 700 }: { p
   }
 }
 
-export const blipsKind: FaultKind<Blips> = {
+export const blipsKind: FaultKind<LinkFlaps> = {
   name: 'blips',
   what: 'All network links of a node are cut several times in a row, each time for some milliseconds.',
   details:
@@ -69,31 +73,31 @@ export const blipsKind: FaultKind<Blips> = {
 
   async prove({ widthsMs, plan }, node, context) {
     if (!plan) return { proven: false, why: 'the links of the node are not known' }
-    const blips = parseBlips(await asRoot(node, `cat ${resultFile(context.lease)}`, context))
+    const flapLinks = parseBlips(await asRoot(node, `cat ${resultFile(context.lease)}`, context))
     const links = plan.links.flatMap(({ known }, index) => (known && known.peers.length > 0 ? [index] : []))
-    const missed = blips.filter(({ counted }) =>
+    const missed = flapLinks.filter(({ counted }) =>
       links.some(
         index => (counted.get(`packets_out_${index}`) ?? 0) + (counted.get(`questions_out_${index}`) ?? 0) === 0,
       ),
     )
-    const said = `asked for and measured, in ms: ${blips.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
-    const wide = blips.filter(({ widthMs, mostMs }) => mostMs > widthMs + slackMs)
+    const said = `asked for and measured, in ms: ${flapLinks.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
+    const wide = flapLinks.filter(({ widthMs, mostMs }) => mostMs > widthMs + slackMs)
     if (links.length === 0) return { proven: false, why: `nobody is known on any link of ${node} to send a packet to` }
-    if (blips.length !== widthsMs.length)
-      return { proven: false, why: `${blips.length} of ${widthsMs.length} cuts were made; ${said}` }
+    if (flapLinks.length !== widthsMs.length)
+      return { proven: false, why: `${flapLinks.length} of ${widthsMs.length} cuts were made; ${said}` }
     if (wide.length > 0)
       return {
         proven: false,
-        why: `${wide.length} of ${blips.length} cuts lasted more than ${slackMs} ms too long; ${said}`,
+        why: `${wide.length} of ${flapLinks.length} cuts lasted more than ${slackMs} ms too long; ${said}`,
       }
     return missed.length === 0
       ? {
           proven: true,
-          evidence: `in each of ${blips.length} cuts packets of our own were lost on every link where a peer is known; ${said}`,
+          evidence: `in each of ${flapLinks.length} cuts packets of our own were lost on every link where a peer is known; ${said}`,
         }
       : {
           proven: false,
-          why: `in ${missed.length} of ${blips.length} cuts no packet of ours was lost on some link; ${said}`,
+          why: `in ${missed.length} of ${flapLinks.length} cuts no packet of ours was lost on some link; ${said}`,
         }
   },
 

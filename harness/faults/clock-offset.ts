@@ -2,7 +2,7 @@
 // the time of day miscounts.
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
-import { milliseconds, type Duration } from '../duration.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'

@@ -7,7 +7,7 @@ import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
 import { byFamily, cardsOf, ways } from './cut/firewall.ts'
-import { nft, table } from './cut/nft.ts'
+import { nft, nftTable } from './cut/nft.ts'
 import { survey, type Plan } from './cut/survey.ts'
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
@@ -151,7 +151,7 @@ export function rulesetFor(lease: string, ports: Port[], plan: Plan): string {
       return `  chain ${way}_${index} {\n    type filter hook ${hook} ${devices} priority ${plan.priority}; policy accept;\n${rules.join('')}  }\n`
     }),
   )
-  return `table ${table(lease, 'drop')} {\n${[...counters, ...chains].join('')}}\n`
+  return `table ${nftTable(lease, 'drop')} {\n${[...counters, ...chains].join('')}}\n`
 }
 
 /** A packet of our own to each port of each address. The port is closed, so a connection is given up at once. */

@@ -4,8 +4,8 @@
 // of a fleet therefore heal it without loading the user's module, which may have changed or may not exist there.
 import { quote } from '../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../fault.ts'
-import type { Effect } from '../history.ts'
-import { eventually, type Look } from '../time/eventually.ts'
+import type { Effect } from '../history/history.ts'
+import { eventually, type PollResult } from '../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { proofOf } from './on-node.ts'
 
@@ -42,9 +42,9 @@ export const customKind: FaultKind<CustomFault> = {
     for (const [field, command] of Object.entries(fault.commands))
       await succeed(field, `printf '%s\\n' ${quote(command)} | sh -n`, { fault, node, context })
     const on = { fault, node, context }
-    if ((await look('prove', on)).satisfied)
+    if ((await observe('prove', on)).satisfied)
       throw new Error(`\`prove\` already exits 0 on ${node}, so it cannot show that the fault took effect`)
-    const { satisfied, observed } = await look('proveUndone', on)
+    const { satisfied, observed } = await observe('proveUndone', on)
     if (!satisfied) throw new Error(`${observed}. It must exit 0 before the fault, or it cannot prove the undo`)
     return fault
   },
@@ -66,14 +66,14 @@ export const customKind: FaultKind<CustomFault> = {
 
   async inForce(fault, node, context) {
     if (fault.mayEndByItself) return { proven: true, evidence: 'the fault may end by itself' }
-    const { satisfied, observed } = await look('prove', { fault, node, context })
+    const { satisfied, observed } = await observe('prove', { fault, node, context })
     return satisfied ? { proven: true, evidence: observed } : { proven: false, why: observed }
   },
 
   async heal(fault, node, context) {
     const on = { fault, node, context }
     // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
-    if (!(await isArmed(on)) && (await look('proveUndone', on)).satisfied) return
+    if (!(await isArmed(on)) && (await observe('proveUndone', on)).satisfied) return
     await succeed('undo', `${undoScript(fault, context.lease)} || exit\n${disarm(context.lease)}`, on)
   },
 
@@ -127,7 +127,7 @@ async function isArmed(on: OnNode): Promise<boolean> {
 
 function untilItSucceeds(field: ProofField, on: OnNode): Promise<Proof> {
   return proofOf(
-    eventually(`\`${field}\` exits 0`, signal => look(field, { ...on, context: { ...on.context, signal } }), {
+    eventually(`\`${field}\` exits 0`, signal => observe(field, { ...on, context: { ...on.context, signal } }), {
       within: `${on.fault.timeoutMs}ms`,
       every: '250ms',
       signal: on.context.signal,
@@ -135,7 +135,7 @@ function untilItSucceeds(field: ProofField, on: OnNode): Promise<Proof> {
   )
 }
 
-function look(field: ProofField, on: OnNode): Promise<Look<string>> {
+function observe(field: ProofField, on: OnNode): Promise<PollResult<string>> {
   return run(field, inShell(on.fault.commands[field]), on)
 }
 
@@ -145,7 +145,7 @@ async function succeed(field: string, script: string, on: OnNode): Promise<strin
   return value
 }
 
-async function run(field: string, script: string, { fault, node, context }: OnNode): Promise<Look<string>> {
+async function run(field: string, script: string, { fault, node, context }: OnNode): Promise<PollResult<string>> {
   const { access, signal } = context
   const { code, stdout, stderr } = await access.root(node).run(script, { signal, timeoutMs: fault.timeoutMs })
   const printed = (stderr.trim() || stdout.trim()).slice(-500)

@@ -66,7 +66,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
         `nothing can be written to ${disk.mountPoint} of ${node}`,
         async () => {
           await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(fileOf(found, context.lease))}`, context)
-          const { end, said } = await lookAt(disk, node, context)
+          const { end, said } = await inspect(disk, node, context)
           return { value: end, satisfied: end === 'no space', observed: said }
         },
         { within: fullWithin, every: '200ms', signal: context.signal },
@@ -75,7 +75,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
   },
 
   async inForce({ found }, node, context) {
-    const { ourMiB, said } = await lookAt(known(found), node, context)
+    const { ourMiB, said } = await inspect(known(found), node, context)
     return ourMiB > 0
       ? { proven: true, evidence: said }
       : { proven: false, why: `somebody else has removed our file: ${said}` }
@@ -103,7 +103,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
       eventually(
         `${found.mountPoint} of ${holder} can be written to`,
         async () => {
-          const { end, ourMiB, said } = await lookAt(found, holder, context)
+          const { end, ourMiB, said } = await inspect(found, holder, context)
           return { value: end, satisfied: end === 'written' && ourMiB === 0, observed: said }
         },
         { within: freeWithin, every: '200ms', signal: context.signal },
@@ -163,7 +163,7 @@ exit 0`
 }
 
 /** What a write ends with, and what our file takes. What is called free proves nothing: XFS keeps some of it back. */
-async function lookAt(
+async function inspect(
   disk: DatabaseDisk,
   node: string,
   context: FaultContext,

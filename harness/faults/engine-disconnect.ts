@@ -64,7 +64,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
       eventually(
         `the network cards of ${node} are gone`,
         async () => {
-          const { there, said } = await lookFor(found?.cards ?? [], node, context)
+          const { there, said } = await waitFor(found?.cards ?? [], node, context)
           return { value: there, satisfied: there === 0, observed: said }
         },
         { within: goneWithin, every: '50ms', signal: context.signal },
@@ -72,7 +72,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
     ),
 
   async inForce({ found }, node, context) {
-    const { there, said } = await lookFor(found?.cards ?? [], node, context)
+    const { there, said } = await waitFor(found?.cards ?? [], node, context)
     return there === 0 ? { proven: true, evidence: said } : { proven: false, why: said }
   },
 
@@ -105,7 +105,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
     `with the engine of ${node}: ${found?.cards.map(({ network, address, device }) => `docker network connect --ip ${address} ${network} CONTAINER, then in it, unless the card is called so, ip link set dev NEW name ${device}`).join('; ') ?? 'docker network connect NETWORK CONTAINER'}`,
 }
 
-async function lookFor(
+async function waitFor(
   cards: NetworkCard[],
   node: string,
   context: FaultContext,

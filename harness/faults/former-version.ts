@@ -21,8 +21,10 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
   }
 }
 
-/** `untilWhole` comes before each node's turn: the node before it may still be on its way back into the cluster. */
-export const formerVersionKind = (untilWhole: (context: FaultContext) => Promise<void>): FaultKind<FormerVersion> => ({
+/** `untilHealthy` comes before each node's turn: the node before it may still be on its way back into the cluster. */
+export const formerVersionKind = (
+  untilHealthy: (context: FaultContext) => Promise<void>,
+): FaultKind<FormerVersion> => ({
   name: 'former-version',
   what: 'What a node runs is noted before it is upgraded, and brought back in the end.',
   details: 'Where the node has another version then, the command of the target file restores the former one.',
@@ -43,7 +45,7 @@ export const formerVersionKind = (untilWhole: (context: FaultContext) => Promise
     const is = await versionOf(node, version, context).catch(() => undefined)
     context.signal.throwIfAborted()
     if (is === former) return
-    await untilWhole(context)
+    await untilHealthy(context)
     await install(node, { called: 'rollback', command: back, version }, context)
   },
 

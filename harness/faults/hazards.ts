@@ -1,15 +1,15 @@
 // Finds, without changing anything, the faults that would harm a node, so that their scenarios can be skipped.
 import { AccessError, type Access } from '../access.ts'
-import { messageOf } from '../error-text.ts'
+import { messageOf } from '../text/error-text.ts'
 import type { Fault } from '../fault.ts'
 import type { Hazard, Target } from '../target.ts'
 import { hasFirewall } from './cut/ports.ts'
 import { whyNotIsolate } from './cut/survey.ts'
 import { whyNotTakeMemory } from './less-memory.ts'
-import type { Reach } from './on-node.ts'
+import type { NodeAccess } from './on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
 
-type WhyNot = (node: string, context: Reach) => Promise<string | undefined>
+type WhyNot = (node: string, context: NodeAccess) => Promise<string | undefined>
 
 /** Each of these faults asks again before it is injected. */
 export async function hazardsOn(node: string, access: Access, signal: AbortSignal): Promise<Hazard[]> {

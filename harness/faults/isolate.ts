@@ -18,7 +18,7 @@ import {
   type Direction,
   type Link,
   type Plan,
-  type Scope,
+  type PartitionScope,
 } from './cut/survey.ts'
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
@@ -42,7 +42,7 @@ export interface IsolateOptions {
   manner?: Manner
 }
 
-interface Isolation extends Scope, ByPorts {
+interface Isolation extends PartitionScope, ByPorts {
   direction: Direction
   /** in a journal of before there were two, none: drop */
   manner?: Manner

@@ -4,7 +4,7 @@ import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
@@ -15,7 +15,7 @@ const goneWithin = '5s'
 /** A service that forks faster than it can be killed is no service. */
 const roundsMax = 10
 /** The node may have been fenced since the kill; a look that only informs must not hold up the healing. */
-const lookLimitMs = 3000
+const sampleTimeoutMs = 3000
 
 interface KillProcess {
   names: string[]
@@ -146,7 +146,7 @@ export const killProcessKind: FaultKind<KillProcess> = {
 /** Haywire does not start what a boot would not start, because the cluster manager may have moved it on purpose. */
 async function leftToCluster(service: Service, node: string, context: FaultContext): Promise<Proof> {
   const called = `${sayService(service)} on ${node}`
-  using limit = limited(lookLimitMs, context.signal)
+  using limit = limited(sampleTimeoutMs, context.signal)
   try {
     const evidence = (await runsAs(service, node, { ...context, signal: limit.signal }))
       ? `${called} runs again`

@@ -7,7 +7,7 @@ import { message } from '../message.ts'
 import { python, requirePython } from '../python.ts'
 import { eventually } from '../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from './neighbour.ts'
-import { asRoot, proofOf, type Reach } from './on-node.ts'
+import { asRoot, proofOf, type NodeAccess } from './on-node.ts'
 
 /** All of the memory has to be written to once. On an overloaded host 150 MiB took 24 s; in ms. */
 const startsMs = 60_000
@@ -19,19 +19,19 @@ const leastMiB = 48
 const slack = 1.25
 const program = readFileSync(join(import.meta.dirname, 'less-memory.py'), 'utf8')
 /** A shell command that says how much of it is left, and how much there is. */
-const look = `${python} - <<'EOF'\n${program}EOF`
+const script = `${python} - <<'EOF'\n${program}EOF`
 /** A shell command that fails where a node's memory is that of its host. */
-export const ownsMemory = `(${look}\n) 2>/dev/null | grep -q ' own$'`
+export const ownsMemory = `(${script}\n) 2>/dev/null | grep -q ' own$'`
 
-interface LessMemory {
+interface MemoryLimit {
   /** of its memory that is left */
   percent: number
   /** found on the node before */
   totalMiB?: number
 }
 
-/** `lessMemory(node, 10)`: a tenth of its memory is left. */
-export function lessMemory(node: NodeLike, percent: number): Fault<LessMemory> {
+/** `limitMemory(node, 10)`: a tenth of its memory is left. */
+export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit> {
   const name = nameOf(node)
   return {
     kind: 'less-memory',
@@ -44,7 +44,7 @@ export function lessMemory(node: NodeLike, percent: number): Fault<LessMemory> {
   }
 }
 
-export const lessMemoryKind: FaultKind<LessMemory> = {
+export const lessMemoryKind: FaultKind<MemoryLimit> = {
   ...neighbour,
   name: 'less-memory',
   what: 'A neighbour on the node takes its memory, until little is left.',
@@ -95,7 +95,7 @@ export const lessMemoryKind: FaultKind<LessMemory> = {
  * Why memory pressure would harm the node; undefined if it would not. With strict overcommit the commit limit runs out
  * before the memory does. The kernel then refuses the allocations of every process, instead of killing ours first.
  */
-export async function whyNotTakeMemory(node: string, context: Reach): Promise<string | undefined> {
+export async function whyNotTakeMemory(node: string, context: NodeAccess): Promise<string | undefined> {
   const mode = await asRoot(node, 'cat /proc/sys/vm/overcommit_memory', context)
   return mode.trim() === '2'
     ? `${node} has vm.overcommit_memory=2, so memory pressure would make the allocations of its services fail`
@@ -110,7 +110,7 @@ async function memoryOf(
   node: string,
   context: FaultContext,
 ): Promise<{ leftMiB: number; totalMiB: number; isOwn: boolean }> {
-  const said = await asRoot(node, look, context)
+  const said = await asRoot(node, script, context)
   const [, left, total, whose] = /^(\d+) (\d+) (own|shared)$/m.exec(said) ?? []
   if (whose === undefined) throw new Error(`${node} does not say how much memory it has: ${said.trim()}`)
   return { leftMiB: Number(left), totalMiB: Number(total), isOwn: whose === 'own' }

@@ -19,13 +19,13 @@ const mostPercent = 50
 const slack = 1.5
 const loopS = 1
 
-interface LessProcessor {
+interface CpuThrottle {
   /** of one processor, for all services together */
   percent: number
 }
 
-/** `lessProcessor(node, 20)`: all its services share a fifth of one processor. */
-export function lessProcessor(node: NodeLike, percent: number): Fault<LessProcessor> {
+/** `throttleCpu(node, 20)`: all its services share a fifth of one processor. */
+export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle> {
   const name = nameOf(node)
   return {
     kind: 'less-processor',
@@ -38,7 +38,7 @@ export function lessProcessor(node: NodeLike, percent: number): Fault<LessProces
   }
 }
 
-export const lessProcessorKind: FaultKind<LessProcessor> = {
+export const lessProcessorKind: FaultKind<CpuThrottle> = {
   name: 'less-processor',
   what: 'The services of a node get little of its processors, as beside a greedy neighbour.',
   details: `By the quota that systemd gives to ${slice}. Shells and virtual machines have slices of their own, and are not held up.`,

@@ -57,7 +57,7 @@ const onNode: LastingKind<LinkDown> = {
       throw new Error(
         `${link.device} of ${node} is the link by which it is reached: when that is down nobody can bring it up again`,
       )
-    if ((await lookAt(link.device, node, context)).down)
+    if ((await inspect(link.device, node, context)).down)
       throw new Error(`${link.device} of ${node} is down already, and not by us`)
     await requireNoRoutesAbove(link.device, node, context)
     // Those that came by themselves (dynamic) do so again.
@@ -84,7 +84,7 @@ const onNode: LastingKind<LinkDown> = {
       eventually(
         `the link of ${node} is down`,
         async () => {
-          const { down, said } = await lookAt(found?.device ?? '', node, context)
+          const { down, said } = await inspect(found?.device ?? '', node, context)
           return { value: said, satisfied: down, observed: said }
         },
         { within: downWithin, every: '20ms', signal: context.signal },
@@ -92,9 +92,9 @@ const onNode: LastingKind<LinkDown> = {
     ),
 
   async inForce({ found }, node, context) {
-    const look = await unlessOff(node, context, () => lookAt(found?.device ?? '', node, context))
-    if (look === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
-    return look.down ? { proven: true, evidence: look.said } : { proven: false, why: look.said }
+    const sample = await unlessOff(node, context, () => inspect(found?.device ?? '', node, context))
+    if (sample === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
+    return sample.down ? { proven: true, evidence: sample.said } : { proven: false, why: sample.said }
   },
 
   async heal({ found }, node, context) {
@@ -109,7 +109,7 @@ const onNode: LastingKind<LinkDown> = {
     const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
     if (armed === 'off') return goneWithPower
     if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
-    const { down, said } = await lookAt(found.device, node, context)
+    const { down, said } = await inspect(found.device, node, context)
     if (down) return { proven: false, why: said }
     const routes = await routesOf(found.device, node, context)
     const missing = found.routes.filter(route => !routes.includes(route))
@@ -149,7 +149,7 @@ async function routesOf(device: string, node: string, context: FaultContext): Pr
   return readRoutes(await asRoot(node, `${ofIpv6}; ${showRoutes(device)}`, context))
 }
 
-async function lookAt(device: string, node: string, context: FaultContext): Promise<{ down: boolean; said: string }> {
+async function inspect(device: string, node: string, context: FaultContext): Promise<{ down: boolean; said: string }> {
   const flags = Number((await asRoot(node, `cat /sys/class/net/${device}/flags`, context)).trim())
   // IFF_UP of net/if.h.
   const down = (flags & 1) === 0

@@ -13,7 +13,7 @@ import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 import { endProgram, endProgramByHand, proveProgramEnded, startProgram } from './own-program.ts'
 
 /** `gone`: no answer. The others are those of a server that was set up wrongly, or of somebody in between. */
-export type NameServerFailure = 'gone' | 'wrong address' | 'no such name'
+export type DnsFailure = 'gone' | 'wrong address' | 'no such name'
 
 /** An overloaded node takes seconds to start Python, and to ask. */
 const answersWithin = '20s'
@@ -21,12 +21,12 @@ const answersWithin = '20s'
 const port = 48_053
 const program = readFileSync(join(import.meta.dirname, 'name-server.py'), 'utf8')
 
-interface NameServer {
-  failure: NameServerFailure
+interface BrokenDns {
+  failure: DnsFailure
 }
 
 /** `nameServer(node)`: it has none; `nameServer(node, 'wrong address')`: every name is 192.0.2.1. */
-export function nameServer(node: NodeLike, failure: NameServerFailure = 'gone'): Fault<NameServer> {
+export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<BrokenDns> {
   const name = nameOf(node)
   return {
     kind: 'name-server',
@@ -46,7 +46,7 @@ export function nameServer(node: NodeLike, failure: NameServerFailure = 'gone'):
   }
 }
 
-export const nameServerKind: FaultKind<NameServer> = {
+export const nameServerKind: FaultKind<BrokenDns> = {
   name: 'name-server',
   what: 'A node gets no answer from its name server, or a wrong one.',
   details:
@@ -126,7 +126,7 @@ function end(lease: string): string {
 }
 
 /** Before anybody else's rules: the server may be one of the node's own, to which they lead the question. */
-function ruleset(lease: string, failure: NameServerFailure): string {
+function ruleset(lease: string, failure: DnsFailure): string {
   return `table ${table(lease)} {\n${failure === 'gone' ? silence : wrongAnswers}}\n`
 }
 

@@ -2,7 +2,7 @@
 import type { FaultContext, FaultKind } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
-import { endProgram, endProgramByHand, findProgram, proveProgramEnded, startProgram } from './own-program.ts'
+import { endProgram, endProgramByHand, findProcessScript, proveProgramEnded, startProgram } from './own-program.ts'
 
 export async function beginNeighbour(
   program: string,
@@ -22,7 +22,11 @@ export function ofNeighbour(
   node: string,
   context: Pick<FaultContext, 'access' | 'signal' | 'lease'>,
 ): Promise<string> {
-  return asRoot(node, `pid=$(${findProgram(context.lease)}); cat /proc/\${pid:-none}/${file} 2>/dev/null || :`, context)
+  return asRoot(
+    node,
+    `pid=$(${findProcessScript(context.lease)}); cat /proc/\${pid:-none}/${file} 2>/dev/null || :`,
+    context,
+  )
 }
 
 /** The part of a fault's kind that is the same, whatever the neighbour takes. */
@@ -30,7 +34,7 @@ export const neighbour: Pick<FaultKind, 'effect' | 'inForce' | 'heal' | 'proveHe
   effect: () => 'hurt',
 
   async inForce(_parameters, node, context) {
-    const said = await unlessOff(node, context, () => asRoot(node, findProgram(context.lease), context))
+    const said = await unlessOff(node, context, () => asRoot(node, findProcessScript(context.lease), context))
     if (said === 'off') return goneWithPower
     return said.trim() === ''
       ? { proven: false, why: `our neighbour on ${node} was ended by somebody else, or by the kernel` }

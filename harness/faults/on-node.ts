@@ -1,6 +1,6 @@
 // What every fault asks of a node: a root command that must work, and whether the node is there at all.
 import { AccessError, type Access } from '../access.ts'
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import { NotObserved } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
 
@@ -13,7 +13,7 @@ export const serviceMs = 90_000
 export const serviceWithin: Duration = '100s'
 
 /** All that a command on a node needs. */
-export interface Reach {
+export interface NodeAccess {
   access: Pick<Access, 'root'>
   signal: AbortSignal
 }
@@ -22,7 +22,7 @@ export interface Reach {
 export async function asRoot(
   node: string,
   command: string,
-  { access, signal, lastsMs = 0 }: Reach & { lastsMs?: number },
+  { access, signal, lastsMs = 0 }: NodeAccess & { lastsMs?: number },
 ): Promise<string> {
   const timeoutMs = commandLimitMs + lastsMs
   const { code, stdout, stderr } = await access.root(node).run(command, { signal, timeoutMs })

@@ -2,7 +2,7 @@
 import { quote } from '../access.ts'
 import type { FaultContext, Proof } from '../fault.ts'
 import { python } from '../python.ts'
-import { eventually, type Look } from '../time/eventually.ts'
+import { eventually, type PollResult } from '../time/eventually.ts'
 import { whetherArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 
@@ -24,7 +24,7 @@ export function endProgram(lease: string): string {
 }
 
 /** Shell commands that print the number of its newest process; nothing where it does not run. */
-export function findProgram(lease: string): string {
+export function findProcessScript(lease: string): string {
   // The start time is field 22 of the file, and field 20 after the name.
   const keepNewest = `read -r stat 2>/dev/null < /proc/$pid/stat || continue
   set -- \${stat##*) }
@@ -34,12 +34,14 @@ export function findProgram(lease: string): string {
 
 /** Waits until neither the program nor its undo is left on the node. */
 export async function proveProgramEnded(node: string, evidence: string, context: FaultContext): Promise<Proof> {
-  const look = async (): Promise<Look<string>> => {
-    const left = (await asRoot(node, `${findProgram(context.lease)}\n${whetherArmed(context.lease)}`, context)).trim()
+  const observe = async (): Promise<PollResult<string>> => {
+    const left = (
+      await asRoot(node, `${findProcessScript(context.lease)}\n${whetherArmed(context.lease)}`, context)
+    ).trim()
     return { value: left, satisfied: left === '', observed: left === '' ? evidence : `still there: ${left}` }
   }
   const waiting = { within: goneWithin, every: '100ms', signal: context.signal } as const
-  const proof = await unlessOff(node, context, () => proofOf(eventually(evidence, look, waiting)))
+  const proof = await unlessOff(node, context, () => proofOf(eventually(evidence, observe, waiting)))
   return proof === 'off' ? goneWithPower : proof
 }
 

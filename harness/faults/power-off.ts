@@ -47,17 +47,17 @@ export const powerOffKind: FaultKind<PowerOff> = {
   },
 
   async prove(_parameters, node, { access, signal }) {
-    const look = async (signal: AbortSignal) => {
-      const { power, knock, observed } = await lookAt(node, access, { withinMs: silentForMs, signal })
+    const observe = async (signal: AbortSignal) => {
+      const { power, knock, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
       signal.throwIfAborted()
       // A node that is cut off is silent, too: without its power's own word nothing is proven.
       return { value: power, satisfied: power === 'off' && knock === 'silent', observed }
     }
-    return proofOf(eventually(`${node} is off and silent`, look, { within: offWithin, signal }))
+    return proofOf(eventually(`${node} is off and silent`, observe, { within: offWithin, signal }))
   },
 
   async inForce(_parameters, node, { access, signal }) {
-    const { power, observed } = await lookAt(node, access, { withinMs: silentForMs, signal })
+    const { power, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
     if (power === 'off') return { proven: true, evidence: 'power is off' }
     return { proven: false, why: power === 'on' ? `somebody else has switched ${node} on` : observed }
   },
@@ -67,15 +67,15 @@ export const powerOffKind: FaultKind<PowerOff> = {
   },
 
   async proveHealed(_parameters, node, { access, signal }) {
-    const look = async (signal: AbortSignal) => {
-      const { power, knock, observed } = await lookAt(node, access, { withinMs: 500, signal })
+    const observe = async (signal: AbortSignal) => {
+      const { power, knock, observed } = await inspect(node, access, { withinMs: 500, signal })
       signal.throwIfAborted()
       // It was still going off when it was switched on.
       if (power === 'off') await access.power(node).on(signal)
       return { value: power, satisfied: power === 'on' && knock === 'accepts', observed }
     }
     return proofOf(
-      eventually(`${node} is on, and its SSH server runs`, look, {
+      eventually(`${node} is on, and its SSH server runs`, observe, {
         within: `${bootLimitMs(access.target)}ms`,
         every: '100ms',
         signal,
@@ -87,7 +87,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
 }
 
 /** What switches a node may have lost its own power with it, as a BMC does; then only the silence is seen. */
-async function lookAt(
+async function inspect(
   node: string,
   access: Access,
   { withinMs, signal }: { withinMs: number; signal: AbortSignal },

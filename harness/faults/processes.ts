@@ -4,9 +4,9 @@ import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { FaultContext } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
-import { asRoot, type Reach } from './on-node.ts'
+import { asRoot, type NodeAccess } from './on-node.ts'
 
-export interface Unit {
+export interface SystemdUnit {
   /** its full name: `corosync.service` */
   id: string
   controlGroup: string
@@ -19,7 +19,7 @@ export interface Service {
   names: string[]
   /** of those with the names only the ones that have this among their arguments */
   argument?: string
-  unit?: Unit
+  unit?: SystemdUnit
   /** the PID namespaces in which its processes were found; those of the same name elsewhere are not its own */
   namespaces?: string[]
 }
@@ -49,7 +49,7 @@ const namePattern = /^[A-Za-z0-9@:._-]+(?:\|[A-Za-z0-9@:._-]+)*$/
 async function findService(
   { names, argument }: Pick<Service, 'names' | 'argument'>,
   node: string,
-  context: Reach,
+  context: NodeAccess,
 ): Promise<Service> {
   const odd = names.find(name => !namePattern.test(name))
   if (odd !== undefined) throw new Error(`not the name of a unit or a process: ${JSON.stringify(odd)}`)
@@ -111,7 +111,7 @@ export async function runningService(
 export async function signalTargets(
   wanted: Pick<Service, 'names' | 'argument'>,
   node: string,
-  context: Reach,
+  context: NodeAccess,
 ): Promise<{ service: Service; processes: SeenProcess[] } | undefined> {
   const service = await findService(wanted, node, context)
   const processes = await processesOf(service, node, context)
@@ -122,7 +122,7 @@ export async function signalTargets(
 export async function runsAs(
   wanted: Pick<Service, 'names' | 'argument'>,
   node: string,
-  context: Reach,
+  context: NodeAccess,
 ): Promise<'unit' | 'process' | undefined> {
   const service = await findService(wanted, node, context)
   if (service.unit) return 'unit'
@@ -135,7 +135,7 @@ function isCalled({ name: seen }: Pick<SeenProcess, 'name'>, names: string): boo
 }
 
 /** The service's processes of this moment. Throws if signalling them would be unsafe or would have no effect. */
-export async function processesOf(service: Service, node: string, context: Reach): Promise<SeenProcess[]> {
+export async function processesOf(service: Service, node: string, context: NodeAccess): Promise<SeenProcess[]> {
   return safeToSignal(service, await matching(service, node, context), node)
 }
 
@@ -151,7 +151,7 @@ const ownPrograms = '/run/haywire-[0-9a-f]*[.](wait|py)|/var/lib/haywire-flight[
 async function matching(
   { names, argument, unit, namespaces }: Service,
   node: string,
-  context: Reach,
+  context: NodeAccess,
 ): Promise<Matches> {
   const listing = await asRoot(
     node,

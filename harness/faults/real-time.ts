@@ -1,5 +1,5 @@
 // Finds real-time services, which a CPU quota breaks on kernels with RT_GROUP_SCHED instead of slowing them down.
-import { asRoot, type Reach } from './on-node.ts'
+import { asRoot, type NodeAccess } from './on-node.ts'
 
 /** SCHED_FIFO and SCHED_RR of sched.h. */
 const realTimePolicies = ['1', '2']
@@ -16,7 +16,7 @@ exit 0`
  * has no real-time budget: a real-time service cannot start there, and one that runs makes the kernel refuse the quota.
  * A kernel whose configuration cannot be read counts as one with RT_GROUP_SCHED.
  */
-export async function whyNotThrottle(node: string, context: Reach): Promise<string | undefined> {
+export async function whyNotThrottle(node: string, context: NodeAccess): Promise<string | undefined> {
   const text = await asRoot(node, survey, context)
   if (text.includes('# CONFIG_RT_GROUP_SCHED is not set')) return undefined
   const names = [...new Set([...realTimeThreads(text), ...realTimeUnits(text)])]

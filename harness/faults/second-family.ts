@@ -15,7 +15,7 @@ interface SecondFamily {
 const ownAddress = '3fff::5/64'
 
 /** Makes the node reachable over IPv6 as well as IPv4. */
-export function secondFamily(node: NodeLike): Fault<SecondFamily> {
+export function addIpv6Address(node: NodeLike): Fault<SecondFamily> {
   return {
     kind: 'second-family',
     node: nameOf(node),

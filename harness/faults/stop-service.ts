@@ -37,7 +37,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   needs: ['root-shell'],
 
   async prepare({ unit, ...options }, node, context) {
-    const { id, state, controlGroup } = await lookAt(unit, node, context)
+    const { id, state, controlGroup } = await inspect(unit, node, context)
     if (state !== 'active') throw new Error(`${unit} on ${node} is ${state}, so it cannot be stopped`)
     // Throws where we reach the node by it.
     await processesOf({ names: [id], unit: { id, controlGroup, enabled: true } }, node, context)
@@ -54,7 +54,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   prove: ({ unit }, node, context) => untilItIs(['inactive', 'failed'], unit, node, context),
 
   async inForce({ unit, untilStarted }, node, context) {
-    const { state } = await lookAt(unit, node, context)
+    const { state } = await inspect(unit, node, context)
     if (untilStarted) return { proven: true, evidence: `${unit} is ${state}: the product may start it` }
     return ['inactive', 'failed'].includes(state)
       ? { proven: true, evidence: `${unit} is ${state}` }
@@ -85,7 +85,7 @@ function untilItIs(states: string[], unit: string, node: string, context: FaultC
     eventually(
       `${unit} is ${states[0]}`,
       async () => {
-        const { state } = await lookAt(unit, node, context)
+        const { state } = await inspect(unit, node, context)
         return { value: state, satisfied: states.includes(state), observed: `${unit} is ${state}` }
       },
       { within: serviceWithin, every: '50ms', signal: context.signal },
@@ -93,7 +93,7 @@ function untilItIs(states: string[], unit: string, node: string, context: FaultC
   )
 }
 
-async function lookAt(
+async function inspect(
   unit: string,
   node: string,
   context: FaultContext,

@@ -1,6 +1,6 @@
 // A virtual machine resumes with the clock that it had when it was suspended; healing gives it the lost time back.
 import { readFileSync } from 'node:fs'
-import { asRoot, type Reach } from './on-node.ts'
+import { asRoot, type NodeAccess } from './on-node.ts'
 
 /** Half of what `nothing-left-behind` accepts. A time daemon slews away less than this. */
 const negligibleLagMs = 250
@@ -18,13 +18,13 @@ export interface ClockReading {
 }
 
 /** Undefined if the node's `date` cannot print nanoseconds. */
-export async function readClock(node: string, context: Reach): Promise<ClockReading | undefined> {
+export async function readClock(node: string, context: NodeAccess): Promise<ClockReading | undefined> {
   const readings: (ClockReading | undefined)[] = []
   for (let attempt = 0; attempt < readingsEach; attempt += 1) readings.push(await readOnce(node, context))
   return readings.filter(reading => reading !== undefined).toSorted((a, b) => a.errorMs - b.errorMs)[0]
 }
 
-async function readOnce(node: string, context: Reach): Promise<ClockReading | undefined> {
+async function readOnce(node: string, context: NodeAccess): Promise<ClockReading | undefined> {
   const askedMs = monotonicMs()
   const said = (await asRoot(node, 'date +%s%N', context)).trim()
   const answeredMs = monotonicMs()
@@ -38,7 +38,7 @@ async function readOnce(node: string, context: Reach): Promise<ClockReading | un
 }
 
 /** How far the node's clock has fallen behind since `before`: 0 if negligible, undefined if that cannot be known here. */
-export async function clockLagMs(before: ClockReading, node: string, context: Reach): Promise<number | undefined> {
+export async function clockLagMs(before: ClockReading, node: string, context: NodeAccess): Promise<number | undefined> {
   const now = await readClock(node, context)
   if (now?.harnessBoot !== before.harnessBoot) return undefined
   const lagMs = before.offsetMs - now.offsetMs
@@ -48,7 +48,7 @@ export async function clockLagMs(before: ClockReading, node: string, context: Re
 }
 
 /** Only ever steps the clock forward, and leaves alone one that the hypervisor or a time daemon has corrected. */
-export async function catchUpClock(before: ClockReading, node: string, context: Reach): Promise<void> {
+export async function catchUpClock(before: ClockReading, node: string, context: NodeAccess): Promise<void> {
   const lagMs = await clockLagMs(before, node, context)
   if (!lagMs) return
   // The node looks again, so that a correction by somebody else in the meantime is not added to ours.

@@ -6,7 +6,7 @@ import { bootLimitMs } from '../leases/limits.ts'
 import { message } from '../message.ts'
 import { runFor } from '../own-commands.ts'
 import type { OwnCommand, OwnUpgrade } from '../target.ts'
-import { eventually, type Look } from '../time/eventually.ts'
+import { eventually, type PollResult } from '../time/eventually.ts'
 import { proofOf } from './on-node.ts'
 
 /** Some gigabytes are loaded and unpacked, and a database is converted. In ms. */
@@ -102,7 +102,7 @@ export async function install(
   } catch (error) {
     if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
     // It boots into its new version, and has taken the connection with it.
-    const answers = async (signal: AbortSignal): Promise<Look<string>> => {
+    const answers = async (signal: AbortSignal): Promise<PollResult<string>> => {
       const is = await versionOf(node, version, { ...context, signal })
       return { value: is, satisfied: true, observed: is }
     }

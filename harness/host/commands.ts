@@ -1,8 +1,8 @@
 // Runs a user's own command on this host. One that hangs or prints without end is ended, with all that it started.
 import { startGroup } from './process-group.ts'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 
-export interface Ended {
+export interface CommandExit {
   /** 0, or what it ended with; null where it was ended, here or by a signal */
   code: number | null
   /** what it printed, errors last */
@@ -25,7 +25,7 @@ export function runHere(
     characters = usualCharacters,
     signal,
   }: { env: NodeJS.ProcessEnv; folder: string; limitMs: number; characters?: number; signal?: AbortSignal },
-): Promise<Ended> {
+): Promise<CommandExit> {
   return new Promise((resolve, reject) => {
     const group = startGroup(['sh', '-c', command], { env, folder })
     const { child } = group
@@ -62,7 +62,7 @@ export function runHere(
 }
 
 /** In one line, for people. */
-export function sayEnded({ code, printed, cutShort }: Ended): string {
+export function sayEnded({ code, printed, cutShort }: CommandExit): string {
   const last = printed.split('\n').at(-1)?.slice(0, 200) ?? ''
   return cutShort ?? `exit code ${code ?? 'none'}${last === '' ? '' : `: ${last}`}`
 }

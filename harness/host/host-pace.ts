@@ -1,7 +1,7 @@
 // Whether this host gives us processor time when we ask for it: one that is shared may take it away for minutes.
 import { setTimeout as pause } from 'node:timers/promises'
-import { milliseconds, type Duration } from '../duration.ts'
-import { limited } from '../time/limit.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
+import { limited } from '../time/deadline.ts'
 
 /** How much processor time is asked for at a time, and the pause before the next: ms. Less than a tenth of one core. */
 const askedMs = 20
@@ -17,7 +17,7 @@ const calmFor: Duration = '10s'
  * Waits until the host has kept time for 10 s in a row; false where it has not `within` that. Rejects with the reason
  * of the signal.
  */
-export async function hostCalm({ within, signal }: { within: Duration; signal: AbortSignal }): Promise<boolean> {
+export async function waitForIdleHost({ within, signal }: { within: Duration; signal: AbortSignal }): Promise<boolean> {
   using limit = limited(milliseconds(within), signal)
   let since = performance.now()
   while (performance.now() - since < milliseconds(calmFor)) {

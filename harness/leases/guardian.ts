@@ -16,7 +16,7 @@ import { registerRun, unregisterRun, type RegisteredRun } from '../host/run-regi
 /** Starting a Node process takes a quarter of a second; where forty programs want two processors, half a minute. In ms. */
 const readyLimitMs = 60_000
 /** A look at a process and at the size of a file costs next to nothing, and a deadline is seconds. In ms. */
-const lookEveryMs = 250
+const pollEveryMs = 250
 const endOfRun = 'end\n'
 
 export interface Guardian {
@@ -74,7 +74,7 @@ export async function startGuardian(contextPath: string, program: string): Promi
   }
 }
 
-export interface Watch {
+export interface GuardianOptions {
   contextPath: string
   harness: ProcessIdentity
   /** ends when the harness ends; `end` on it says that it ends well */
@@ -84,7 +84,7 @@ export interface Watch {
 }
 
 /** The guardian's life. Settles when the run has ended, well or not, and what could be healed is. */
-export async function guard({ contextPath, harness, pipe, healing, say }: Watch): Promise<HealReport> {
+export async function guard({ contextPath, harness, pipe, healing, say }: GuardianOptions): Promise<HealReport> {
   const { journal } = healing
   const { run } = readRunContext(contextPath)
   const changed = new AbortController()
@@ -98,7 +98,7 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Watch)
   let seen = { size: 0, leases: [] as JournalLease[] }
 
   for (;;) {
-    await pause(lookEveryMs, undefined, { signal: changed.signal.aborted ? undefined : changed.signal }).catch(
+    await pause(pollEveryMs, undefined, { signal: changed.signal.aborted ? undefined : changed.signal }).catch(
       () => undefined,
     )
     if (text === endOfRun) return finish('the run has ended')

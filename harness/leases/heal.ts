@@ -1,18 +1,18 @@
 // Undoes what a journal leaves open, exactly that, in reverse order, and says what it did and what is left.
-import { messageOf } from '../error-text.ts'
+import { messageOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, quote, type Access } from '../access.ts'
-import { sayMs, type Duration } from '../duration.ts'
-import { eventually, NotObserved, type Look } from '../time/eventually.ts'
+import { sayMs, type Duration } from '../time/duration.ts'
+import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
-import type { FaultPhase, HistoryWriter } from '../history.ts'
+import type { FaultPhase, HistoryWriter } from '../history/history.ts'
 import { putInForce } from './in-force.ts'
 import { openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
-import { either, limited } from '../time/limit.ts'
+import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
-import type { Writer } from '../workload.ts'
+import type { Writer } from '../workload/workload.ts'
 
 /** So often the product may be asked to remove what is left, answer, and have removed nothing: then it will not. */
 const inVain = 10
@@ -160,7 +160,7 @@ async function removeCalled(
   let going = 0
   let left = Infinity
   let without = 0
-  const look = async (until: AbortSignal): Promise<Look<undefined>> => {
+  const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
     const pass = await making.remove(prefix, until, () => {
       going += 1
     })
@@ -175,7 +175,7 @@ async function removeCalled(
   for (;;) {
     const before = removed
     try {
-      await eventually(`nothing is called ${prefix}…`, look, { within, every, signal: ended.signal })
+      await eventually(`nothing is called ${prefix}…`, observe, { within, every, signal: ended.signal })
       return removed
     } catch (error) {
       removed += going

@@ -1,9 +1,9 @@
 // Some faults are undone only on paper until something else is done: a setting that was put back is in force after a
 // restart. A scenario does that itself; where it was cut off, it is done for it.
 import type { Access } from '../access.ts'
-import { messageOf } from '../error-text.ts'
+import { messageOf } from '../text/error-text.ts'
 import type { Fault, FaultKind } from '../fault.ts'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 import { faultLimitMs } from './limits.ts'
 
 /** Once all of these are undone. Says what could not be done, with how to do it by hand. */

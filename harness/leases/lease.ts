@@ -1,17 +1,17 @@
 // Faults are leases: on disk before they are done, proven before anybody builds on them, and healed whatever happens.
-import { messageOf } from '../error-text.ts'
+import { messageOf } from '../text/error-text.ts'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
-import { milliseconds, sayMs, type Duration } from '../duration.ts'
+import { milliseconds, sayMs, type Duration } from '../time/duration.ts'
 import { nodesBrokenBy, recordedName, type Fault, type FaultContext, type FaultKind } from '../fault.ts'
 import { healLease, noted, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
-import type { FaultEvent, FaultPhase, HistoryWriter } from '../history.ts'
+import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.ts'
 import type { Journal } from './journal.ts'
-import { faultLimitMs, healingLimitMs, lookLimitMs, usualLength } from './limits.ts'
+import { faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
 
 /** The guardian comes after the harness, and what was armed on the node after the guardian. In ms. */
@@ -44,10 +44,10 @@ export interface LeaseOptions {
   /** where several machines share the cluster */
   ownership?: Ownership
   /** for people who follow the scenario, and may hold it up before each fault and each heal */
-  pace?: Pace
+  pace?: LeasePace
 }
 
-export interface Pace {
+export interface LeasePace {
   /** how long a fault may last when nobody says, while people talk */
   readonly usualLength: Duration
   before(next: {
@@ -325,7 +325,7 @@ class OpenLease implements Lease {
     const { id, fault } = this
     const kind = kinds[fault.kind]
     if (!kind?.inForce) return undefined
-    const limitMs = lookLimitMs(access.target)
+    const limitMs = inspectionTimeoutMs(access.target)
     using limit = limited(limitMs, signal)
     try {
       const proof = await kind.inForce(fault.parameters, fault.node, {

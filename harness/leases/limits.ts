@@ -1,7 +1,7 @@
 // How long a node may take to come back, and with that, how long whoever heals it waits.
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import type { FaultKind } from '../fault.ts'
-import type { Effect } from '../history.ts'
+import type { Effect } from '../history/history.ts'
 import type { Target } from '../target.ts'
 
 /**
@@ -29,7 +29,7 @@ export function healingLimitMs(
  * Longest that the look may take whether a fault is still in force, in ms: it must not keep a cluster broken. A management
  * controller answers after some seconds.
  */
-export function lookLimitMs({ power }: Pick<Target, 'power'>): number {
+export function inspectionTimeoutMs({ power }: Pick<Target, 'power'>): number {
   return power?.driver === 'engine' ? 5000 : 25_000
 }
 

@@ -1,5 +1,5 @@
 // What the probes of all protocols share: a client that sends one request, and the sample that records its outcome.
-import type { HttpAnswer, Reply } from '../door.ts'
+import type { HttpAnswer, Reply } from '../endpoints/endpoint.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import { rounded, type Emit } from './samples.ts'
 import type { Tick } from './schedule.ts'
@@ -10,10 +10,10 @@ import type { Tick } from './schedule.ts'
  */
 export const answerMs = 5000
 
-export type Outcome = { value: HttpAnswer | Reply } | { error: string }
+export type RequestOutcome = { value: HttpAnswer | Reply } | { error: string }
 
 /** Sends one request. Never rejects; undefined if the attempt says nothing about the endpoint. */
-export type Ask = () => Promise<Outcome | undefined>
+export type Ask = () => Promise<RequestOutcome | undefined>
 
 /** A client that keeps its connection open between requests, and is asked only one thing at a time. */
 export interface KeptClient {
@@ -22,14 +22,14 @@ export interface KeptClient {
 }
 
 /** Begins one attempt; `settled` is called once its sample has been emitted. */
-export type Look = (tick: Tick, settled?: () => void) => void
+export type Sampler = (tick: Tick, settled?: () => void) => void
 
 export interface Recording {
   clock: RunClock
   emit: Emit
 }
 
-export function lookBy(ask: Ask, probe: string, node: string | undefined, { clock, emit }: Recording): Look {
+export function samplerFor(ask: Ask, probe: string, node: string | undefined, { clock, emit }: Recording): Sampler {
   const who = { probe, ...(node === undefined ? {} : { node }), from: 'harness' }
   return ({ t, slipMs }, settled) =>
     void ask().then(outcome => {
@@ -38,8 +38,8 @@ export function lookBy(ask: Ask, probe: string, node: string | undefined, { cloc
     })
 }
 
-export const replied: Outcome = { value: { replied: true } }
+export const replied: RequestOutcome = { value: { replied: true } }
 
-export function wrongReply(wrong: string): Outcome {
+export function wrongReply(wrong: string): RequestOutcome {
   return { value: { replied: true, wrong } }
 }

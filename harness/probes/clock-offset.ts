@@ -2,7 +2,7 @@
 // and its answer.
 import { quote, type Shell, type StreamHandle } from '../access.ts'
 import { clocksInNs, python } from '../python.ts'
-import { either } from '../time/limit.ts'
+import { either } from '../time/deadline.ts'
 
 /** `theirs = ours + offset`, give or take the error; all in nanoseconds. */
 export interface ClockOffset {

@@ -4,7 +4,7 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import { codeEnding } from '../code-ending.ts'
+import { codeEnding } from '../host/code-ending.ts'
 
 /** What a twin's server needs to answer, in ms of processor time: `ha_status`, measured. */
 const answerMs = 50

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../access.ts'
 import { sinceStart, type RunClock } from '../time/clock.ts'
-import type { HistoryWriter, SampleEvent } from '../history.ts'
+import type { HistoryWriter, SampleEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { RunContext } from '../run-context.ts'
 import type { Target } from '../target.ts'
@@ -15,8 +15,8 @@ import { rounded } from './samples.ts'
 /** A recorder that nobody stopped ends by itself after that long, in s: no scenario lasts an hour. */
 const lifeS = 3600
 /** A node that lost its power comes back without its recorder: it is looked after that often, in ms. */
-const lookEveryMs = 1000
-const lookLimitMs = 3000
+const pollEveryMs = 1000
+const sampleTimeoutMs = 3000
 const startLimitMs = 20_000
 const fetchLimitMs = 60_000
 /** One write to the history holds so many samples. */
@@ -33,7 +33,7 @@ export interface NodeRecord<T extends Target = Target> {
   /**
    * path of a Python file that defines `looker(options)`: a function that gives, for the monotonic time in ns, what the
    * node holds and would serve, as plain data, or None while nothing is known. Its `holds` says whether the node holds the
-   * service, None where it cannot tell: promises on the holder go by that (`checks/reading/holders.ts`)
+   * service, None where it cannot tell: promises on the holder go by that (`checks/analysis/primaries.ts`)
    */
   script: string
   options(target: T): object
@@ -121,7 +121,7 @@ export class FlightRecorders {
         .root(node)
         .run(`cat ${quote(`${this.#folder}/flight.jsonl`)}`, { signal, timeoutMs: fetchLimitMs })
       if (code !== 0) throw new Error(stderr.trim())
-      const samples = readRecord(stdout, {
+      const samples = readFlightRecord(stdout, {
         node,
         clock: this.#history.clock,
         clockOf: boot => this.#clocks.get(`${node} ${boot}`),
@@ -142,7 +142,7 @@ export class FlightRecorders {
       const end = recorder ? `if ${isAlive(recorder)}; then kill -9 ${recorder.pid}; fi; ` : ''
       const { code, stderr } = await this.#access
         .root(node)
-        .run(`${end}rm -rf ${quote(this.#folder)}`, { signal, timeoutMs: lookLimitMs })
+        .run(`${end}rm -rf ${quote(this.#folder)}`, { signal, timeoutMs: sampleTimeoutMs })
       if (code !== 0) throw new Error(stderr.trim())
       recorder?.ended()
       this.#running.delete(node)
@@ -161,7 +161,7 @@ export class FlightRecorders {
   async #isRunning(node: string, signal: AbortSignal): Promise<boolean> {
     const recorder = this.#running.get(node)
     if (!recorder) return false
-    const { code } = await this.#access.root(node).run(isAlive(recorder), { signal, timeoutMs: lookLimitMs })
+    const { code } = await this.#access.root(node).run(isAlive(recorder), { signal, timeoutMs: sampleTimeoutMs })
     return code === 0
   }
 
@@ -171,7 +171,7 @@ export class FlightRecorders {
       // A node that cannot be reached, without power perhaps, is looked at again; what it did not record is missing
       // from the history.
       await this.ensureRunning(node, signal).catch(() => undefined)
-      await pause(lookEveryMs, undefined, { signal }).catch(() => undefined)
+      await pause(pollEveryMs, undefined, { signal }).catch(() => undefined)
     }
   }
 
@@ -201,7 +201,7 @@ interface Line {
 }
 
 /** The record as samples; without those that a loss of power tore, or of a boot whose clock nobody knows. */
-export function readRecord(
+export function readFlightRecord(
   text: string,
   { node, clock, clockOf }: { node: string; clock: RunClock; clockOf: (boot: string) => ClockOffset | undefined },
 ): SampleEvent[] {

@@ -3,10 +3,10 @@
 import { isIPv4 } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, StreamHandle } from '../access.ts'
-import type { Door } from '../door.ts'
+import type { Endpoint } from '../endpoints/endpoint.ts'
 import { sinceStart } from '../time/clock.ts'
 import { best, offsetFrom, sharedClock, type ClockOffset } from './clock-offset.ts'
-import type { Looking } from './looks.ts'
+import type { Sampling } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded, type Sample } from './samples.ts'
 
@@ -23,12 +23,12 @@ const clockAnswers = 15
 type Line = { ns: number } & ({ clock: string } | Omit<Sample, 't'>)
 
 /** Watches until told to stop; nothing happens where the target has no client. */
-export function watchFromClient(access: Access, doors: Door[], looking: Looking): void {
+export function watchFromClient(access: Access, endpoints: Endpoint[], sampling: Sampling): void {
   const { client, nodes } = access.target
-  const moving = doors.filter(({ node }) => node === undefined)
+  const moving = endpoints.filter(({ node }) => node === undefined)
   if (!client || moving.length === 0) return
   const watched = moving.flatMap(forClientMachine)
-  if (watched.length > 0) void keepWatching(access, 'door-watch.py', { doors: watched }, looking)
+  if (watched.length > 0) void keepWatching(access, 'door-watch.py', { doors: watched }, sampling)
   const names = Object.fromEntries(
     nodes.flatMap(({ name, addresses }) => (addresses.public ? [[addresses.public, name]] : [])),
   )
@@ -37,24 +37,29 @@ export function watchFromClient(access: Access, doors: Door[], looking: Looking)
     ({ host }, index) => isIPv4(host) && moving.findIndex(other => other.host === host) === index,
   )
   for (const { name, host } of owned)
-    void keepWatching(access, 'owner-watch.py', { name, address: host, own: client.address, nodes: names }, looking)
+    void keepWatching(access, 'owner-watch.py', { name, address: host, own: client.address, nodes: names }, sampling)
 }
 
 /** The client machine opens TCP connections and sends HTTP requests. Its options are on a command line: no secrets. */
-export function forClientMachine({ http, exchange, kept: _, ...door }: Door): Door[] {
+export function forClientMachine({ http, exchange, kept: _, ...endpoint }: Endpoint): Endpoint[] {
   if (exchange?.over === 'udp') return []
-  return [http && !http.confidential ? { ...door, http } : door]
+  return [http && !http.confidential ? { ...endpoint, http } : endpoint]
 }
 
-async function keepWatching(access: Access, script: string, options: object, looking: Looking): Promise<void> {
-  const { signal } = looking
+async function keepWatching(access: Access, script: string, options: object, sampling: Sampling): Promise<void> {
+  const { signal } = sampling
   while (!signal.aborted) {
-    await watch(access, script, options, looking).catch(() => undefined)
+    await watch(access, script, options, sampling).catch(() => undefined)
     await pause(againMs, undefined, { signal }).catch(() => undefined)
   }
 }
 
-async function watch(access: Access, script: string, options: object, { clock, emit, signal }: Looking): Promise<void> {
+async function watch(
+  access: Access,
+  script: string,
+  options: object,
+  { clock, emit, signal }: Sampling,
+): Promise<void> {
   const questions = new Map<string, bigint>()
   const estimates: ClockOffset[] = []
   let offset = access.target.twin ? sharedClock : undefined

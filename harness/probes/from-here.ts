@@ -1,10 +1,10 @@
 // What this host sees: every endpoint, and once a second how late the looks were, and how crowded this host
 // is.
 import { loadavg } from 'node:os'
-import type { Door } from '../door.ts'
+import type { Endpoint } from '../endpoints/endpoint.ts'
 import type { RunClock } from '../time/clock.ts'
 import type { Crowd } from './crowd.ts'
-import { looksAt } from './endpoint-looks.ts'
+import { samplersOf } from './endpoint-samplers.ts'
 import { rounded, type Emit } from './samples.ts'
 import { everyPeriod, percentile99, type Punctuality, type Tick } from './schedule.ts'
 
@@ -12,13 +12,13 @@ const hostPeriodMs = 1000
 
 /** Looks until told to stop; the promise settles when the last attempt under way has been told. */
 export async function watchFromHere({
-  doors,
+  doors: endpoints,
   crowd,
   clock,
   emit,
   signal,
 }: {
-  doors: Door[]
+  doors: Endpoint[]
   crowd: Crowd
   clock: RunClock
   emit: Emit
@@ -27,19 +27,22 @@ export async function watchFromHere({
   const punctuality: Punctuality = { slipsMs: [], missed: 0 }
   const open = new Set<Tick>()
   const stopped = new Promise<void>(resolve => {
-    const watch = (periodMs: number, look: (tick: Tick, settled: () => void) => void): void =>
+    const watch = (periodMs: number, sample: (tick: Tick, settled: () => void) => void): void =>
       everyPeriod(
         periodMs,
         tick => {
           open.add(tick)
-          look(tick, () => {
+          sample(tick, () => {
             open.delete(tick)
             if (signal.aborted && open.size === 0) resolve()
           })
         },
         { clock, signal, punctuality },
       )
-    for (const { everyMs, look } of doors.flatMap(door => looksAt(door, { clock, emit }, signal))) watch(everyMs, look)
+    for (const { everyMs, look: sampler } of endpoints.flatMap(endpoint =>
+      samplersOf(endpoint, { clock, emit }, signal),
+    ))
+      watch(everyMs, sampler)
     signal.addEventListener(
       'abort',
       () => {

@@ -7,15 +7,15 @@ import {
   type IncomingMessage,
 } from 'node:http'
 import { request as httpsRequest } from 'node:https'
-import type { DoorHttp } from '../door.ts'
-import { wireWord } from '../wire-error.ts'
+import type { EndpointHttp } from '../endpoints/endpoint.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs } from './tcp.ts'
 
 export interface Request {
   host: string
   port: number
-  look: DoorHttp
+  http: EndpointHttp
   method: string
   path: string
   body: string | undefined
@@ -51,7 +51,7 @@ export function send(
     call.once('socket', socket => (call.reusedSocket ? connected() : socket.once('connect', connected)))
     call.once('response', response => {
       const { statusCode: status = 0, headers } = response
-      readBody(response, request.look, body =>
+      readBody(response, request.http, body =>
         end(body === undefined ? { error: 'truncated' } : { status, headers, body }),
       )
     })
@@ -61,17 +61,17 @@ export function send(
   }).catch((error: unknown) => ({ error: wireWord(error) }))
 }
 
-function begin({ host, port, look, method, path, body }: Request, agent: Agent): ClientRequest {
+function begin({ host, port, http, method, path, body }: Request, agent: Agent): ClientRequest {
   const content =
     body === undefined ? {} : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }
-  return (look.secure ? httpsRequest : httpRequest)({
+  return (http.secure ? httpsRequest : httpRequest)({
     host,
     port,
     path,
     method,
     agent,
-    headers: { ...content, ...look.headers },
-    ...(look.certifiedAs === undefined ? {} : { servername: look.certifiedAs }),
+    headers: { ...content, ...http.headers },
+    ...(http.certifiedAs === undefined ? {} : { servername: http.certifiedAs }),
   })
 }
 
@@ -79,18 +79,18 @@ function begin({ host, port, look, method, path, body }: Request, agent: Agent):
  * With `expect`, an answer that states its length must come whole: otherwise its text is undefined. Of any other answer
  * the text so far counts, and the rest is discarded as it arrives.
  */
-function readBody(response: IncomingMessage, { expect, server }: DoorHttp, then: (text?: string) => void): void {
+function readBody(response: IncomingMessage, { expect, server }: EndpointHttp, then: (text?: string) => void): void {
   const wantsServer = server !== undefined && 'pattern' in server
   const most = expect === undefined ? bodyMax.server : bodyMax.text
-  const mustBeWhole = expect !== undefined && Number(response.headers['content-length']) < most
+  const mustBeComplete = expect !== undefined && Number(response.headers['content-length']) < most
   let text = ''
   const done = (): void => {
     response.off('data', take).off('close', done).resume()
-    then(mustBeWhole && !response.complete ? undefined : text)
+    then(mustBeComplete && !response.complete ? undefined : text)
   }
   const take = (part: string): void => {
     text += part
-    if (mustBeWhole) return
+    if (mustBeComplete) return
     if (text.length >= most || (!wantsServer && text.includes(expect ?? ''))) done()
   }
   response.on('error', () => undefined)

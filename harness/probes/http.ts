@@ -2,38 +2,38 @@
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { tlsContext } from '../access/tls-context.ts'
-import { answerIn, isElsewhere, type Door, type DoorHttp } from '../door.ts'
+import { answerIn, isElsewhere, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
-import { answerMs, lookBy, type Ask, type KeptClient, type Look, type Recording } from './client.ts'
+import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
 import { send, type Request, type Response } from './http-request.ts'
 
-type Place = Pick<Door, 'host' | 'port'>
+type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
 
 /** One request for each tick, on a connection of its own; `settled` is called when it has been told. */
 export function http(
-  door: Place & Pick<Door, 'name' | 'node'>,
-  look: DoorHttp,
+  endpoint: Place & Pick<Endpoint, 'name' | 'node'>,
+  request: EndpointHttp,
   recording: Recording & { onHeaders?: (headers: IncomingHttpHeaders, askedAt: number) => void },
-): Look {
-  const agent = agentFor(look, { keepAlive: false })
-  const ask = asking(door, look, async request => {
+): Sampler {
+  const agent = agentFor(request, { keepAlive: false })
+  const ask = asking(endpoint, request, async request => {
     const askedAt = now(recording.clock)
     const response = await send(request, { agent, limitMs: answerMs, keep: false })
     if ('headers' in response) recording.onHeaders?.(response.headers, askedAt)
     return response
   })
-  return lookBy(ask, `${door.name}-${look.secure ? 'https' : 'http'}`, door.node, recording)
+  return samplerFor(ask, `${endpoint.name}-${request.secure ? 'https' : 'http'}`, endpoint.node, recording)
 }
 
 /** Like any pool, it repeats a request on a new connection if the old one turns out to be closed. */
-export function keptHttp(place: Place, look: DoorHttp, timeoutMs: number): KeptClient {
-  const agent = agentFor(look, { keepAlive: true })
+export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number): KeptClient {
+  const agent = agentFor(request, { keepAlive: true })
   const way = { agent, limitMs: timeoutMs, keep: true }
   let closed = false
-  const ask = asking(place, look, async request => {
+  const ask = asking(place, request, async request => {
     // The previous answer is endless or huge, so its connection will not become free.
     for (const busy of Object.values(agent.sockets).flat()) busy?.destroy()
     const response = await send(request, way)
@@ -49,22 +49,22 @@ export function keptHttp(place: Place, look: DoorHttp, timeoutMs: number): KeptC
 }
 
 /** No TLS session is resumed, so every new connection verifies the certificate. */
-function agentFor(look: DoorHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
-  return look.secure
-    ? new HttpsAgent({ keepAlive, maxCachedSessions: 0, secureContext: tlsContext(look) })
+function agentFor(request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
+  return request.secure
+    ? new HttpsAgent({ keepAlive, maxCachedSessions: 0, secureContext: tlsContext(request) })
     : new HttpAgent({ keepAlive })
 }
 
-function asking({ host, port }: Place, look: DoorHttp, sendOne: (request: Request) => Promise<Response>): Ask {
-  const paths = [look.path, ...(look.orPaths ?? [])]
+function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Request) => Promise<Response>): Ask {
+  const paths = [http.path, ...(http.orPaths ?? [])]
   return async () => {
-    const [path = look.path] = paths
-    let request: Request = { host, port, look, path, method: methodOf(look), body: look.post }
+    const [path = http.path] = paths
+    let request: Request = { host, port, http, path, method: methodOf(http), body: http.post }
     for (let redirects = 0; ; redirects += 1) {
       const response = await sendOne(request)
       if ('error' in response) return { error: response.error }
       const { status, body } = response
-      if (paths.length > 1 && isElsewhere(look, status)) {
+      if (paths.length > 1 && isElsewhere(http, status)) {
         // Of several looks under way the first one has told so already.
         if (path === paths[0]) paths.shift()
         return undefined
@@ -72,14 +72,14 @@ function asking({ host, port }: Place, look: DoorHttp, sendOne: (request: Reques
       // It is here: what this path answers later is the service's own word.
       if (status < 500) paths.splice(0, Infinity, path)
       const next = redirected(request, response)
-      if (!next) return { value: answerIn(look, { status, body, host }) }
+      if (!next) return { value: answerIn(http, { status, body, host }) }
       if (redirects === mostRedirects) return { value: { status, server: null, wrong: `${status} in a redirect loop` } }
       request = next
     }
   }
 }
 
-function methodOf({ method, post }: DoorHttp): string {
+function methodOf({ method, post }: EndpointHttp): string {
   return method ?? (post === undefined ? 'GET' : 'POST')
 }
 
@@ -88,11 +88,11 @@ function redirected(
   request: Request,
   { status, headers: { location } }: Exclude<Response, { error: string }>,
 ): Request | undefined {
-  const { look, host, port, path, method } = request
-  const isRedirect = status >= 300 && status < 400 && !look.serves?.includes(status)
-  if (!look.followRedirects || !isRedirect || location === undefined) return undefined
+  const { http, host, port, path, method } = request
+  const isRedirect = status >= 300 && status < 400 && !http.serves?.includes(status)
+  if (!http.followRedirects || !isRedirect || location === undefined) return undefined
   const address = `${host.includes(':') ? `[${host}]` : host}:${port}`
-  const own = [look.headers?.host ?? address, address].map(name => `${look.secure ? 'https' : 'http'}://${name}`)
+  const own = [http.headers?.host ?? address, address].map(name => `${http.secure ? 'https' : 'http'}://${name}`)
   const target = URL.parse(location, `${own[0]}${path}`)
   if (!target || !own.some(origin => URL.parse(origin)?.origin === target.origin)) return undefined
   // Browsers and curl repeat method and body only after 307 and 308 (RFC 9110, 15.4).

@@ -2,12 +2,12 @@
 // that each log covers.
 import type { Access, Shell } from '../access.ts'
 import { now, sinceStart, type RunClock } from '../time/clock.ts'
-import { sayMs } from '../duration.ts'
-import type { Evidence, HistoryWriter } from '../history.ts'
-import { badNewsIn, errorPriority, type LogLine, type LogLists, type ProductLog, type RawLine } from '../logs.ts'
+import { sayMs } from '../time/duration.ts'
+import type { Evidence, HistoryWriter } from '../history/history.ts'
+import { fatalPatternIn, errorPriority, type LogLine, type LogLists, type ProductLog, type RawLine } from '../logs.ts'
 import type { Target } from '../target.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
-import { shortly } from './looks.ts'
+import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
 
@@ -110,7 +110,7 @@ export class ProductLogs {
   ): Promise<{ observed: string; evidence: Evidence[] }> {
     const kept = await this.#onEach(async node => {
       const t = now(this.#history.clock)
-      const seen = await this.#look(node, signal).catch((error: unknown) => ({ error: shortly(error) }))
+      const seen = await this.#sample(node, signal).catch((error: unknown) => ({ error: shortly(error) }))
       const [value, lines] = 'error' in seen ? [undefined, []] : [seen.sample, seen.lines]
       this.#history.append({
         type: 'sample',
@@ -133,7 +133,7 @@ export class ProductLogs {
     }
   }
 
-  async #look(node: string, signal: AbortSignal): Promise<{ sample: LogSample; lines: DatedLine[] }> {
+  async #sample(node: string, signal: AbortSignal): Promise<{ sample: LogSample; lines: DatedLine[] }> {
     const since = this.#marks.get(node)
     if (!since || 'error' in since)
       throw new Error(`it was not known where they stood when the scenario began: ${since?.error ?? 'nobody asked'}`)
@@ -268,7 +268,7 @@ function suppressedBy({ program, text }: LogLine): number {
 }
 
 function isTold(line: LogLine, lists: LogLists): boolean {
-  return line.priority <= errorPriority || badNewsIn(lists, line) !== undefined
+  return line.priority <= errorPriority || fatalPatternIn(lists, line) !== undefined
 }
 
 function different(lines: DatedLine[]): ToldLine[] {

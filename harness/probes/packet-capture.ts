@@ -1,7 +1,7 @@
 // What passed on the clients' network while a scenario ran, as tcpdump wrote it down on the client machine: kept where
 // the scenario did not pass, thrown away where it did.
 import { quote, type Access, type Shell, type StreamHandle } from '../access.ts'
-import { limited } from '../time/limit.ts'
+import { limited } from '../time/deadline.ts'
 
 /**
  * The newest packets are kept: so many files of so many million bytes, each packet up to that many bytes (headers, and

@@ -1,6 +1,6 @@
 // Samples on their way to the history: gathered for a moment and written in one piece, without ever holding up a probe.
 import { appendFile } from 'node:fs/promises'
-import { historyLine, type SampleEvent } from '../history.ts'
+import { historyLine, type SampleEvent } from '../history/history.ts'
 
 export type Sample = Omit<SampleEvent, 'type'>
 export type Emit = (sample: Sample) => void

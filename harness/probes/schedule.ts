@@ -28,7 +28,7 @@ export function everyPeriod(
   if (signal.aborted) return
   let due = now(clock)
   let timer: NodeJS.Timeout
-  const look = (): void => {
+  const sample = (): void => {
     const t = now(clock)
     const { next, slipMs, missed } = afterTick(due, t, periodMs)
     due = next
@@ -37,10 +37,10 @@ export function everyPeriod(
       punctuality.missed += missed
     }
     // Armed before the launch: what the launch costs is then not added to the next delay.
-    timer = setTimeout(look, Math.max(0, due - now(clock)))
+    timer = setTimeout(sample, Math.max(0, due - now(clock)))
     launch({ t, slipMs })
   }
-  timer = setTimeout(look, 0)
+  timer = setTimeout(sample, 0)
   signal.addEventListener('abort', () => clearTimeout(timer), { once: true })
 }
 

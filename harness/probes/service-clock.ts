@@ -1,30 +1,30 @@
 // The clock of the service behind an HTTP endpoint, read from the Date header of its responses (RFC 9110, 6.6.1).
 import type { IncomingHttpHeaders } from 'node:http'
-import type { Door } from '../door.ts'
+import type { Endpoint } from '../endpoints/endpoint.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import { http } from './http.ts'
-import type { Looking } from './looks.ts'
+import type { Sampling } from './sampling.ts'
 import { rounded } from './samples.ts'
 import { everyPeriod } from './schedule.ts'
 
 const periodMs = 2000
 
 /** Samples until the signal is aborted. Settles when the first request to each endpoint has ended. */
-export async function watchServiceClocks(doors: Door[], { clock, emit, signal }: Looking): Promise<void> {
-  const watch = async (door: Door): Promise<void> => {
-    if (!door.http) return
+export async function watchServiceClocks(endpoints: Endpoint[], { clock, emit, signal }: Sampling): Promise<void> {
+  const watch = async (endpoint: Endpoint): Promise<void> => {
+    if (!endpoint.http) return
     const onHeaders = (headers: IncomingHttpHeaders, t: number): void => {
       const tookMs = rounded(now(clock) - t)
       const aheadMs = clockAheadMs(headers, clock, t + tookMs / 2)
       if (aheadMs === undefined || signal.aborted) return
-      const where = door.node === undefined ? {} : { node: door.node }
-      emit({ t, probe: 'service-clock', ...where, tookMs, value: { endpoint: door.name, aheadMs } })
+      const where = endpoint.node === undefined ? {} : { node: endpoint.node }
+      emit({ t, probe: 'service-clock', ...where, tookMs, value: { endpoint: endpoint.name, aheadMs } })
     }
-    const ask = http(door, door.http, { clock, emit: () => undefined, onHeaders })
+    const ask = http(endpoint, endpoint.http, { clock, emit: () => undefined, onHeaders })
     await new Promise<void>(settled => ask({ t: now(clock), slipMs: 0 }, settled))
     everyPeriod(periodMs, tick => ask(tick), { clock, signal })
   }
-  await Promise.all(doors.map(watch))
+  await Promise.all(endpoints.map(watch))
 }
 
 /** How far the service's clock is ahead of ours at the moment `t` of the run. */

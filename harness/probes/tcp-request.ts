@@ -1,19 +1,19 @@
 // A request over plain TCP: sends the endpoint's bytes and waits for the expected ones.
 import { connect, type Socket } from 'node:net'
-import { closedAtOnce, type Door, type Exchange } from '../door.ts'
-import { wireWord } from '../wire-error.ts'
-import { answerMs, replied, wrongReply, type Ask, type KeptClient, type Outcome } from './client.ts'
+import { closedAtOnce, type Endpoint, type EndpointExchange } from '../endpoints/endpoint.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
+import { answerMs, replied, wrongReply, type Ask, type KeptClient, type RequestOutcome } from './client.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs, drop } from './tcp.ts'
 
-type Place = Pick<Door, 'host' | 'port'>
+type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** How much of a reply is searched, in bytes. */
 const replyMax = 64 * 1024
 /** TCP keepalive as Node's HTTP pool has it: without it, a client never learns that a silent peer is gone. */
 const keepAliveMs = 1000
 
-export function tcpRequest({ host, port }: Place, exchange: Exchange): Ask {
+export function tcpRequest({ host, port }: Place, exchange: EndpointExchange): Ask {
   return async () => {
     const socket = connect({ host, port })
     const outcome = await request(socket, exchange, answerMs)
@@ -23,10 +23,10 @@ export function tcpRequest({ host, port }: Place, exchange: Exchange): Ask {
 }
 
 /** Like any pool, it repeats a request on a new connection if the old one turns out to be closed. */
-export function keptTcp({ host, port }: Place, exchange: Exchange, timeoutMs: number): KeptClient {
+export function keptTcp({ host, port }: Place, exchange: EndpointExchange, timeoutMs: number): KeptClient {
   let socket: Socket | undefined
   let closed = false
-  const ask = async (): Promise<Outcome> => {
+  const ask = async (): Promise<RequestOutcome> => {
     const old = socket?.readyState === 'open' ? socket : undefined
     socket = old ?? connect({ host, port, keepAlive: true, keepAliveInitialDelay: keepAliveMs })
     const outcome = await request(socket, exchange, timeoutMs)
@@ -46,12 +46,16 @@ export function keptTcp({ host, port }: Place, exchange: Exchange, timeoutMs: nu
 }
 
 /** Leaves the socket open and reading, so that the rest of this reply is not taken for the next one. */
-function request(socket: Socket, { sendHex = '', expectHex = '' }: Exchange, limitMs: number): Promise<Outcome> {
+function request(
+  socket: Socket,
+  { sendHex = '', expectHex = '' }: EndpointExchange,
+  limitMs: number,
+): Promise<RequestOutcome> {
   const expected = Buffer.from(expectHex, 'hex')
   return new Promise(resolve => {
     let reply = Buffer.alloc(0)
     let stopWaiting = giveUpAfter(connectMs, () => fail('timeout'))
-    const end = (outcome: Outcome): void => {
+    const end = (outcome: RequestOutcome): void => {
       stopWaiting()
       socket.off('data', take).off('close', closed).resume()
       resolve(outcome)

@@ -1,10 +1,10 @@
 // Whether a door accepts a TCP connection: the finest measure of an outage, on a fixed schedule that no silence can hold
 // up.
 import { connect, type Socket } from 'node:net'
-import { closedAtOnce, type Door } from '../door.ts'
+import { closedAtOnce, type Endpoint } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
-import { wireWord } from '../wire-error.ts'
-import type { Look, Recording } from './client.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
+import type { Sampler, Recording } from './client.ts'
 import { rounded } from './samples.ts'
 import { giveUpAfter } from './schedule.ts'
 
@@ -23,9 +23,9 @@ const staysOpenMs = { usually: 75, inDoubt: 500 }
 
 /** One attempt for each tick, on a socket of its own; `settled` is called when it has been told. */
 export function tcp(
-  { name, node, host, port, mustStayOpen }: Pick<Door, 'name' | 'node' | 'host' | 'port' | 'mustStayOpen'>,
+  { name, node, host, port, mustStayOpen }: Pick<Endpoint, 'name' | 'node' | 'host' | 'port' | 'mustStayOpen'>,
   { clock, emit }: Recording,
-): Look {
+): Sampler {
   const who = { probe: `${name}-tcp`, ...(node === undefined ? {} : { node }) }
   let inDoubt = true
   return ({ t, slipMs }, settled) => {

@@ -2,21 +2,21 @@
 import { createSocket } from 'node:dgram'
 import { Resolver } from 'node:dns/promises'
 import { isIPv6, SocketAddress } from 'node:net'
-import type { Door, Exchange } from '../door.ts'
-import { wireWord } from '../wire-error.ts'
-import { answerMs, replied, wrongReply, type Ask, type Outcome } from './client.ts'
+import type { Endpoint, EndpointExchange } from '../endpoints/endpoint.ts'
+import { wireWord } from '../endpoints/wire-error.ts'
+import { answerMs, replied, wrongReply, type Ask, type RequestOutcome } from './client.ts'
 import { giveUpAfter } from './schedule.ts'
 
-type Place = Pick<Door, 'host' | 'port'>
+type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** Each request has a socket of its own, so a late reply is never taken for that of a later request. */
-export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = '' }: Exchange): Ask {
+export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = '' }: EndpointExchange): Ask {
   return () =>
     new Promise(resolve => {
       const socket = createSocket(isIPv6(host) ? 'udp6' : 'udp4')
-      let unexpected: Outcome | undefined
+      let unexpected: RequestOutcome | undefined
       const stopWaiting = giveUpAfter(answerMs, () => end(unexpected ?? { error: 'timeout' }))
-      const end = (outcome: Outcome): void => {
+      const end = (outcome: RequestOutcome): void => {
         stopWaiting()
         socket.removeAllListeners().on('error', () => undefined)
         socket.close()
@@ -36,7 +36,7 @@ export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = ''
 const dnsErrors: Record<string, string> = { ENOTFOUND: 'NXDOMAIN', ESERVFAIL: 'SERVFAIL', EREFUSED: 'REFUSED' }
 
 /** Each lookup has a resolver of its own, and so no cache. */
-export function dnsLookup({ host, port }: Place, { name, address }: NonNullable<Exchange['lookup']>): Ask {
+export function dnsLookup({ host, port }: Place, { name, address }: NonNullable<EndpointExchange['lookup']>): Ask {
   const family = isIPv6(address ?? '') ? 'ipv6' : 'ipv4'
   const expected = address === undefined ? undefined : new SocketAddress({ address, family }).address
   return async () => {

@@ -1,11 +1,11 @@
 // What only a whole run shows: a split brain or a failback between two scenarios, and nodes that never were primary.
 import { scenariosOf, type ScenarioView } from '../check.ts'
 import type { NamedVerdict } from '../checks/judge.ts'
-import { targetNodes } from '../checks/reading/evidence.ts'
-import { conclude, finding, type Finding } from '../checks/reading/findings.ts'
-import { intervalsOf, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/reading/intervals.ts'
-import { atTime } from '../checks/reading/say.ts'
-import type { History } from '../history.ts'
+import { targetNodes } from '../checks/analysis/evidence.ts'
+import { conclude, finding, type Finding } from '../checks/analysis/findings.ts'
+import { intervalsOf, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
+import { atTime } from '../checks/analysis/say.ts'
+import type { History } from '../history/history.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
 
@@ -20,9 +20,9 @@ export function judgeBetweenScenarios(history: History, names?: readonly string[
   const checks = primaryChecksOf(first)
   // After a scenario that was cut short, or that takes the cluster apart, no primary is expected.
   const intervals = intervalsOf(history, scenarios).filter(
-    ({ previous }) => previous.end?.error === undefined && checks.some(({ name }) => promises(previous, name)),
+    ({ previous }) => previous.end?.error === undefined && checks.some(({ name }) => hasCheck(previous, name)),
   )
-  const wanted = (name: string): boolean => names?.includes(name) ?? scenarios.some(view => promises(view, name))
+  const wanted = (name: string): boolean => names?.includes(name) ?? scenarios.some(view => hasCheck(view, name))
   const faultCheck = 'every-fault-proven-and-healed'
   return [
     ...checks
@@ -38,7 +38,7 @@ export function judgeBetweenScenarios(history: History, names?: readonly string[
 export function neverPrimary(view: ScenarioView): string[] | undefined {
   const [check] = primaryChecksOf(view)
   const held = [...(check?.primaries(view).held ?? [])]
-  const seen = held.flatMap(([node, looks]) => (looks.some(({ value }) => value) ? [node] : []))
+  const seen = held.flatMap(([node, samples]) => (samples.some(({ value }) => value) ? [node] : []))
   return seen.length === 0 ? undefined : targetNodes(view).flatMap(({ name }) => (seen.includes(name) ? [] : [name]))
 }
 
@@ -47,7 +47,7 @@ function primaryChecksOf(view: ScenarioView): PrimaryCheck[] {
   return Object.hasOwn(systems, system) ? (systems[system]?.checks.filter(isPrimaryCheck) ?? []) : []
 }
 
-function promises({ begin }: ScenarioView, name: string): boolean {
+function hasCheck({ begin }: ScenarioView, name: string): boolean {
   return Array.isArray(begin?.promises) && begin.promises.includes(name)
 }
 

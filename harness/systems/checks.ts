@@ -1,8 +1,8 @@
 // Every check that any system has, and how a history is judged by those of its own system.
 import { checkTitle, type Check, type Convergence, type Measures, type Outage, type ScenarioView } from '../check.ts'
 import { judgeBy, type NamedVerdict } from '../checks/judge.ts'
-import { once } from '../checks/reading/evidence.ts'
-import { overloadedHost } from '../checks/reading/host.ts'
+import { memoized } from '../checks/analysis/evidence.ts'
+import { overloadedHost } from '../checks/tolerances/overloaded-host.ts'
 import type { Tally } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { systems } from './index.ts'
@@ -22,11 +22,11 @@ export const knownChecks: readonly KnownCheck[] = mergedByName(
 
 function mergedByName(all: KnownCheck[]): KnownCheck[] {
   const merged = new Map<string, KnownCheck>()
-  for (const { name, title, statement, bounds, systems } of all) {
+  for (const { name, title, statement, bounds: limits, systems } of all) {
     const known = merged.get(name) ?? { name, title, statement, bounds: [], systems: {} }
     merged.set(name, {
       ...known,
-      bounds: [...new Set([...known.bounds, ...bounds])],
+      bounds: [...new Set([...known.bounds, ...limits])],
       systems: { ...known.systems, ...systems },
     })
   }
@@ -68,13 +68,13 @@ export function judgeScenario(
   return judgeBy([...custom, ...checksOf(view)], view, names)
 }
 
-const measured = once((view): Measures[] => checksOf(view).map(check => check.measure?.(view) ?? {}))
+const measured = memoized((view): Measures[] => checksOf(view).map(check => check.measure?.(view) ?? {}))
 
-export function outages(view: ScenarioView): Outage[] {
+export function scenarioOutages(view: ScenarioView): Outage[] {
   return measured(view).flatMap(measures => measures.outages ?? [])
 }
 
-export function sightings(view: ScenarioView): Outage[] {
+export function scenarioOutagesByObserver(view: ScenarioView): Outage[] {
   return measured(view).flatMap(measures => measures.sightings ?? [])
 }
 

@@ -6,10 +6,10 @@ export interface Configuration<T extends Target = Target> {
   /** One setting a line; undefined where the target has no way to see them. */
   read(access: Access<T>, signal: AbortSignal): Promise<string[]> | undefined
   /** Commands by which a person puts it right. */
-  undo(change: Change): string[]
+  undo(change: ConfigurationChange): string[]
 }
 
-export interface Change {
+export interface ConfigurationChange {
   came: string[]
   went: string[]
 }

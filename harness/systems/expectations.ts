@@ -1,13 +1,13 @@
 // What the expectations of all systems have in common. One of them is whole: what clients ask for is acknowledged again,
 // and all that ever was is listed.
 import type { Cluster } from '../cluster.ts'
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import { message } from '../message.ts'
-import type { Story } from '../story.ts'
+import type { Story } from '../steps/story.ts'
 import type { Load } from './system.ts'
 
 /** Each expectation has its usual limit, for when none is named. */
-export interface Promised {
+export interface ExpectOptions {
   /** acceptance rows that it proves */
   rows?: string[]
   /** what the target has to have for it: without that nothing is asserted */

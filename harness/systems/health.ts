@@ -2,7 +2,7 @@
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
 import { Cluster } from '../cluster.ts'
-import { RehearsedStory } from '../rehearsal.ts'
+import { RehearsedStory } from '../steps/dry-run.ts'
 import type { Opened, System } from './system.ts'
 
 /** As it is asked before the first fault of a run. Nothing can be done to the cluster by it. */

@@ -5,10 +5,10 @@ import { KeptBrowser } from '../access/browser.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
 import { formerVersionKind } from '../faults/former-version.ts'
 import { generalFaults } from '../faults/index.ts'
-import { patienceMs } from '../scenario.ts'
+import { defaultTimeoutMs } from '../scenario.ts'
 import type { Target } from '../target.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
-import type { Writer } from '../workload.ts'
+import type { Writer } from '../workload/workload.ts'
 import { described } from './described/system.ts'
 import { expressway } from './expressway/system.ts'
 import { openHealth } from './health.ts'
@@ -32,7 +32,7 @@ export function systemOf({ system }: Pick<Target, 'system'>): System {
 }
 
 /** All that can be read of it in peace: what the product shows, and what the machines are set to. */
-export function readingsOf(target: Target): Reading[] {
+export function targetReadings(target: Target): Reading[] {
   return [...systemOf(target).readings(target), ...machineReadings(target)]
 }
 
@@ -52,17 +52,17 @@ export function accessTo(target: Target): Access {
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(
   [
     ...Object.values(systems).flatMap(({ faults }) => faults),
-    ...[...generalFaults, formerVersionKind(untilWhole)].map(unlessFatal),
+    ...[...generalFaults, formerVersionKind(untilHealthy)].map(unlessFatal),
   ].map(kind => [kind.name, kind]),
 )
 
 /** A twin that is not whole after that long never will be, in ms. */
-const twinWholeMs = 60_000
+const twinHealthyMs = 60_000
 
 /** It does not reject where the cluster never is: what is undone next may be just what keeps it from that. */
-async function untilWhole({ access, signal }: FaultContext): Promise<void> {
-  const { twin, bounds } = access.target
-  const within = `${bounds.convergenceMs ?? (twin ? twinWholeMs : patienceMs)}ms` as const
+async function untilHealthy({ access, signal }: FaultContext): Promise<void> {
+  const { twin, bounds: limits } = access.target
+  const within = `${limits.convergenceMs ?? (twin ? twinHealthyMs : defaultTimeoutMs)}ms` as const
   const browser = new KeptBrowser()
   try {
     await using opened = await openHealth(systemOf(access.target), { access, browser })

@@ -1,6 +1,6 @@
 // What a node's machine is set to, whatever product runs on it: none of it comes or goes with a failure.
 import type { Target } from '../target.ts'
-import type { Read, Reader, Reading } from './reading.ts'
+import type { ReadingResult, Reader, Reading } from './reading.ts'
 
 /**
  * By name, shell commands that print it in the same order each time; an old /bin/sh has to understand them. What is
@@ -48,7 +48,7 @@ export function machineReadings({ nodes }: Pick<Target, 'nodes'>): Reading[] {
   )
 }
 
-async function readMachine(node: string, { access, signal }: Reader): Promise<Read> {
+async function readMachine(node: string, { access, signal }: Reader): Promise<ReadingResult> {
   const { stdout } = await access.root(node).run(script, { signal })
   const shown = sectionsOf(stdout)
   if (shown['host name'] === undefined || shown['host name'] === '')

@@ -1,7 +1,7 @@
 // A rolling upgrade by the user's own commands: clients are served meanwhile, and the cluster is healthy before the
 // next node's turn.
 import type { ClusterNode } from '../cluster.ts'
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
@@ -30,8 +30,8 @@ export class OwnUpgrades implements Upgrades {
 
   /** The holder last: the service moves once. */
   async inTurn(): Promise<ClusterNode[]> {
-    const holder = await this.#driver.primary()
-    return [...othersThan(holder, this.#driver.cluster), holder]
+    const primary = await this.#driver.primary()
+    return [...othersThan(primary, this.#driver.cluster), primary]
   }
 
   async upgrade(node: ClusterNode): Promise<void> {

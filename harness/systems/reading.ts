@@ -18,7 +18,7 @@ export interface Reading<T extends Target = Target> {
   /** its facts must stay the same while another node is lost: settings and versions, but no state and no paged list */
   sameDuringLoss?: true
   /** Changes nothing. Rejects where nothing can be read; the message says what was expected and what is there. */
-  read(parts: Reader<T>): Promise<Read>
+  read(parts: Reader<T>): Promise<ReadingResult>
 }
 
 export interface Reader<T extends Target = Target> {
@@ -29,7 +29,7 @@ export interface Reader<T extends Target = Target> {
   signal: AbortSignal
 }
 
-export interface Read {
+export interface ReadingResult {
   /** for people, in a few words: `Normal, primary-node is active` */
   told: string
   /** what is not as expected, though something was read */

@@ -1,5 +1,5 @@
 // The checks that go with a scenario's guarantee that no record is lost.
-import { repeats } from '../repeats.ts'
+import { repeats } from '../workload/repeats.ts'
 import type { Scenario } from '../scenario.ts'
 
 /** `onHeld` are the product's checks of what is held across a fault. A cluster that is taken apart never recovers. */

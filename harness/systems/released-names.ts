@@ -1,5 +1,5 @@
 // Keeps scenarios working that use the names of earlier releases.
-import type { Bound, Scenario } from '../scenario.ts'
+import type { ScenarioLimit, Scenario } from '../scenario.ts'
 import type { ScenarioDefinition, ScenarioOptions } from './any-cluster.ts'
 import type { ScenarioContext, Upgrades } from './scenario-context.ts'
 
@@ -8,11 +8,11 @@ export interface ChecksAndLimits {
   /** The ids of the checks that judge it, in addition to the product's usual ones. */
   checks?: string[]
   /** Its own limits, by name. A target file may override them. */
-  limits?: Record<string, Bound>
+  limits?: Record<string, ScenarioLimit>
   /** The earlier name of `checks`. */
   promises?: string[]
   /** The earlier name of `limits`. */
-  bounds?: Record<string, Bound>
+  bounds?: Record<string, ScenarioLimit>
 }
 
 /** The options from which a product's scenario function makes these fields of a scenario. */

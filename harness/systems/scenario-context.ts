@@ -1,9 +1,9 @@
 // The `t` that a scenario for any cluster is given, and the driver that each system supplies for it.
 import type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
 import { observe, type ObservationSource } from '../checks/observations.ts'
-import type { Duration } from '../duration.ts'
+import type { Duration } from '../time/duration.ts'
 import type { Fault } from '../fault.ts'
-import type { Stage, Story } from '../story.ts'
+import type { Stage, Story } from '../steps/story.ts'
 
 /** What a scenario works with. It is the same on every kind of cluster. */
 export interface ScenarioContext {

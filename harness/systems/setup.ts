@@ -11,7 +11,7 @@ export interface Setup<T extends Target = Target> {
   /** on which each node has an address; people know it by the first */
   networks: readonly [string, ...string[]]
   /** the system's own part of a target file */
-  asks: readonly Question<T>[]
+  asks: readonly SetupQuestion<T>[]
   /** the pages whose certificates have to be believed, and under which key a file says by whom */
   certificates?: { key: string; urls(target: T): string[] }
   /** What a node's console tells of the cluster. Rejects where it is not the console of this product. */
@@ -22,17 +22,17 @@ export interface Setup<T extends Target = Target> {
    */
   page?(target: T, browser: KeptBrowser, signal: AbortSignal): Promise<string>
   /** What else that file counts on. */
-  looks?(target: T): CommandLook<T>[]
+  looks?(target: T): CommandInspection<T>[]
 }
 
-export interface CommandLook<T extends Target> {
+export interface CommandInspection<T extends Target> {
   /** its place in a target file: `onNodes.services` */
   key: `${string}.${string}`
   /** Writes no data. Rejects if it does not work. */
   see(access: Access<T>, signal: AbortSignal): Promise<string>
 }
 
-export interface Question<T extends Target = Target> {
+export interface SetupQuestion<T extends Target = Target> {
   /** its place in a target file: `gui.url` */
   key: string
   asks: string

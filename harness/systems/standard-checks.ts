@@ -1,7 +1,7 @@
 // Which checks judge a scenario for any cluster. One table serves all systems; each lists only its differences.
 import type { Check } from '../check.ts'
 import { losesNodes, losesQuorum, losesThePrimary, type DisruptionFacts } from '../disruption.ts'
-import { whileLost } from './while-lost.ts'
+import { nodeLossChecks } from './node-loss-checks.ts'
 
 /** Whether a check applies to a disruption. */
 export type Rule = (facts: DisruptionFacts) => boolean
@@ -55,12 +55,12 @@ const standard: Rules = {
   'no-write-refused-in-service': servesCleanly,
   'one-start-for-each-fault': servesCleanly,
   'no-write-fails': facts => facts.failure === 'node-loss' && primaryStays(facts),
-  ...ruleFor([...whileLost, 'lists-are-current'], hasSurvivors),
+  ...ruleFor([...nodeLossChecks, 'lists-are-current'], hasSurvivors),
 }
 
 /** The products' documents do not say what the other nodes show during a network partition. */
 export const survivorsOfNodeLossOnly: Rules = ruleFor(
-  whileLost,
+  nodeLossChecks,
   facts => hasSurvivors(facts) && facts.failure === 'node-loss',
 )
 

@@ -4,21 +4,21 @@ import type { Access, Peripheral } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
 import type { Check } from '../check.ts'
 import type { Cluster } from '../cluster.ts'
-import type { Door } from '../door.ts'
-import type { SlowFacts } from '../facts.ts'
+import type { Endpoint } from '../endpoints/endpoint.ts'
+import type { SlowFacts } from '../history/facts.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
-import type { Held } from '../held.ts'
-import type { MayDiffer, RunEvent } from '../history.ts'
-import type { Look } from '../time/eventually.ts'
+import type { Held } from '../workload/held.ts'
+import type { MayDiffer, RunEvent } from '../history/history.ts'
+import type { PollResult } from '../time/eventually.ts'
 import type { ProductLog } from '../logs.ts'
 import type { NodeRecord } from '../probes/flight-record.ts'
-import type { Looking } from '../probes/looks.ts'
-import type { OwnResidue } from '../probes/residue.ts'
+import type { Sampling } from '../probes/sampling.ts'
+import type { ProductNodeState } from '../probes/node-state.ts'
 import type { Limit, Scenario } from '../scenario.ts'
-import type { Story } from '../story.ts'
+import type { Story } from '../steps/story.ts'
 import type { Target } from '../target.ts'
 import type { Presentation } from '../presentation.ts'
-import type { Writer } from '../workload.ts'
+import type { Writer } from '../workload/workload.ts'
 import type { PortableScenario } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
@@ -32,7 +32,7 @@ export interface SlowProbe<T extends Target = Target> extends SlowFacts {
   node?: string
   /** A scenario is judged only after this probe has looked at the cluster that has settled. */
   awaited: boolean
-  start(parts: { access: Access<T>; browser: KeptBrowser; looking: Looking }): void
+  start(parts: { access: Access<T>; browser: KeptBrowser; looking: Sampling }): void
 }
 
 export interface Opened<Given> {
@@ -41,7 +41,7 @@ export interface Opened<Given> {
    * Everything that makes the product look steady from outside, asked before the first fault and after the last heal;
    * its value is the name of the node that holds the service, undefined where none does.
    */
-  health(signal: AbortSignal): Promise<Look<string | undefined>>
+  health(signal: AbortSignal): Promise<PollResult<string | undefined>>
   /** Called when the scenario ends, however it does. */
   close(): Promise<void>
 }
@@ -98,7 +98,7 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
    * answer
    */
   answersEnd?: RegExp
-  doors(target: T): Door[]
+  doors(target: T): Endpoint[]
   /** its own slow probes; a run waits for those that say so, and for no others */
   watch(target: T): SlowProbe<T>[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */
@@ -118,7 +118,7 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   /** which of the facts that they tell may be others after the faults than before: roles, counters, times; a short list */
   mayDiffer: MayDiffer[]
   /** what of it has to be on each node as it was, besides what no node may keep */
-  residue: OwnResidue<T>
+  residue: ProductNodeState<T>
   configuration: Configuration<T>
   /** by name, beside those that every cluster may have */
   capabilities: Record<string, Capability<T>>

@@ -5,7 +5,7 @@ import { networkSchema } from '../access/ports.ts'
 import { machineOf, powerSchema } from '../access/power/index.ts'
 import { folder } from '../access/power/own-command.ts'
 import { secretRef } from '../access/secrets.ts'
-import { longestMs, tooLong } from '../duration.ts'
+import { longestMs, tooLong } from '../time/duration.ts'
 import type { Target, TargetNode } from '../target.ts'
 
 export { secretRef }
@@ -87,7 +87,7 @@ export function nodes({
           message: `${first.called} and ${second.called} have the same address, ${address}`,
         })
       const known = new Set(nodes.flatMap(({ addresses }) => Object.values(addresses)))
-      for (const [first, second] of alike(nodes.flatMap(loginsOf), login => doorOf(login, known)))
+      for (const [first, second] of alike(nodes.flatMap(loginsOf), login => endpointOf(login, known)))
         if (first.node !== second.node)
           context.addIssue({
             code: 'custom',
@@ -133,7 +133,7 @@ function loginsOf({ name, ssh, root, console: { entry } }: Node, index: number) 
  * Identifies the machine that a login reaches. A node's own address identifies that node. Any other address may be a
  * jump host, which picks the node by user, key or command.
  */
-function doorOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], known: ReadonlySet<string>): string {
+function endpointOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], known: ReadonlySet<string>): string {
   const { host, port, hostKey: _, ...who } = ssh
   return JSON.stringify([host, port, entry, ...(known.has(host) ? [] : [who])])
 }

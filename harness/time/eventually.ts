@@ -1,13 +1,13 @@
 // The one place that waits by polling: `within` = it will become true, `for` = it stays true. It logs what it saw and
 // can be told to stop.
-import { textOf } from '../error-text.ts'
+import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
-import { milliseconds, sayMs, type Duration } from '../duration.ts'
-import { either, limited } from './limit.ts'
+import { milliseconds, sayMs, type Duration } from './duration.ts'
+import { either, limited } from './deadline.ts'
 
 /** What a look found: whether it satisfies, and how to say it. */
-export type Look<T> = { value: T; satisfied: boolean; observed: string }
+export type PollResult<T> = { value: T; satisfied: boolean; observed: string }
 
 export interface WaitOptions {
   /** ends the wait at once with its reason */
@@ -19,18 +19,18 @@ export interface WaitOptions {
 }
 
 /** One line of what a wait saw: from when to when, in ms since its start, it was seen in a row. */
-export type Observation = { fromMs: number; toMs: number; observed: string }
+export type PollEntry = { fromMs: number; toMs: number; observed: string }
 
 /** It did not become true, or did not stay so. The message says what was seen over time. */
 export class NotObserved extends Error {
   override name = 'NotObserved'
-  readonly observations: Observation[]
+  readonly observations: PollEntry[]
   /** why the last look saw nothing: whoever could not look knows nothing of the product */
   readonly blind: AccessError | undefined
   /** whether the last look saw nothing at all: a page that did not come, an answer that nobody understands */
   readonly unseen: boolean
 
-  constructor(message: string, observations: Observation[], error: unknown) {
+  constructor(message: string, observations: PollEntry[], error: unknown) {
     super(`${message}\n${describe(observations)}`, { cause: error })
     this.observations = observations
     this.unseen = error !== undefined
@@ -45,16 +45,16 @@ export class NotObserved extends Error {
  */
 export async function eventually<T>(
   what: string,
-  look: (signal: AbortSignal) => Promise<Look<T>>,
+  observe: (signal: AbortSignal) => Promise<PollResult<T>>,
   { within, signal, every = '50ms', changed }: WaitOptions & { within: Duration },
 ): Promise<{ value: T; tookMs: number; observed: string }> {
   const limitMs = milliseconds(within)
   const started = performance.now()
-  const log = new ObservationLog(started)
+  const log = new PollLog(started)
   using limit = limited(limitMs, signal)
   let lastError: unknown
   for (;;) {
-    const found = await attempt(look, limit.signal)
+    const found = await attempt(observe, limit.signal)
     signal.throwIfAborted()
     const tookMs = performance.now() - started
     const late = found.satisfied && (limit.expired || tookMs > limitMs)
@@ -68,19 +68,19 @@ export async function eventually<T>(
     // A timer may be a fraction of a millisecond early; a look with a signal that has ended would hang.
     if (limit.expired || tookMs >= limitMs)
       throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
-    await nextLook(milliseconds(every), limit.signal, changed)
+    await nextPoll(milliseconds(every), limit.signal, changed)
     signal.throwIfAborted()
   }
 }
 
 /** Looks once, now; rejects with NotObserved when it does not satisfy. */
-export async function once<T>(
+export async function observeOnce<T>(
   what: string,
-  look: (signal: AbortSignal) => Promise<Look<T>>,
+  observe: (signal: AbortSignal) => Promise<PollResult<T>>,
   signal: AbortSignal,
 ): Promise<{ value: T; tookMs: number; observed: string }> {
   const started = performance.now()
-  const found = await attempt(look, signal)
+  const found = await attempt(observe, signal)
   signal.throwIfAborted()
   const tookMs = performance.now() - started
   if (found.satisfied) return { value: found.value as T, tookMs, observed: found.observed }
@@ -90,30 +90,30 @@ export async function once<T>(
 /** Watches for the whole of `for`; rejects with NotObserved at the first look that does not satisfy. */
 export async function always<T>(
   what: string,
-  look: (signal: AbortSignal) => Promise<Look<T>>,
+  observe: (signal: AbortSignal) => Promise<PollResult<T>>,
   { for: duration, signal, every = '50ms' }: WaitOptions & { for: Duration },
 ): Promise<{ value: T; tookMs: number; observed: string }> {
   const lengthMs = milliseconds(duration)
   const started = performance.now()
-  const log = new ObservationLog(started)
+  const log = new PollLog(started)
   for (;;) {
-    const found = await attempt(look, signal)
+    const found = await attempt(observe, signal)
     signal.throwIfAborted()
     log.saw(found.observed)
     const tookMs = performance.now() - started
     if (!found.satisfied)
       throw new NotObserved(`not for ${duration}, but broken after ${sayMs(tookMs)}: ${what}`, log.entries, found.error)
     if (tookMs >= lengthMs) return { value: found.value as T, tookMs, observed: found.observed }
-    await nextLook(milliseconds(every), signal, undefined)
+    await nextPoll(milliseconds(every), signal, undefined)
   }
 }
 
 async function attempt<T>(
-  look: (signal: AbortSignal) => Promise<Look<T>>,
+  observe: (signal: AbortSignal) => Promise<PollResult<T>>,
   signal: AbortSignal,
 ): Promise<{ value?: T; satisfied: boolean; observed: string; error?: unknown }> {
   try {
-    return await look(signal)
+    return await observe(signal)
   } catch (error) {
     return {
       satisfied: false,
@@ -127,7 +127,7 @@ function byThisHost(error: unknown): boolean {
   return error instanceof AccessError && error.kind === 'host-changed'
 }
 
-async function nextLook(everyMs: number, signal: AbortSignal, changed: WaitOptions['changed']): Promise<void> {
+async function nextPoll(everyMs: number, signal: AbortSignal, changed: WaitOptions['changed']): Promise<void> {
   const over = new AbortController()
   using until = either(signal, over.signal)
   const woken = [pause(everyMs, undefined, { signal: until.signal }), ...(changed ? [changed(until.signal)] : [])].map(
@@ -137,8 +137,8 @@ async function nextLook(everyMs: number, signal: AbortSignal, changed: WaitOptio
   over.abort()
 }
 
-class ObservationLog {
-  readonly entries: Observation[] = []
+class PollLog {
+  readonly entries: PollEntry[] = []
   readonly #started: number
 
   constructor(started: number) {
@@ -155,7 +155,7 @@ class ObservationLog {
 
 const shownObservations = 12
 
-function describe(observations: Observation[]): string {
+function describe(observations: PollEntry[]): string {
   const left = observations.length - shownObservations
   const lines = observations
     .slice(-shownObservations)

@@ -6,7 +6,7 @@ export class Waiters<Event> {
   /** Settles at the first event that is meant; rejects with the signal's reason. */
   wait(signal: AbortSignal, isMeant: (event: Event) => boolean = () => true): Promise<void> {
     return new Promise((resolve, reject) => {
-      const look = (event: Event): void => {
+      const observe = (event: Event): void => {
         if (!isMeant(event)) return
         end()
         resolve()
@@ -16,16 +16,16 @@ export class Waiters<Event> {
         reject(signal.reason as Error)
       }
       const end = (): void => {
-        this.#waiting.delete(look)
+        this.#waiting.delete(observe)
         signal.removeEventListener('abort', stop)
       }
       if (signal.aborted) return stop()
       signal.addEventListener('abort', stop, { once: true })
-      this.#waiting.add(look)
+      this.#waiting.add(observe)
     })
   }
 
   wake(event: Event): void {
-    for (const look of this.#waiting) look(event)
+    for (const observe of this.#waiting) observe(event)
   }
 }

@@ -1,7 +1,7 @@
 // A scenario over many nights as a picture, for the screen and for paper: shapes tell how a night ended, colour only repeats
 // it, and all of it stands in a table, too.
-import { sayMs } from '../../harness/duration.ts'
-import type { MeasuredNights, Night, ScenarioNights } from '../nights.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import type { MeasuredNights, Night, ScenarioNights } from '../trends/nightly-runs.ts'
 import type { Ending } from '../run-file.ts'
 import { count, precise } from '../say.ts'
 import { html, type Markup } from './markup.ts'

@@ -1,6 +1,6 @@
 // The timeline's data: every look at a door, packed; all else as the stretches in which it did not change. What the
 // page's script needs to know of a system stands here, too: the page opens offline.
-import type { History, OpEvent, SampleEvent } from '../../harness/history.ts'
+import type { History, OpEvent, SampleEvent } from '../../harness/history/history.ts'
 import type { Writes, Presentation } from '../../harness/presentation.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { Report, ScenarioReport } from '../model.ts'
@@ -11,7 +11,7 @@ interface TimelineData {
   startUtc: string
   legend: Presentation['legend']
   rows: PackedRow[]
-  made: Made[]
+  made: PackedWrites[]
   scenarios: PackedScenario[]
 }
 
@@ -37,7 +37,7 @@ interface Strip {
 }
 
 /** When what clients tried to make was acknowledged, refused, or left unknown: base64 of Uint32, units of 10 µs. */
-export interface Made {
+export interface PackedWrites {
   things: string
   ok: string
   fail: string
@@ -86,8 +86,8 @@ function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow
 }
 
 /** `active`, `active+marked`, or `node1` where it tells who served. */
-function styleOf({ style, holder, marked }: Stretch, nodes: string[]): string {
-  return `${holder === undefined ? style : `node${nodes.indexOf(holder)}`}${marked ? '+marked' : ''}`
+function styleOf({ style, holder: primary, marked }: Stretch, nodes: string[]): string {
+  return `${primary === undefined ? style : `node${nodes.indexOf(primary)}`}${marked ? '+marked' : ''}`
 }
 
 const tick = 100
@@ -116,7 +116,7 @@ function round(t: number): number {
   return Math.round(t * 10) / 10
 }
 
-function madeBy(history: History, { create, thing }: Writes): Made | undefined {
+function madeBy(history: History, { create, thing }: Writes): PackedWrites | undefined {
   const ended = history.filter(
     (event): event is OpEvent => event.type === 'op' && event.f === create && event.phase !== 'invoke',
   )

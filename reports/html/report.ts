@@ -2,11 +2,11 @@
 // can reach out or act.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sayMs } from '../../harness/duration.ts'
-import type { History } from '../../harness/history.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import type { History } from '../../harness/history/history.ts'
 import type { Exhibit, Exhibits } from '../evidence.ts'
 import type { Report, ScenarioReport, StepReport } from '../model.ts'
-import { nightsOf } from '../nights.ts'
+import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { precise, sayOutage } from '../say.ts'
 import { sayScope } from '../verdict/scope.ts'
@@ -178,13 +178,13 @@ function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
 ${checks > 0 && html`<div><dt>Checks passed</dt><dd class="${failed > 0 && 'alarm'}">${passed} of ${checks}${notChecked.length > 0 && html`<small>${notChecked.length} not checked</small>`}</dd></div>`}
 ${longest && html`<div><dt>Longest time without service</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none seen' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
 ${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${tally.lost !== null && tally.lost.length > 0 && 'alarm'}">${sayLost(tally)}</dd></div>`)}
-${report.holders && html`<div><dt>Who had the ${report.holders.name}</dt><dd class="names">${sayHolders(report.holders.nodes)}</dd></div>`}
+${report.holders && html`<div><dt>Who had the ${report.holders.name}</dt><dd class="names">${sayPrimaries(report.holders.nodes)}</dd></div>`}
 ${faults.length > 0 && html`<div><dt>Faults proven</dt><dd>${proven} of ${faults.length}<small>${healed === faults.length ? 'each proven healed again' : `${healed} proven healed again`}</small></dd></div>`}
 ${ids.size > 0 && html`<div><dt>Acceptance rows proven</dt><dd>${provenRows} of ${ids.size}</dd></div>`}
 </dl>`
 }
 
-function sayHolders(nodes: string[]): string {
+function sayPrimaries(nodes: string[]): string {
   const most = 3
   return nodes.length <= most ? nodes.join(' → ') : `${nodes[0]} → … → ${nodes.at(-1)}, ${nodes.length - 1} changes`
 }

@@ -1,12 +1,12 @@
 // One scenario in the page, in the order in which a reader asks: what was done and what clients noticed, what happened
 // when, what was judged, and every step with what was seen.
-import { sayMs } from '../../harness/duration.ts'
-import type { Outcome } from '../../harness/history.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import type { Outcome } from '../../harness/history/history.ts'
 import { sayOthers, type Assertions } from '../assertions.ts'
 import type { Exhibit } from '../evidence.ts'
 import type { CheckReport, FaultReport, OutageReport, RowReport, ScenarioReport, StepReport } from '../model.ts'
-import { count, precise, sayBound, sayCounted, sayOutage, triedIn } from '../say.ts'
-import type { ScenarioNights } from '../nights.ts'
+import { count, precise, sayLimit, sayCounted, sayOutage, triedIn } from '../say.ts'
+import type { ScenarioNights } from '../trends/nightly-runs.ts'
 import { html, Markup } from './markup.ts'
 import { nightsPart } from './nights.ts'
 import {
@@ -79,7 +79,7 @@ function faultPart(fault: FaultReport, { outages, to }: ScenarioReport, firstOfI
 ${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No time without service was measured.'}</p>`}
 <details><summary>Proof</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Shown by</th></tr></thead><tbody>
 ${phaseWords.map(([phase, said]) => phaseRow(fault, phase, said))}</tbody></table></div>
-${outage && outage.sightings.length > 1 && sightingTable(outage)}</details></div>`
+${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div>`
 }
 
 function outagePart(outage: OutageReport): Markup {
@@ -111,7 +111,7 @@ function phaseRow({ phases }: FaultReport, phase: keyof FaultReport['phases'], s
 <td class="number" data-label="At">${told ? sayMoment(told.t) : word('unknown', 'never')}</td><td>${told && phase !== 'requested' ? told.detail : ''}</td></tr>`
 }
 
-function sightingTable({ sightings }: OutageReport): Markup {
+function observerTable({ sightings }: OutageReport): Markup {
   return html`<div class="scroll"><table class="stack"><thead><tr><th>Without service, seen by</th><th class="number">For</th></tr></thead><tbody>
 ${sightings.map(({ seenBy, ms, errorMs }) => html`<tr><td>${seenBy}</td><td class="number">${sayOutage(ms, errorMs)}</td></tr>`)}</tbody></table></div>`
 }
@@ -129,13 +129,16 @@ function timelineFigure({ title, outages }: ScenarioReport, timeline: number): M
 
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
 
-function checkPart({ checks, unseen, bounds, endedEarly, to }: ScenarioReport, anchors: Map<string, string>): Markup {
+function checkPart(
+  { checks, unseen, bounds: limits, endedEarly, to }: ScenarioReport,
+  anchors: Map<string, string>,
+): Markup {
   const sorted = checks.toSorted((a, b) => outcomesByGravity.indexOf(a.verdict) - outcomesByGravity.indexOf(b.verdict))
-  const used = bounds.filter(({ name }) => checks.some(check => check.bounds.some(bound => bound.name === name)))
+  const used = limits.filter(({ name }) => checks.some(check => check.bounds.some(limit => limit.name === name)))
   return html`<h3>What was judged</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>What held until then need not have held in the rest of it, and is not known.</p>`}
 ${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(({ name, statement, why }) => html`<tr class="none"><td>${word('none', 'Not checked')}</td><td>${statement}<small><span class="mono">${name}</span></small></td><td class="muted">${why}</td></tr>`)])}
-${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayBound(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'The target file says so.'}</dd></div>`)}</dl></details>`}`
+${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'The target file says so.'}</dd></div>`)}</dl></details>`}`
 }
 
 function checkTable(rows: Markup[]): Markup {
@@ -147,11 +150,11 @@ ${rows}
 const undecidedWords = { 'ended early': 'Until then: ', 'late host': 'Not counted, as the host was late: ' }
 
 function checkRow(
-  { name, statement, verdict, told, assertions, undecided, bounds }: CheckReport,
+  { name, statement, verdict, told, assertions, undecided, bounds: limits }: CheckReport,
   anchors: Map<string, string>,
 ): Markup {
   return html`<tr class="${verdict}"><td>${word(verdict, checkWords[verdict])}</td>
-<td>${statement || name}<small><span class="mono">${name}</span>${bounds.length > 0 && ` · ${bounds.map(({ name, limit }) => sayBound(name, limit)).join(', ')}`}</small></td>
+<td>${statement || name}<small><span class="mono">${name}</span>${limits.length > 0 && ` · ${limits.map(({ name, limit }) => sayLimit(name, limit)).join(', ')}`}</small></td>
 <td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}</td></tr>`
 }
 

@@ -1,5 +1,5 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
-import { nameOf, sayNoLimit, type RunScope } from '../verdict/scope.ts'
+import { notCheckedName, sayNoLimit, type RunScope } from '../verdict/scope.ts'
 import { html, type Markup } from './markup.ts'
 
 export function scopeSection(scope: RunScope): Markup | false {
@@ -7,7 +7,7 @@ export function scopeSection(scope: RunScope): Markup | false {
   const parts = [
     part(
       'Not checked',
-      [...Map.groupBy(notChecked, ({ why }) => why)].map(([why, items]) => named(items.map(nameOf), why)),
+      [...Map.groupBy(notChecked, ({ why }) => why)].map(([why, items]) => named(items.map(notCheckedName), why)),
     ),
     part(
       'Scenarios skipped',

@@ -1,5 +1,5 @@
 // The report's own words and signs: an outcome is told by a word and a shape, colour only repeats it.
-import type { Outcome } from '../../harness/history.ts'
+import type { Outcome } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import type { Reason } from '../model.ts'

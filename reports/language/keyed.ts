@@ -1,6 +1,6 @@
 // The message ids of texts that belong to something with an id of its own, such as a scenario or a check.
 import type { Message } from '../../harness/message.ts'
-import type { Glossary, KnownCheck } from '../glossary.ts'
+import type { Glossary, GlossaryCheck } from '../glossary.ts'
 
 export function scenarioTitle({ id, title }: { id: string; title: string }): Message {
   return { id: `scenario.${id}`, text: title }
@@ -23,7 +23,7 @@ export function glossaryMessages({ faults, rows, systems }: Glossary): Message[]
 function checkMessages(
   systems: Glossary['systems'],
   prefix: string,
-  textOf: (check: KnownCheck) => string | undefined,
+  textOf: (check: GlossaryCheck) => string | undefined,
 ): Message[] {
   const all = Object.entries(systems).flatMap(([system, { checks }]) =>
     checks.flatMap(check => {

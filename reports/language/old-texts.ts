@@ -3,7 +3,7 @@ import type { Message, MessageValues } from '../../harness/message.ts'
 import { readTable } from './language.ts'
 
 /** Titles and reasons have separate patterns, because a loose pattern of one would match the other. */
-export type TextKind = 'title' | 'reason'
+export type OldTextKind = 'title' | 'reason'
 
 /**
  * The id by the old English template. `{node}` stands for one word. `{When}`, with a capital letter, stands for several
@@ -11,7 +11,7 @@ export type TextKind = 'title' | 'reason'
  */
 export const oldTexts: ReadonlyMap<string, string> = readTable('old-texts.json')
 
-export function oldMessage(text: string, kind: TextKind): Message | undefined {
+export function oldMessage(text: string, kind: OldTextKind): Message | undefined {
   const id = oldTexts.get(text)
   if (id !== undefined && !placeholder.test(text)) return { id, text }
   for (const { id, pattern } of patterns[kind]) {

@@ -1,5 +1,5 @@
 // Translates the texts of a run by their message ids. A text with no id or no translation stays English.
-import type { History } from '../../harness/history.ts'
+import type { History } from '../../harness/history/history.ts'
 import {
   formatMessage,
   messageBehind,
@@ -10,7 +10,7 @@ import {
 import type { Glossary } from '../glossary.ts'
 import { glossaryMessages, scenarioTitle } from './keyed.ts'
 import { catalogueOf, type Catalogue, type Language } from './language.ts'
-import { oldMessage, type TextKind } from './old-texts.ts'
+import { oldMessage, type OldTextKind } from './old-texts.ts'
 
 /** Formats one of a report's own phrases, by its key. */
 export type Translate<Key extends string> = (key: Key, values?: Record<string, string | number>) => string
@@ -60,7 +60,7 @@ export class Translator {
   /** What was expected or observed, or why something did not pass. It is translated whole, or not at all. */
   readonly translateReason = (text: string): string => this.#render({ text }, 'reason') ?? text
 
-  readonly messageOf = (text: string, kind: TextKind): Message | undefined => {
+  readonly messageOf = (text: string, kind: OldTextKind): Message | undefined => {
     const isOld = this.#hasIds.values().some(hasIds => !hasIds)
     return this.#known.get(text) ?? messageBehind(text) ?? (isOld ? oldMessage(text, kind) : undefined)
   }
@@ -75,7 +75,7 @@ export class Translator {
     for (const message of messages) this.#known.set(message.text, message)
   }
 
-  #render(part: NestedText, kind: TextKind): string | undefined {
+  #render(part: NestedText, kind: OldTextKind): string | undefined {
     const message = 'id' in part ? part : this.messageOf(part.text, kind)
     if (!message) return undefined
     let mixed = false

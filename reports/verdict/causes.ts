@@ -1,7 +1,7 @@
 // What went wrong in a scenario that no check states directly: a fault that never took effect, a node that is off.
 import type { ScenarioView } from '../../harness/check.ts'
-import { sayMs } from '../../harness/duration.ts'
-import type { FaultEvent, History } from '../../harness/history.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import type { FaultEvent, History } from '../../harness/history/history.ts'
 
 /** Only for a scenario that reached its end: otherwise the missing events may simply be cut off. */
 export function causesIn({ begin, end, events }: ScenarioView): string[] {

@@ -1,6 +1,6 @@
 // One verdict for a run that has several parts: reruns, lanes or shards. A rerun never replaces a wrong result.
 import { join } from 'node:path'
-import type { Ending } from '../../harness/history.ts'
+import type { Ending } from '../../harness/history/history.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { madeInAll } from './figures.ts'
 import { overall } from './overall.ts'

@@ -1,6 +1,6 @@
 // What shows that a history is incomplete. A run with any such damage is never a pass.
 import type { ScenarioView } from '../../harness/check.ts'
-import type { History, HistoryEvent } from '../../harness/history.ts'
+import type { History, HistoryEvent } from '../../harness/history/history.ts'
 import type { Glossary } from '../glossary.ts'
 import { count, precise, sayFirst } from '../say.ts'
 import { checksFor } from './scope.ts'

@@ -73,9 +73,9 @@ export function limitOf(
  * `reads 3.80 s, writes 16.00 s`: the longest sighting of each kind. Empty if they agree within their error bars, as
  * the outage itself then says it all.
  */
-export function sayBreakdown(sightings: Pick<Outage, 'affects' | 'ms' | 'errorMs'>[]): string {
+export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'errorMs'>[]): string {
   const longest = (['reads', 'writes', 'kept connections'] as const).flatMap(kind =>
-    sightings
+    observations
       .filter(({ affects }) => affects === kind)
       .toSorted((a, b) => b.ms - b.errorMs - (a.ms - a.errorMs))
       .slice(0, 1),

@@ -1,7 +1,7 @@
 // Opens a run's folder and judges it by its history, whatever its run.json claims.
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { hasTornLastLine, readHistory, type History } from '../../harness/history.ts'
+import { hasTornLastLine, readHistory, type History } from '../../harness/history/history.ts'
 import { Exhibits } from '../evidence.ts'
 import type { Glossary } from '../glossary.ts'
 import { hasResult, isRunFolder, readRun, type RunFile, type ScenarioEnd } from '../run-file.ts'

@@ -1,6 +1,6 @@
 // How the endings of a run's scenarios, its run-wide checks and any damage add up to one verdict and exit code.
 import { exitCodes, gravest, type ExitCode } from '../../harness/exit-codes.ts'
-import type { Ending } from '../../harness/history.ts'
+import type { Ending } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { failuresIn, reasonsOfScenarios, type Reason } from './reasons.ts'

@@ -1,5 +1,5 @@
 // Why a scenario did not pass, with the real cause first and an overloaded host last.
-import type { Ending } from '../../harness/history.ts'
+import type { Ending } from '../../harness/history/history.ts'
 import type { Failure, ScenarioEnd } from '../run-file.ts'
 import { count } from '../say.ts'
 import type { CheckVerdict } from './recorded.ts'

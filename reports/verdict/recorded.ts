@@ -1,6 +1,6 @@
 // The verdicts of checks as a history records them, whichever version wrote it.
 import { customChecksIn, unknown, worst, type Check, type ScenarioView } from '../../harness/check.ts'
-import type { History, VerdictEvent } from '../../harness/history.ts'
+import type { History, VerdictEvent } from '../../harness/history/history.ts'
 
 export type CheckVerdict = Omit<VerdictEvent, 't' | 'type'>
 
@@ -43,6 +43,6 @@ function inOldWords(
     verdict === 'unknown' && why.includes(text) ? why.slice(why.indexOf(text) + text.length) : undefined
   const untilThen = error === undefined ? undefined : after(`${error}; until then `)
   if (untilThen !== undefined) return { told: untilThen, undecided: 'ended early' }
-  const excused = after('; so this shows nothing: ')
-  return excused === undefined ? {} : { told: excused, undecided: 'late host' }
+  const tolerated = after('; so this shows nothing: ')
+  return tolerated === undefined ? {} : { told: tolerated, undecided: 'late host' }
 }

@@ -1,8 +1,8 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
 import { customChecksIn, type ScenarioView } from '../../harness/check.ts'
-import type { Outcome, StepEvent } from '../../harness/history.ts'
+import type { Outcome, StepEvent } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
-import type { Glossary, KnownCheck } from '../glossary.ts'
+import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, roughly, sayFirst } from '../say.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
 import { topicsOf } from './topics.ts'
@@ -65,7 +65,7 @@ export function sayNoLimit({ noLimit }: Scope): string {
   return `no limit set for ${noLimit.length === 1 ? `the ${longest} outage` : `${noLimit.length} outages of up to ${longest}`}`
 }
 
-export function nameOf(item: NotChecked): string {
+export function notCheckedName(item: NotChecked): string {
   return 'check' in item ? item.check : item.assertion
 }
 
@@ -91,7 +91,7 @@ export function scopeOf(
   const recoveryMs = hasNoLimit(view, 'convergenceMs') ? Math.max(0, ...convergences.map(({ ms }) => ms ?? 0)) : 0
   const neverPrimary = glossary.neverPrimary?.(view)
   return {
-    ...countedScope(verdicts, tolerancesOf(checks)),
+    ...countedScope(verdicts, tolerancesOfChecks(checks)),
     ...(neverPrimary && { neverPrimary }),
     notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
     noLimit: outages
@@ -120,7 +120,7 @@ export function countedScope(verdicts: CheckVerdict[], known: readonly Tolerance
   }
 }
 
-export function tolerancesOf(checks: readonly KnownCheck[]): Tolerance[] {
+export function tolerancesOfChecks(checks: readonly GlossaryCheck[]): Tolerance[] {
   return checks.flatMap(({ tolerances = [] }) => tolerances)
 }
 
@@ -148,7 +148,7 @@ export function withUntestedNodes(combined: Scope, scenarios: Scope[]): Scope {
 }
 
 /** The scenario's custom checks, and those of the system that this history is about. */
-export function checksFor(view: ScenarioView, { systems }: Glossary): readonly KnownCheck[] {
+export function checksFor(view: ScenarioView, { systems }: Glossary): readonly GlossaryCheck[] {
   const system = view.run?.target?.system ?? view.scenario?.split('/')[0] ?? ''
   return [...customChecksIn(view), ...(systems[system]?.checks ?? [])]
 }
@@ -156,7 +156,7 @@ export function checksFor(view: ScenarioView, { systems }: Glossary): readonly K
 function notCheckedIn(
   view: ScenarioView,
   verdicts: CheckVerdict[],
-  { checks, without }: { checks: readonly KnownCheck[]; without: string[] },
+  { checks, without }: { checks: readonly GlossaryCheck[]; without: string[] },
 ): NotChecked[] {
   const judged = new Set(verdicts.map(({ check }) => check))
   const steps = view.events.filter(isLeftOut)
@@ -190,7 +190,7 @@ function isLeftOut(event: ScenarioView['events'][number]): event is StepEvent & 
 }
 
 function sayTopics(notChecked: NotChecked[]): string {
-  return sayFirst(topicsOf(notChecked.map(nameOf)))
+  return sayFirst(topicsOf(notChecked.map(notCheckedName)))
 }
 
 function sayGaps(scope: Scope & Partial<RunScope>): string[] {

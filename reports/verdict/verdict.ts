@@ -1,6 +1,6 @@
 // The one function that turns a history into a run's verdict, exit code, reasons, scope and figures. Every output uses it.
 import { scenariosOf, worst, type ScenarioView } from '../../harness/check.ts'
-import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/history.ts'
+import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/history/history.ts'
 import type { Glossary } from '../glossary.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { causesIn } from './causes.ts'
@@ -9,7 +9,7 @@ import { figuresOf, type Figures } from './figures.ts'
 import { gravestEnding, overall, type Overall } from './overall.ts'
 import { failuresIn, whyOf } from './reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
-import { checkedIn, scopeOf, tolerancesOf, type Scope } from './scope.ts'
+import { checkedIn, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
@@ -66,7 +66,7 @@ export function verdictOf(record: RunRecord, glossary: Glossary, { strict, rejud
       askedByName: plan?.askedByName ?? false,
       strict: strict === true || plan?.strict === true,
       atBest: end || rejudged ? 'pass' : (stored?.verdict ?? 'pass'),
-      tolerances: Object.values(glossary.systems).flatMap(({ checks }) => tolerancesOf(checks)),
+      tolerances: Object.values(glossary.systems).flatMap(({ checks }) => tolerancesOfChecks(checks)),
     }),
     scenarios,
     ...figuresOf(views, glossary),

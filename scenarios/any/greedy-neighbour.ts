@@ -1,7 +1,7 @@
 // A noisy neighbour starves the primary of CPU, then disk bandwidth, then memory. Memory comes last, because a lack of
 // it also keeps the disk busy.
 import { message, scenario } from 'haywire'
-import { diskTraffic, lessMemory, lessProcessor } from 'haywire/faults'
+import { diskTraffic, limitMemory, throttleCpu } from 'haywire/faults'
 
 export default scenario(
   {
@@ -13,9 +13,9 @@ export default scenario(
   },
   async t => {
     const shortages = [
-      () => t.primary().then(primary => lessProcessor(primary, 20)),
+      () => t.primary().then(primary => throttleCpu(primary, 20)),
       () => t.primary().then(diskTraffic),
-      () => t.primary().then(primary => lessMemory(primary, 10)),
+      () => t.primary().then(primary => limitMemory(primary, 10)),
     ]
     for (const shortage of shortages) {
       t.stage('fault')

@@ -1,6 +1,6 @@
 // DNS stops answering on all nodes, and then gives wrong answers. The service must not depend on it.
 import { scenario } from 'haywire'
-import { nameServer } from 'haywire/faults'
+import { breakDns } from 'haywire/faults'
 
 export default scenario(
   {
@@ -13,7 +13,7 @@ export default scenario(
     const primary = await t.primary()
     for (const failure of ['gone', 'wrong address'] as const) {
       t.stage('fault')
-      await using fault = await t.cluster.injectAll(t.cluster.nodes.map(node => nameServer(node, failure)))
+      await using fault = await t.cluster.injectAll(t.cluster.nodes.map(node => breakDns(node, failure)))
       t.stage('observe')
       await t.expectPrimaryStays(primary)
       await t.expectServed([primary])

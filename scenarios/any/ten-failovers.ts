@@ -1,5 +1,5 @@
 // The primary loses power ten times: whatever one failover leaves behind adds up until it shows.
-import { again, loseThePrimary, scenario } from 'haywire'
+import { repeatFailure, loseThePrimary, scenario } from 'haywire'
 
 export default scenario(
   {
@@ -10,6 +10,6 @@ export default scenario(
     systems: ['described'],
   },
   async t => {
-    await again(10, t, () => loseThePrimary(t))
+    await repeatFailure(10, t, () => loseThePrimary(t))
   },
 )

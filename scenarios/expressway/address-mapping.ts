@@ -28,7 +28,7 @@ export default plainScenario(
     needs: ['second-peer', 'second-network-card', 'peers-by-name'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, lastPeer } = await expressway.roles()
     const peers = cluster.nodes.map(node => {
       const [inner = '', outer = ''] = Object.values(node.addresses)
@@ -44,7 +44,7 @@ export default plainScenario(
               seer,
               fqdn,
               new RegExp(`^Active .*'${fqdn}' as '${address.replaceAll('.', '\\.')}'`),
-              { rows, within: patience.copy },
+              { rows, within: timeouts.copy },
             )
     }
 
@@ -84,7 +84,7 @@ async function expectCertifiedNamesOnly(
   primary: ClusterNode,
   peer: ClusterNode,
 ): Promise<void> {
-  const { cluster, console, patience, story } = expressway
+  const { cluster, console, timeouts, story } = expressway
   const fqdn = expressway.fullName({ name: `${peer.name}-mapped` })
 
   story.stage('fault')
@@ -96,7 +96,7 @@ async function expectCertifiedNamesOnly(
     check: 'configuration-follows-the-primary',
     expected: `On, and ${fqdn}`,
     rows: ['EXP-43'],
-    within: patience.copy,
+    within: timeouts.copy,
     surfaces: {
       console: [
         'settings',

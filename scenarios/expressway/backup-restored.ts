@@ -34,7 +34,7 @@ export default plainScenario(
     expectedLines: resetTold,
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
 
     story.stage('steady')
@@ -58,7 +58,7 @@ export default plainScenario(
     await expectSetting(expressway, peer, name, ownName, {
       check: 'console-as-documented',
       rows: ['EXP-63', 'EXP-68'],
-      within: patience.whole,
+      within: timeouts.whole,
     })
     await named.heal()
   },

@@ -2,7 +2,7 @@
 import { message, nested, type ClusterNode } from 'haywire'
 import {
   changedCertificate,
-  endpoints,
+  sipReregistration,
   expectGreen,
   expectNotSaved,
   plainScenario,
@@ -45,7 +45,7 @@ export default plainScenario(
       'gui-as-documented',
       'console-as-documented',
     ],
-    limits: { endpointsMs: endpoints },
+    limits: { endpointsMs: sipReregistration },
     limit: '10min',
     needs: ['second-peer', 'root-shell'],
   },

@@ -1,7 +1,7 @@
 // A firewall closes the port by which gatekeepers speak of bandwidth. Consoles call the other's gatekeeper failed then,
 // while pages tell of the database, which replicates as before.
 import { message } from 'haywire'
-import { expectFollowing, expectLogged, logsFrom, plainScenario, silence } from 'haywire/expressway'
+import { expectFollowing, expectLogged, logsFrom, plainScenario, noAnswerReported } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
 export default plainScenario(
@@ -15,12 +15,12 @@ export default plainScenario(
       'console-as-documented',
       'every-fault-proven-and-healed',
     ],
-    limits: { silenceMs: silence },
+    limits: { silenceMs: noAnswerReported },
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'nft'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
     const log = await logsFrom(expressway, primary, 'event')
 
@@ -34,12 +34,12 @@ export default plainScenario(
       {
         what: message('step.that-other-gatekeeper-timed-out', 'that the other’s gatekeeper timed out'),
         rows: ['EXP-57'],
-        within: patience.silence,
+        within: timeouts.silence,
       },
     )
     const change = await expressway.change(primary, 'without-bandwidth')
     await expressway.expectToHave(cluster.nodes, change, { rows: ['EXP-20'] })
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-20'], within: patience.alarms })
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-20'], within: timeouts.alarms })
 
     story.stage('heal')
     await closed.heal()

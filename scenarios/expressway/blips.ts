@@ -1,7 +1,7 @@
 // A peer is cut off for moments, as by a switch that restarts a port. Some databases of this kind stay apart for good
 // after 5 ms, and look joined.
 import { expectFollowing, expresswayScenario } from 'haywire/expressway'
-import { blips } from 'haywire/faults'
+import { flapLinks } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/blips',
@@ -16,7 +16,7 @@ export default expresswayScenario(
     const { primary, peer } = await expressway.roles()
 
     story.stage('fault')
-    await using cuts = await cluster.inject(blips(peer, [5, 10, 20, 50, 100, 200, 500, 5]))
+    await using cuts = await cluster.inject(flapLinks(peer, [5, 10, 20, 50, 100, 200, 500, 5]))
     await cuts.heal()
     const change = await expressway.change(primary, 'after-the-blips')
     story.stage('settle')

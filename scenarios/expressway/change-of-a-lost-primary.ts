@@ -23,7 +23,7 @@ export default administeredScenario(
     needs: ['second-peer', 'power'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary: former, others } = await expressway.roles()
     const [next = former, ...rest] = others
     const before = await expressway.change(former, 'before')
@@ -35,7 +35,7 @@ export default administeredScenario(
     await expressway.expectAlarms(others, lostPeerAlarms, {
       besides: primaryAlarms,
       rows: ['EXP-56'],
-      within: patience.alarms,
+      within: timeouts.alarms,
     })
     // It starts with what it has: there is no primary to wait for.
     await restart(expressway, next)
@@ -52,11 +52,11 @@ export default administeredScenario(
     await expressway.expectAlarms([former, next], ['20017'], {
       besides: primaryAlarms,
       rows: ['EXP-41'],
-      within: patience.copy,
+      within: timeouts.copy,
     })
     await story.step(
       message('step.former-primary-has-time-to-overwrite', 'the former primary has time to overwrite the others'),
-      () => expressway.wait(patience.copy),
+      () => expressway.wait(timeouts.copy),
     )
     await expressway.expectToHave(others, after, { rows: ['EXP-39'] })
     const told = await makePrimary(expressway, next, [former])

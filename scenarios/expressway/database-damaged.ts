@@ -39,7 +39,7 @@ export default plainScenario(
     expectedLines: resetTold,
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
 
     story.stage('steady')
@@ -73,7 +73,7 @@ export default plainScenario(
     await rejoin(expressway, peer, { backup, addresses })
     await damage.heal()
     story.stage('settle')
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-62'], within: patience.whole })
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-62'], within: timeouts.whole })
     await expectSetting(expressway, peer, ownName, nameInBackup, { check: 'console-as-documented', rows: ['EXP-62'] })
     await named.heal()
     await expectFollowing(expressway, primary, { changes: [change, meanwhile] })

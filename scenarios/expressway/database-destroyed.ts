@@ -14,7 +14,7 @@ export default expresswayScenario(
     needs: ['second-peer', 'root-shell', 'slow-copies'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
     const before = await expressway.change(primary, 'before')
     await expressway.expectToHave(peer, before, { rows: ['EXP-33'] })
@@ -26,7 +26,7 @@ export default expresswayScenario(
     // The next copy is minutes away: a peer that was only restarted still has it.
     await expressway.expectToLack(peer, before, { rows: ['EXP-63'] })
     story.stage('settle')
-    await expressway.expectToHave(cluster.nodes, before, { rows: ['EXP-63'], within: patience.whole })
+    await expressway.expectToHave(cluster.nodes, before, { rows: ['EXP-63'], within: timeouts.whole })
     await expectFollowing(expressway, primary, { changes: [before] })
   },
 )

@@ -17,7 +17,7 @@ export default administeredScenario(
     needs: ['second-peer', 'slow-copies', 'root-shell', 'database-disk'],
   },
   async expressway => {
-    const { cluster, console, story, patience } = expressway
+    const { cluster, console, story, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
     const synchronize = () =>
       story.step(
@@ -33,7 +33,7 @@ export default administeredScenario(
     await using full = await cluster.inject(diskFull(peer))
     const change = await expressway.change(primary, 'meanwhile')
     story.stage('observe')
-    await expressway.expectAlarms(peer, [copyFailed], { rows: ['EXP-59'], within: patience.copy })
+    await expressway.expectAlarms(peer, [copyFailed], { rows: ['EXP-59'], within: timeouts.copy })
     await expressway.expectToHave(
       cluster.nodes.filter(node => node !== peer),
       [before, change],

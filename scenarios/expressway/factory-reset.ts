@@ -30,7 +30,7 @@ export default plainScenario(
     expectedLines: resetTold,
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
     const others = cluster.nodes.filter(node => node !== peer)
     const address = (await expressway.addresses(peer))[(await expressway.numberOf(peer)) - 1] ?? ''
@@ -54,7 +54,7 @@ export default plainScenario(
     await expressway.expectToLack(peer, later, { by: ['console'], rows: ['EXP-50'] })
     await expressway.expectAlarms(others, lostPeerAlarms, {
       besides: followingAlarms,
-      within: patience.alarms,
+      within: timeouts.alarms,
     })
 
     story.stage('settle')

@@ -6,7 +6,7 @@ import {
   followingAlarms,
   lostPeerAlarms,
   noPrimaryAlarm,
-  type Promised,
+  type ExpectOptions,
 } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
@@ -20,7 +20,7 @@ export default administeredScenario(
     needs: ['second-peer', 'slow-copies', 'power'],
   },
   async expressway => {
-    const { cluster, console, story, patience } = expressway
+    const { cluster, console, story, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
     story.stage('fault')
@@ -28,7 +28,7 @@ export default administeredScenario(
     story.stage('observe')
     await expressway.expectAlarms(peer, [...lostPeerAlarms, noPrimaryAlarm], {
       besides: followingAlarms,
-      within: patience.copy,
+      within: timeouts.copy,
     })
 
     story.stage('heal')
@@ -45,10 +45,10 @@ export default administeredScenario(
     )
     story.stage('observe')
     // A page may take so long; a copy that comes by itself takes minutes.
-    const atOnce: Promised = { rows: ['EXP-60'], within: '5s' }
+    const atOnce: ExpectOptions = { rows: ['EXP-60'], within: '5s' }
     await expressway.expectToHave(peer, change, atOnce)
     await expressway.expectToLack(peer, own, atOnce)
     // No document says how soon: an alarm may be judged anew with the next copy alone.
-    await expressway.expectAlarms(peer, [], cluster.target.twin ? atOnce : { ...atOnce, within: patience.copy })
+    await expressway.expectAlarms(peer, [], cluster.target.twin ? atOnce : { ...atOnce, within: timeouts.copy })
   },
 )

@@ -43,7 +43,7 @@ export default plainScenario(
     needs: ['alone', 'second-peer', 'peers-by-name'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const [primary, ...others] = cluster.nodes
     if (!primary) throw new Error('a cluster takes a machine')
     const addressOf = (node: ClusterNode): string => expressway.fullName(node)
@@ -91,7 +91,7 @@ export default plainScenario(
       // A peer that joins before its restart has copied by then. A copy takes minutes, so only the first peer is given it.
       if (node === others[0])
         await story.step(message('step.copy-has-time-to-come', 'a copy has time to come'), () =>
-          expressway.wait(patience.copy),
+          expressway.wait(timeouts.copy),
         )
       await expectState(expressway, primary, addressOf(node), /^Failed/, { rows: ['EXP-25'] })
       await expressway.expectToLack(node, change, { rows: ['EXP-25'] })

@@ -11,21 +11,21 @@ const scenario = administeredScenario(
     needs: ['second-peer'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const primary = await expressway.primary()
 
     story.stage('fault')
     await using off = await cluster.inject(setting(primary, 'H323 Mode', 'Off'))
     story.stage('observe')
-    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'], within: patience.copy })
+    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'], within: timeouts.copy })
     // SIP endpoints do without it: one that did not would be missed by then on the last peer that hears of it.
-    const missed = milliseconds(patience.copy) + milliseconds(patience.endpoints)
+    const missed = milliseconds(timeouts.copy) + milliseconds(timeouts.endpoints)
     await off.hold(`${missed}ms`, story.signal)
 
     story.stage('heal')
     await off.heal()
     story.stage('settle')
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'], within: patience.copy })
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'], within: timeouts.copy })
     await expectFollowing(expressway, primary)
   },
 )

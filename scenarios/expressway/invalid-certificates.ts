@@ -33,7 +33,7 @@ export default plainScenario(
     needs: ['second-peer', 'peers-by-name', 'certificates', 'own-certificate'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
     for (const [which, judgement] of Object.entries(judgements)) {
@@ -66,7 +66,7 @@ export default plainScenario(
       const change = await expressway.change(primary, `without-the-peer-${which}`)
       // One that has just restarted has these alarms anyway, until it has joined.
       await story.step(message('step.peer-has-time-to-join', 'the peer has time to join'), () =>
-        expressway.wait(patience.whole),
+        expressway.wait(timeouts.whole),
       )
       // Its XML would come with the wrong certificate.
       await expressway.expectToLack(peer, change, { by: ['console'], rows: ['EXP-38'] })

@@ -3,7 +3,7 @@
 import { message } from 'haywire'
 import {
   administeredScenario,
-  expectEndpointsElsewhere,
+  expectSipEndpointsElsewhere,
   expectFollowing,
   expectSetting,
   expectToServe,
@@ -24,7 +24,7 @@ export default administeredScenario(
     needs: ['second-peer', 'sip', 'registration'],
   },
   async expressway => {
-    const { cluster, console, patience, story } = expressway
+    const { cluster, console, timeouts, story } = expressway
     const { primary, peer } = await expressway.roles()
 
     for (const node of [peer, primary]) {
@@ -33,12 +33,12 @@ export default administeredScenario(
       await using maintenance = await cluster.inject(setting(node, mode, 'On'))
       story.stage('observe')
       await expressway.expectAlarms(node, [maintenanceAlarm], { rows: ['EXP-66'] })
-      await expectEndpointsElsewhere(expressway, [node], others)
+      await expectSipEndpointsElsewhere(expressway, [node], others)
       await story.expect(message('step.who-in-maintenance-mode', 'who is in maintenance mode'), {
         check: 'alarms-as-documented',
         expected: `${node} alone, whatever is copied`,
         rows: ['EXP-66'],
-        for: patience.copy,
+        for: timeouts.copy,
         every: '1s',
         look: async signal => {
           const told = await Promise.all(cluster.nodes.map(each => console.alarms(each, signal)))

@@ -17,7 +17,7 @@ export default administeredScenario(
     needs: ['second-peer', 'order-told'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
     story.stage('fault')
@@ -26,7 +26,7 @@ export default administeredScenario(
     await expressway.expectAlarms(peer, ['20012'], {
       besides: restartAlarms,
       rows: ['EXP-31'],
-      within: patience.copy,
+      within: timeouts.copy,
     })
     const others = cluster.nodes.filter(node => node !== peer)
     await expressway.expectAlarms(others, [], { besides: ['20012'], by: ownAlarms, rows: ['EXP-31'] })

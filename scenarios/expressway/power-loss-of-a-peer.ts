@@ -1,6 +1,6 @@
 // A peer that copies from the primary loses power: the primary goes on serving, says what is wrong, and has the last word
 // when the peer is back.
-import { whileLost } from 'haywire/checks'
+import { nodeLossChecks } from 'haywire/checks'
 import { lostPeers } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
@@ -11,6 +11,6 @@ export default lostPeers('expressway/power-loss-of-a-peer', {
   fault: powerOff,
   // Longer than consoles and pages may differ on whom they are in touch with.
   away: '25s',
-  checks: ['no-write-fails', 'reads-see-no-gap', ...whileLost],
+  checks: ['no-write-fails', 'reads-see-no-gap', ...nodeLossChecks],
   needs: ['power'],
 })

@@ -1,7 +1,7 @@
 // The whole site loses its power. No peer can wait for another one that went on: each starts with what it kept, and what the
 // primary had acknowledged last is there.
 import {
-  endpointsAfterAll,
+  sipReregistrationAfterAll,
   expectFollowing,
   expectSetting,
   expectToServe,
@@ -25,7 +25,7 @@ export default plainScenario(
       'endpoints-are-served',
       'every-fault-proven-and-healed',
     ],
-    limits: { endpointsMs: endpointsAfterAll },
+    limits: { endpointsMs: sipReregistrationAfterAll },
     limit: '40min',
     needs: ['second-peer', 'power'],
     uses: ['sip'],

@@ -1,6 +1,6 @@
 // The primary loses power: every other peer serves on, and what was changed on one of them meanwhile is gone when the
 // primary is back.
-import { whileLost } from 'haywire/checks'
+import { nodeLossChecks } from 'haywire/checks'
 import { lostPeers } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
@@ -10,6 +10,6 @@ export default lostPeers('expressway/power-loss-of-the-primary', {
   rows: ['EXP-56'],
   lost: primary => [primary],
   fault: powerOff,
-  checks: ['reads-see-no-gap', ...whileLost],
+  checks: ['reads-see-no-gap', ...nodeLossChecks],
   needs: ['power'],
 })

@@ -1,6 +1,6 @@
 // A peer loses power ten times in a row: each time the cluster is whole again as soon as the first time, and nothing adds up
 // on the others, which run on.
-import { again, message } from 'haywire'
+import { repeatFailure, message } from 'haywire'
 import {
   expectFollowing,
   expectGreen,
@@ -27,7 +27,7 @@ export default expresswayScenario(
     const running = [primary, ...others].filter(node => node !== lost)
     const changes: string[] = []
 
-    await again(10, expressway, async index => {
+    await repeatFailure(10, expressway, async index => {
       story.stage('fault')
       await using loss = await cluster.inject(powerOff(lost))
       story.stage('observe')

@@ -29,7 +29,7 @@ export default plainScenario(
     needs: ['second-peer', 'peers-by-name'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const primary = await expressway.primary()
     const logs = await Promise.all(cluster.nodes.map(node => logsFrom(expressway, node, 'event')))
     const saving = await logsFrom(expressway, primary, 'event')
@@ -44,7 +44,7 @@ export default plainScenario(
     await expressway.expectAlarms(cluster.nodes, [restartAlarm], {
       besides: restartAlarms,
       rows: ['EXP-35', 'EXP-67'],
-      within: patience.alarms,
+      within: timeouts.alarms,
     })
     for (const log of logs)
       await expectLogged(
@@ -58,7 +58,7 @@ export default plainScenario(
         {
           what: message('step.new-mode-and-alarm', 'the new mode, and the alarm'),
           rows: ['EXP-35', 'EXP-67'],
-          within: patience.alarms,
+          within: timeouts.alarms,
         },
       )
     await expectLogged(

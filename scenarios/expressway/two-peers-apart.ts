@@ -12,7 +12,7 @@ export default administeredScenario(
     needs: ['third-peer', 'packet-filter'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { primary, peer, lastPeer } = await expressway.roles()
 
     story.stage('fault')
@@ -21,7 +21,7 @@ export default administeredScenario(
     await expressway.expectAlarms([peer, lastPeer], lostPeerAlarms, {
       besides: followingAlarms,
       rows: ['EXP-56'],
-      within: patience.alarms,
+      within: timeouts.alarms,
     })
     const others = cluster.nodes.filter(node => node !== peer && node !== lastPeer)
     await expressway.expectAlarms(others, [], { by: ownAlarms, rows: ['EXP-56'] })

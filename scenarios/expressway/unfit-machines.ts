@@ -1,10 +1,10 @@
 // Machines that do not meet a requirement are added to a cluster of one, each by itself: none of them may get what is set
 // there, and both sides say what is wrong for as long as they are together.
 import { message } from 'haywire'
-import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type Unfit } from 'haywire/expressway'
+import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type UnfitReason } from 'haywire/expressway'
 
 /** What it breaks, which row says so, and the alarms that both have. */
-const kinds: Partial<Record<Unfit, { row: string; alarms: string[] }>> = {
+const kinds: Partial<Record<UnfitReason, { row: string; alarms: string[] }>> = {
   role: { row: 'EXP-06', alarms: ['20004', '20006'] },
   version: { row: 'EXP-07', alarms: ['20008'] },
   platform: { row: 'EXP-08', alarms: ['20004', '20006'] },
@@ -23,7 +23,7 @@ export default plainScenario(
     needs: ['alone', 'unfit', 'peers-by-name'],
   },
   async expressway => {
-    const { cluster, story, patience } = expressway
+    const { cluster, story, timeouts } = expressway
     const { unfit = {} } = cluster.target
     const [primary, ...others] = cluster.nodes
     if (!primary) throw new Error('a cluster takes a machine')
@@ -32,7 +32,7 @@ export default plainScenario(
     story.stage('observe')
     for (const node of others) {
       const kind = unfit[node.name]
-      const promised = kind && kinds[kind]
+      const expected = kind && kinds[kind]
       if (kind === 'name server' || kind === 'time server')
         // Without a name server no name is found, whatever else is wrong.
         for (const address of [expressway.fullName(node), node.address('public')])
@@ -42,8 +42,8 @@ export default plainScenario(
             { 'Configuration primary': '1', 'Peer 1 address': address },
             { what: `a cluster of ${address} without a ${kind}`, rows: ['EXP-15'] },
           )
-      if (!promised) continue
-      const { row, alarms } = promised
+      if (!expected) continue
+      const { row, alarms } = expected
       await addPeer(expressway, primary, node)
       await restart(expressway, node)
       await expressway.expectAlarms([primary, node], alarms, {
@@ -51,7 +51,7 @@ export default plainScenario(
         rows: [row],
       })
       await story.step(message('step.machine-has-time-to-join', 'the machine has time to join'), () =>
-        expressway.wait(patience.whole),
+        expressway.wait(timeouts.whole),
       )
       await expressway.expectToLack(node, change, { rows: [row], within: '1s' })
       await removePeer(expressway, [primary], expressway.fullName(node))

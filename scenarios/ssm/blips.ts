@@ -1,6 +1,6 @@
 // All links of the active server, then of the standby, flap ten times for 5 to 500 ms: too briefly to cause a failover.
 import { message } from 'haywire'
-import { blips } from 'haywire/faults'
+import { flapLinks } from 'haywire/faults'
 import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 /** In ms. Each is shorter than every timer of the cluster (containers/ssm/README.md, Timers). */
@@ -24,20 +24,20 @@ export default standbyScenario(
 
     for (const node of [active, standby]) {
       story.stage('fault')
-      const cuts = await cluster.inject(blips(node, widths))
+      const cuts = await cluster.inject(flapLinks(node, widths))
       story.stage('heal')
       await cuts.heal()
       story.stage('observe')
-      await ssm.expectVipServedBy(active, { within: ssm.patience.atOnce })
+      await ssm.expectVipServedBy(active, { within: ssm.timeouts.atOnce })
       // Longer than T2 (the takeover timer), so any failover would have happened by now.
       await ssm.expectVipServedBy(active, { for: '10s' })
-      await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.rejoin })
+      await ssm.expectStatus(active, masterOf(standby), { within: ssm.timeouts.rejoin })
       await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {
-        within: ssm.patience.writing,
+        within: ssm.timeouts.writing,
       })
     }
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.patience.rejoin })
-    await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
+    await ssm.expectSteady({ within: ssm.timeouts.rejoin })
+    await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
   },
 )

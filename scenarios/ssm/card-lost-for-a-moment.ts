@@ -36,12 +36,12 @@ export default ssmScenario(
     story.stage('heal')
     await loss.heal()
     story.stage('observe')
-    await ssm.expectVipServedByOneOf([active, standby], { within: ssm.patience.takeover })
+    await ssm.expectVipServedByOneOf([active, standby], { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(message('step.accounts-acknowledged-again', 'accounts are acknowledged again'), {
-      within: ssm.patience.service,
+      within: ssm.timeouts.service,
     })
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.patience.mended })
+    await ssm.expectSteady({ within: ssm.timeouts.mended })
     const serving = await ssm.active()
     await ssm.expectFollows(cluster.otherThan(serving), serving)
     await ssm.expectNoGui(cluster.otherThan(serving))

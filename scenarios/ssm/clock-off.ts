@@ -42,15 +42,15 @@ export default standbyScenario(
             'accounts are acknowledged while the clocks of {services} on {node} are off',
             { services: listed(services), node },
           ),
-          { within: ssm.patience.writing },
+          { within: ssm.timeouts.writing },
         )
         story.stage('heal')
         // Healing makes each clock jump again, in the opposite direction.
         for (const offset of offsets) await offset.heal()
         story.stage('settle')
         await ssm.expectVipServedBy(active, { for: '10s' })
-        await ssm.expectSteady({ within: ssm.patience.rejoin })
-        await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
+        await ssm.expectSteady({ within: ssm.timeouts.rejoin })
+        await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
       }
     }
   },

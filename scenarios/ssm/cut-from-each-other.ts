@@ -2,7 +2,7 @@
 // that its peer died.
 import { message } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { cutOffPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
+import { isolatedPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 // Cisco does not document this case. Without a tiebreaker it is the classic cause of split brain, with two databases
 // that cannot be merged. We expect the active server to keep serving and the standby not to attempt a takeover.
@@ -27,11 +27,11 @@ export default standbyScenario(
     story.stage('fault')
     await using cut = await cluster.inject(isolate(active, { peers: [standby] }))
     story.stage('observe')
-    await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
-    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
+    await ssm.expectPage(isolatedPage(active, standby), { within: ssm.timeouts.view })
+    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
     // Keep watching for as long as a takeover may take (unplannedOutage).
     await ssm.expectVipServedBy(active, { for: '20s' })

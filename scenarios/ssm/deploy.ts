@@ -9,7 +9,7 @@ import {
   generateKeys,
   haStop,
   hostLate,
-  installSecondAnew,
+  reinstallSecond,
   masterOf,
   normalPage,
   notEnabled,
@@ -67,8 +67,8 @@ export default ssmScenario(
     )
     await ssm.expectStatus(second, notEnabled, { rows: ['SSM-52'] })
 
-    await installSecondAnew(ssm)
-    await ssm.expectAccount(account, 'not listed', { on: second, within: ssm.patience.page })
+    await reinstallSecond(ssm)
+    await ssm.expectAccount(account, 'not listed', { on: second, within: ssm.timeouts.page })
 
     await ssm.expectSaid(
       first,
@@ -104,7 +104,7 @@ export default ssmScenario(
     for (const node of [first, second]) await ssm.expectStatus(node, notEnabled, { rows: ['SSM-01'] })
 
     await deploy(ssm, key, ['SSM-01'])
-    await ssm.expectPage(normalPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-01'] })
+    await ssm.expectPage(normalPage(cluster, first), { within: ssm.timeouts.view, rows: ['SSM-01'] })
     await ssm.expectAccount(account, 'Active', { rows: ['SSM-01'] })
 
     // The new cluster works: it accepts an account, and its standby takes over with both accounts.
@@ -130,12 +130,12 @@ export default ssmScenario(
       story.stage('fault')
       await using stopped = await cluster.inject(haStop(from))
       story.stage('observe')
-      await ssm.expectVipServedBy(to, { within: ssm.patience.handover })
-      for (const name of [account, later]) await ssm.expectAccount(name, 'Active', { within: ssm.patience.page })
+      await ssm.expectVipServedBy(to, { within: ssm.timeouts.handover })
+      for (const name of [account, later]) await ssm.expectAccount(name, 'Active', { within: ssm.timeouts.page })
       story.stage('heal')
       await stopped.heal()
       story.stage('settle')
-      await ssm.expectStatus(to, masterOf(from), { within: ssm.patience.rejoin })
+      await ssm.expectStatus(to, masterOf(from), { within: ssm.timeouts.rejoin })
     }
   },
 )

@@ -33,15 +33,15 @@ export default standbyScenario(
     await ssm.expectVipServedBy(active, {})
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
 
     story.stage('heal')
     await full.heal()
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.patience.mended })
-    await ssm.expectStatus(standby, slaveOf(active), { within: ssm.patience.rejoin })
-    await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
+    await ssm.expectSteady({ within: ssm.timeouts.mended })
+    await ssm.expectStatus(standby, slaveOf(active), { within: ssm.timeouts.rejoin })
+    await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
     await ssm.expectNoGui(standby)
   },
 )

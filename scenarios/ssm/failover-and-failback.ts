@@ -91,7 +91,7 @@ export default ssmScenario(
     const second = cluster.otherThan(first)
 
     story.stage('steady')
-    await ssm.expectStatus(first, masterCaughtUp(second), { within: ssm.patience.page, rows: ['SSM-08', 'SSM-10'] })
+    await ssm.expectStatus(first, masterCaughtUp(second), { within: ssm.timeouts.page, rows: ['SSM-08', 'SSM-10'] })
     await ssm.expectStatus(second, slaveOf(first), { rows: ['SSM-09'] })
     await ssm.expectPage(
       { ...normalPage(cluster, first), tabs: ['Host', 'Event Logs'] },
@@ -122,14 +122,14 @@ export default ssmScenario(
     const tellsOrder = failover.saidAtHeal.includes('(pacemaker)')
     await ssm.expectSaid(first, 'ha_cluster_start', failover.saidAtHeal, startTranscript, tellsOrder ? ['SSM-20'] : [])
     story.stage('settle')
-    await ssm.expectStatus(first, slaveOf(second), { within: ssm.patience.rejoin, rows: ['SSM-21'] })
+    await ssm.expectStatus(first, slaveOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-21'] })
     await ssm.expectStatus(second, withLocation(masterCaughtUp(first), replication?.replayLocation ?? replayLocation), {
-      within: ssm.patience.rejoin,
+      within: ssm.timeouts.rejoin,
       rows: ['SSM-22'],
     })
     await ssm.expectPage(
       { ...normalPage(cluster, second), systemInformation },
-      { within: ssm.patience.view, rows: ['SSM-04', 'SSM-23'] },
+      { within: ssm.timeouts.view, rows: ['SSM-04', 'SSM-23'] },
     )
 
     story.stage('observe')
@@ -178,11 +178,11 @@ export default ssmScenario(
     await ssm.expectSaid(second, 'ha_cluster_start', fallback.saidAtHeal, startTranscript, [])
     story.stage('settle')
     await ssm.expectStatus(first, withLocation(masterCaughtUp(second), replayLocation), {
-      within: ssm.patience.rejoin,
+      within: ssm.timeouts.rejoin,
       rows: ['SSM-30'],
     })
-    await ssm.expectStatus(second, slaveOf(first), { within: ssm.patience.rejoin, rows: ['SSM-30'] })
-    await ssm.expectPage(normalPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-31'] })
+    await ssm.expectStatus(second, slaveOf(first), { within: ssm.timeouts.rejoin, rows: ['SSM-30'] })
+    await ssm.expectPage(normalPage(cluster, first), { within: ssm.timeouts.view, rows: ['SSM-31'] })
   },
 )
 
@@ -193,19 +193,19 @@ async function observeHandover(
   rows: Record<'vip' | 'page' | 'stopped' | 'master', string[]>,
 ): Promise<void> {
   ssm.story.stage('observe')
-  await ssm.expectVipServedBy(to, { within: ssm.patience.handover, rows: rows.vip })
+  await ssm.expectVipServedBy(to, { within: ssm.timeouts.handover, rows: rows.vip })
   await ssm.expectNoGui(from, { rows: rows.vip })
-  await ssm.expectPage(degradedPage(ssm.cluster, to), { within: ssm.patience.view, rows: rows.page })
+  await ssm.expectPage(degradedPage(ssm.cluster, to), { within: ssm.timeouts.view, rows: rows.page })
   await ssm.expectStatus(from, stopped, { rows: rows.stopped })
   await ssm.expectStatus(
     to,
     { ...masterAlone(from), pcsd: pcsdOf(ssm.cluster) },
-    { within: ssm.patience.handover, rows: rows.master },
+    { within: ssm.timeouts.handover, rows: rows.master },
   )
-  await ssm.expectLogIn({ within: ssm.patience.page, rows: rows.vip })
+  await ssm.expectLogIn({ within: ssm.timeouts.page, rows: rows.vip })
 }
 
 /** A promoted standby keeps showing the last location it replayed for as long as it is master (SSM-22). */
-function withLocation(promised: Partially<HaStatus>, location: string | RegExp): Partially<HaStatus> {
-  return { ...promised, replication: { ...promised.replication, replayLocation: location } }
+function withLocation(expected: Partially<HaStatus>, location: string | RegExp): Partially<HaStatus> {
+  return { ...expected, replication: { ...expected.replication, replayLocation: location } }
 }

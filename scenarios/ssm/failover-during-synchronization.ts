@@ -37,7 +37,7 @@ export default ssmScenario(
       await ssm.expectAccount(name, 'Active')
     }
     await licensing.synchronize(account)
-    const before = await licensing.expectSynchronized(account, { within: ssm.patience.page })
+    const before = await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
 
     story.stage('fault')
     await using late = await cluster.inject(centralBehaviour(slow))
@@ -59,12 +59,12 @@ export default ssmScenario(
         `HA stopped too late: the schedule was due after ${dueInMs / 1000} s, so the first server may have started it`,
       )
     story.stage('observe')
-    await ssm.expectVipServedBy(second, { within: ssm.patience.handover })
+    await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
     // Watch for longer than Central takes to answer. The server that asked is gone, so the answer must have no effect.
     await licensing.expectSynchronization(
       account,
       { last: before?.last ?? '', alert: 'Synchronization Successful' },
-      { within: ssm.patience.page },
+      { within: ssm.timeouts.page },
     )
     await licensing.expectSynchronization(
       account,
@@ -75,17 +75,17 @@ export default ssmScenario(
     // Otherwise its retry would replace the certificate during a later scenario.
     await ssm.deleteAccount(due)
     // The new active server runs the schedule that was set on its peer.
-    await licensing.expectSynchronized(scheduled, { within: ssm.patience.service })
-    await licensing.expectSchedule(scheduled, 30, later, { within: ssm.patience.page })
+    await licensing.expectSynchronized(scheduled, { within: ssm.timeouts.service })
+    await licensing.expectSchedule(scheduled, 30, later, { within: ssm.timeouts.page })
     await licensing.synchronize(account)
     await licensing.expectSynchronization(account, { alert: 'Synchronization In Progress' })
-    await licensing.expectSynchronized(account, { after: before, within: ssm.patience.service, rows: ['SSM-18'] })
+    await licensing.expectSynchronized(account, { after: before, within: ssm.timeouts.service, rows: ['SSM-18'] })
 
     story.stage('heal')
     await late.heal()
     await failover.heal()
     story.stage('settle')
-    await ssm.expectStatus(second, masterOf(first), { within: ssm.patience.rejoin })
+    await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
     // The rejoining server had this account, which was deleted while it was down.
     await ssm.expectAccount(due, 'not listed')
   },

@@ -8,7 +8,7 @@ import {
   deploy,
   generateKeys,
   hostLate,
-  installSecondAnew,
+  reinstallSecond,
   masterAlone,
   normalPage,
   notEnabled,
@@ -41,10 +41,10 @@ export default ssmScenario(
     await ssm.expectAccount(before, 'Active')
 
     story.stage('observe')
-    await Promise.all([ssm.tearDown(first, []), ssm.expectVipServedBy(second, { within: ssm.patience.handover })])
+    await Promise.all([ssm.tearDown(first, []), ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })])
     await ssm.expectVipServedBy(second, { for: '10s' })
-    await ssm.expectStatus(second, masterAlone(first), { within: ssm.patience.handover })
-    await ssm.expectPage(degradedPage(cluster, second), { within: ssm.patience.view })
+    await ssm.expectStatus(second, masterAlone(first), { within: ssm.timeouts.handover })
+    await ssm.expectPage(degradedPage(cluster, second), { within: ssm.timeouts.view })
     await ssm.expectAccount(before, 'Active')
     await expectAlone(first)
     await ssm.expectAccount(before, 'Active', { on: first })
@@ -55,7 +55,7 @@ export default ssmScenario(
     story.stage('fault')
     const loss = await ssm.tearDownCutOff(second, async () => {
       // Pacemaker has started to stop its resources, so most of the teardown is still to come.
-      await ssm.expectVipUnserved('gui-as-documented', { within: ssm.patience.handover })
+      await ssm.expectVipUnserved('gui-as-documented', { within: ssm.timeouts.handover })
       return cluster.inject(powerOff(second), { atOnce: true })
     })
     story.stage('heal')
@@ -68,14 +68,14 @@ export default ssmScenario(
     await ssm.expectVipUnserved('gui-as-documented', { for: '20s' })
 
     // The two servers can still form a new cluster.
-    await installSecondAnew(ssm)
+    await reinstallSecond(ssm)
     await deploy(ssm, await generateKeys(ssm, []), [])
     await ssm.expectAccount(before, 'Active')
-    await ssm.expectPage(normalPage(cluster, await ssm.active()), { within: ssm.patience.view })
+    await ssm.expectPage(normalPage(cluster, await ssm.active()), { within: ssm.timeouts.view })
 
     async function expectAlone(node: ClusterNode): Promise<void> {
       await ssm.expectStatus(node, notEnabled)
-      await ssm.expectNetwork({ state: 'Connected', link: 'Edit Interface' }, { on: node, within: ssm.patience.page })
+      await ssm.expectNetwork({ state: 'Connected', link: 'Edit Interface' }, { on: node, within: ssm.timeouts.page })
     }
   },
 )

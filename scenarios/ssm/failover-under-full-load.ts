@@ -36,10 +36,10 @@ export default ssmScenario(
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover })
+    await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
-      { within: ssm.patience.service },
+      { within: ssm.timeouts.service },
     )
 
     story.stage('heal')

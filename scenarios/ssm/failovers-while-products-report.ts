@@ -51,7 +51,7 @@ export default ssmScenario(
     const token = await licensing.newToken(account, `products of ${ssm.unique}`)
     await licensing.setHostCommonName(cluster.vip)
     await licensing.synchronize(account)
-    await licensing.expectSynchronized(account, { within: ssm.patience.page })
+    await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
     for (const product of [reporting, early, late]) await licensing.deregister(product)
     for (const product of [reporting, early]) {
       await licensing.register(product, token)
@@ -68,7 +68,7 @@ export default ssmScenario(
       registrationsPerSecond,
     )
     await ssm.expectVipServedBy(first, { for: '3s' })
-    await licensing.expectRegistering(registering, { within: ssm.patience.writing })
+    await licensing.expectRegistering(registering, { within: ssm.timeouts.writing })
 
     story.stage('fault')
     // This registration may land before or during the outage. The background registrations cover all of it.
@@ -78,47 +78,47 @@ export default ssmScenario(
       licensing.register(late, token),
     ])
     story.stage('observe')
-    await ssm.expectVipServedBy(second, { within: ssm.patience.handover })
+    await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
     await licensing.expectDoor(second, { within: '5s' })
     await licensing.expectProduct(late, { status: 'REGISTERED' })
-    await licensing.expectReports(reporting, { within: ssm.patience.service })
-    await licensing.expectAddingUp(account, [reporting, early, late], { on: [second], within: ssm.patience.page })
+    await licensing.expectReports(reporting, { within: ssm.timeouts.service })
+    await licensing.expectAddingUp(account, [reporting, early, late], { on: [second], within: ssm.timeouts.page })
     // A server without its standby still stores a product's last contact and a deregistration.
     await licensing.expectContactRenewed(account, early, {
       after: contacts?.find(({ name }) => name === early.name)?.lastContact ?? '',
     })
     await licensing.deregister(early)
-    await licensing.expectAddingUp(account, [reporting, late], { on: [second], within: ssm.patience.page })
-    await licensing.expectRegistering(registering, { within: ssm.patience.writing })
+    await licensing.expectAddingUp(account, [reporting, late], { on: [second], within: ssm.timeouts.page })
+    await licensing.expectRegistering(registering, { within: ssm.timeouts.writing })
 
     story.stage('heal')
     await failover.heal()
-    await ssm.expectStatus(second, masterOf(first), { within: ssm.patience.rejoin })
-    await ssm.expectWhole(second)
+    await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
+    await ssm.expectHealthy(second)
     story.stage('fault')
     if (performance.now() - began > 60_000)
       throw new Error('the host or the cluster was too slow to start the second failover within a minute of the first')
     const fallback = await cluster.inject(powerOff(second))
     story.stage('observe')
-    await ssm.expectVipServedBy(first, { within: ssm.patience.takeover })
+    await ssm.expectVipServedBy(first, { within: ssm.timeouts.takeover })
     await licensing.expectDoor(first, { within: '5s' })
-    await licensing.expectReports(reporting, { within: ssm.patience.service })
+    await licensing.expectReports(reporting, { within: ssm.timeouts.service })
     story.stage('heal')
     await fallback.heal()
     story.stage('settle')
-    await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.rejoin })
+    await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin })
     // A report carries the current usage, not the usage at registration.
     const [[licence, count] = ['', 0]] = Object.entries(reporting.licences)
     const busier = { ...reporting, licences: { ...reporting.licences, [licence]: count + 1 } }
     try {
       await licensing.enter(reporting, `license use ${licence} ${count + 1}`)
-      await licensing.expectAddingUp(account, [busier, late], { within: ssm.patience.page })
+      await licensing.expectAddingUp(account, [busier, late], { within: ssm.timeouts.page })
     } finally {
       await licensing.enter(reporting, `license use ${licence} ${count}`)
     }
-    await licensing.expectAddingUp(account, [reporting, late], { within: ssm.patience.page })
+    await licensing.expectAddingUp(account, [reporting, late], { within: ssm.timeouts.page })
     await licensing.enter(reporting, 'license smart report off')
-    await licensing.expectRegistering(registering, { within: ssm.patience.writing })
+    await licensing.expectRegistering(registering, { within: ssm.timeouts.writing })
     for (const product of [reporting, late]) await licensing.deregister(product)
     await licensing.expectInstances(account, [])
   },

@@ -49,13 +49,13 @@ export default ssmScenario(
     story.stage('fault')
     await using freeze = await cluster.inject(freezeNode(frozen))
     story.stage('observe')
-    await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover })
+    await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
-      { within: ssm.patience.service },
+      { within: ssm.timeouts.service },
     )
-    await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.patience.view })
-    await ssm.expectStatus(survivor, masterAlone(frozen), { within: ssm.patience.page })
+    await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.timeouts.view })
+    await ssm.expectStatus(survivor, masterAlone(frozen), { within: ssm.timeouts.page })
 
     story.stage('heal')
     await freeze.heal()

@@ -23,7 +23,7 @@ export default ssmScenario(
       story.stage('fault')
       await using handover = await cluster.inject(haStop(active))
       story.stage('observe')
-      await ssm.expectVipServedBy(first, { within: ssm.patience.handover })
+      await ssm.expectVipServedBy(first, { within: ssm.timeouts.handover })
       story.stage('heal')
       await handover.heal()
     }

@@ -53,17 +53,17 @@ export default ssmScenario(
     await ssm.expectVipServedBy(first, { for: '4s' })
     await using handover = await cluster.inject(haStop(first))
     story.stage('observe')
-    await ssm.expectVipServedBy(second, { within: ssm.patience.handover })
-    await ssm.expectPage(degradedPage(cluster, second), { within: ssm.patience.view })
+    await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
+    await ssm.expectPage(degradedPage(cluster, second), { within: ssm.timeouts.view })
     await ssm.expectStatus(first, stopped)
-    await ssm.expectStatus(second, masterAlone(first), { within: ssm.patience.handover })
+    await ssm.expectStatus(second, masterAlone(first), { within: ssm.timeouts.handover })
     await ssm.expectAcknowledged(
       message(
         'step.accounts-acknowledged-by-server-whose-clock-behind',
         'accounts are acknowledged by the server whose clock is behind',
       ),
       {
-        within: ssm.patience.service,
+        within: ssm.timeouts.service,
       },
     )
 
@@ -75,6 +75,6 @@ export default ssmScenario(
     for (const offset of [guardBehind, webAhead, guardAhead]) await offset.heal()
     story.stage('settle')
     await ssm.expectVipServedBy(second, { for: '10s' })
-    await ssm.expectSteady({ within: ssm.patience.rejoin })
+    await ssm.expectSteady({ within: ssm.timeouts.rejoin })
   },
 )

@@ -29,12 +29,12 @@ export default standbyScenario(
     story.stage('observe')
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
     await ssm.expectVipServedBy(active, {})
     // The cluster must recover before the fault is healed. Allow for the monitor's interval and timeout, a stop that
     // times out, and a start.
-    await ssm.expectSteady({ within: ssm.patience.mended })
+    await ssm.expectSteady({ within: ssm.timeouts.mended })
 
     story.stage('heal')
     await hang.heal()

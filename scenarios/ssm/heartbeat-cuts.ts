@@ -1,8 +1,8 @@
 // The heartbeat network fails in each possible way: packets dropped, packets rejected, one-way partition, link down,
 // card removed. The servers see different errors, but clients must see no difference.
 import { message, nested, type NodeLike } from 'haywire'
-import { everyCut, linkDown } from 'haywire/faults'
-import { cutOffPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
+import { everyPartition, linkDown } from 'haywire/faults'
+import { isolatedPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
 export default standbyScenario(
   'ssm/heartbeat-cuts',
@@ -27,7 +27,7 @@ export default standbyScenario(
   async (ssm, { active, standby }) => {
     const { cluster, story } = ssm
     const cuts = {
-      ...everyCut(cluster, ['heartbeat']),
+      ...everyPartition(cluster, ['heartbeat']),
       // Disabling a switch port also takes the link down.
       ...(hasRoot(cluster.target) && (await ssm.comesBackFromLinkDown(standby))
         ? { [message('fault.cut-link-down', 'link down')]: (node: NodeLike) => linkDown(node, 'heartbeat') }
@@ -37,14 +37,14 @@ export default standbyScenario(
     for (const [how, cutOf] of Object.entries(cuts)) {
       story.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
-      await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
-      await ssm.expectWhole(active)
+      await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
+      await ssm.expectHealthy(active)
 
       story.stage('fault')
       const cut = await cluster.inject(cutOf(standby))
       story.stage('observe')
-      await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
-      await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
+      await ssm.expectPage(isolatedPage(active, standby), { within: ssm.timeouts.view })
+      await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
       await ssm.expectAcknowledged(
         message(
           'step.accounts-acknowledged-without-standby-how',
@@ -52,7 +52,7 @@ export default standbyScenario(
           { how: nested(how) },
         ),
         {
-          within: ssm.patience.writing,
+          within: ssm.timeouts.writing,
         },
       )
 

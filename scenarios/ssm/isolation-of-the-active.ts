@@ -56,9 +56,9 @@ export default ssmScenario(
       )
       story.stage('settle')
       // No delay is allowed: a server that had stepped down would need seconds to return.
-      await ssm.expectVipServedBy(first, { within: ssm.patience.atOnce })
+      await ssm.expectVipServedBy(first, { within: ssm.timeouts.atOnce })
       await ssm.expectVipServedBy(first, { for: '5s' })
-      await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.page })
+      await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.page })
     }
 
     story.stage('fault')
@@ -73,7 +73,7 @@ export default ssmScenario(
       },
     )
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.patience.rejoin })
+    await ssm.expectSteady({ within: ssm.timeouts.rejoin })
 
     const active = await ssm.active()
     const standby = cluster.otherThan(active)
@@ -81,10 +81,10 @@ export default ssmScenario(
     story.stage('fault')
     await using cut = await cluster.inject(isolate(active))
     story.stage('observe')
-    await ssm.expectVipServedBy(standby, { within: ssm.patience.takeover, rows: ['SSM-55'] })
+    await ssm.expectVipServedBy(standby, { within: ssm.timeouts.takeover, rows: ['SSM-55'] })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
-      { within: ssm.patience.service },
+      { within: ssm.timeouts.service },
     )
 
     story.stage('heal')

@@ -28,7 +28,7 @@ export default ssmScenario(
 
     story.stage('steady')
     await ssm.expectStatus(first, masterOf(second))
-    await ssm.expectWhole(first)
+    await ssm.expectHealthy(first)
 
     story.stage('fault')
     const stopping = cluster.inject(haStop(first), { atOnce: true })
@@ -36,14 +36,14 @@ export default ssmScenario(
     stopping.catch(() => undefined)
     // The active server has shipped its log and stepped down. The standby is about to promote its database, or just
     // has.
-    await ssm.expectVipUnserved('gui-as-documented', { within: ssm.patience.handover })
+    await ssm.expectVipUnserved('gui-as-documented', { within: ssm.timeouts.handover })
     await using loss = await cluster.inject(killProcess(second, 'postgres'), { atOnce: true })
     await using failover = await stopping
     story.stage('observe')
-    await ssm.expectVipServedBy(second, { within: ssm.patience.service })
+    await ssm.expectVipServedBy(second, { within: ssm.timeouts.service })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-other-server', 'accounts are acknowledged by the other server'),
-      { within: ssm.patience.service },
+      { within: ssm.timeouts.service },
     )
 
     story.stage('heal')

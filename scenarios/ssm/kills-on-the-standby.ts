@@ -25,7 +25,7 @@ export default standbyScenario(
     })) {
       story.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
-      await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
+      await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
       await ssm.expectVipServedBy(active, { for: '3s' })
 
       story.stage('fault')
@@ -38,12 +38,12 @@ export default standbyScenario(
           { process: nested(what) },
         ),
         {
-          within: ssm.patience.writing,
+          within: ssm.timeouts.writing,
         },
       )
       // Longer than the cluster takes to detect the kill. The standby must then recover before the fault is healed.
       await ssm.expectVipServedBy(active, { for: '5s' })
-      await ssm.expectSteady({ within: ssm.patience.rejoin })
+      await ssm.expectSteady({ within: ssm.timeouts.rejoin })
 
       story.stage('heal')
       await loss.heal()

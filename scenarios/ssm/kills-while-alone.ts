@@ -43,10 +43,10 @@ export default ssmScenario(
     await ssm.expectVipServedBy(active, { for: '3s' })
     story.stage('fault')
     await using stopped = await cluster.inject(haStop(standby))
-    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.handover })
+    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.handover })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
 
     const kills = [
@@ -77,8 +77,8 @@ export default ssmScenario(
       story.stage('observe')
       // Longer than the monitor's interval. Until the monitor runs, requests may still succeed.
       await story.step(left, () => loss.hold('8s', story.signal))
-      await ssm.expectVipServedBy(active, { within: ssm.patience.takeover })
-      await ssm.expectAcknowledged(acknowledged, { within: ssm.patience.service })
+      await ssm.expectVipServedBy(active, { within: ssm.timeouts.takeover })
+      await ssm.expectAcknowledged(acknowledged, { within: ssm.timeouts.service })
       story.stage('heal')
       await loss.heal()
     }

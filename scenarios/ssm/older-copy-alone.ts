@@ -31,22 +31,22 @@ export default ssmScenario(
     story.stage('fault')
     await using first = await cluster.inject(powerOff(older))
     story.stage('observe')
-    await ssm.expectStatus(newer, masterAlone(older), { within: ssm.patience.page })
+    await ssm.expectStatus(newer, masterAlone(older), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
     story.stage('fault')
     await using second = await cluster.inject(powerOff(newer))
     story.stage('heal')
     await first.heal()
     story.stage('observe')
-    await ssm.expectVipUnserved('nothing-stale-promoted', { for: ssm.patience.alone })
+    await ssm.expectVipUnserved('nothing-stale-promoted', { for: ssm.timeouts.alone })
 
     story.stage('heal')
     await second.heal()
     story.stage('settle')
-    await ssm.expectVipServedBy(newer, { within: ssm.patience.rejoin })
+    await ssm.expectVipServedBy(newer, { within: ssm.timeouts.rejoin })
     await ssm.expectFollows(older, newer)
   },
 )

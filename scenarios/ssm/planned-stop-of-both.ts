@@ -31,11 +31,11 @@ export default ssmScenario(
     await using first = await cluster.inject(haStop(older))
     story.stage('observe')
     await ssm.expectStatus(older, stopped)
-    await ssm.expectPage(degradedPage(cluster, newer), { within: ssm.patience.view })
-    await ssm.expectStatus(newer, masterAlone(older), { within: ssm.patience.page })
+    await ssm.expectPage(degradedPage(cluster, newer), { within: ssm.timeouts.view })
+    await ssm.expectStatus(newer, masterAlone(older), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
     story.stage('fault')
     await using second = await cluster.inject(haStop(newer))
@@ -52,7 +52,7 @@ export default ssmScenario(
     story.stage('heal')
     await second.heal()
     story.stage('settle')
-    await ssm.expectVipServedBy(newer, { within: ssm.patience.rejoin })
+    await ssm.expectVipServedBy(newer, { within: ssm.timeouts.rejoin })
     await ssm.expectFollows(older, newer)
   },
 )

@@ -23,11 +23,11 @@ export default standbyScenario(
     await using stop = await cluster.inject(haStop(standby))
     story.stage('observe')
     await ssm.expectStatus(standby, stopped)
-    await ssm.expectPage(degradedPage(cluster, active), { within: ssm.patience.view })
-    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
+    await ssm.expectPage(degradedPage(cluster, active), { within: ssm.timeouts.view })
+    await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
-      { within: ssm.patience.writing },
+      { within: ssm.timeouts.writing },
     )
 
     story.stage('heal')

@@ -48,14 +48,14 @@ export default ssmScenario(
     story.stage('fault')
     await using first = await cluster.inject(powerOff(standby))
     story.stage('observe')
-    await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.patience.page })
+    await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message(
         'step.accounts-acknowledged-by-active-server-alone',
         'accounts are acknowledged by the active server, alone',
       ),
       {
-        within: ssm.patience.writing,
+        within: ssm.timeouts.writing,
       },
     )
     // Simulates a long outage: the twin's active server keeps only 128 MB of log for its standby.
@@ -80,14 +80,14 @@ export default ssmScenario(
     story.stage('fault')
     await using second = await cluster.inject(powerOff(active))
     story.stage('observe')
-    await ssm.expectVipServedBy(standby, { within: ssm.patience.takeover })
+    await ssm.expectVipServedBy(standby, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
       message(
         'step.accounts-acknowledged-by-server-come-back',
         'accounts are acknowledged by the server that had come back',
       ),
       {
-        within: ssm.patience.service,
+        within: ssm.timeouts.service,
       },
     )
     story.stage('heal')

@@ -39,7 +39,7 @@ export default ssmScenario(
       const active = await ssm.active()
       const standby = cluster.otherThan(active)
       await ssm.expectStatus(active, masterOf(standby))
-      await ssm.expectWhole(active)
+      await ssm.expectHealthy(active)
 
       story.stage('fault')
       const losses = new Map(
@@ -56,11 +56,11 @@ export default ssmScenario(
         if (number < batches.length - 1) await ssm.expectVipUnserved('gui-as-documented', { for: '25s' })
       }
       story.stage('settle')
-      await ssm.expectSteady({ within: ssm.patience.rejoin })
+      await ssm.expectSteady({ within: ssm.timeouts.rejoin })
       const serving = await ssm.active()
-      await ssm.expectAcknowledged(acknowledged, { within: ssm.patience.service })
-      await ssm.expectStatus(cluster.otherThan(serving), slaveOf(serving), { within: ssm.patience.rejoin })
-      await ssm.expectPage(normalPage(cluster, serving), { within: ssm.patience.view })
+      await ssm.expectAcknowledged(acknowledged, { within: ssm.timeouts.service })
+      await ssm.expectStatus(cluster.otherThan(serving), slaveOf(serving), { within: ssm.timeouts.rejoin })
+      await ssm.expectPage(normalPage(cluster, serving), { within: ssm.timeouts.view })
     }
   },
 )

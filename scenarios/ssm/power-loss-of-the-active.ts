@@ -1,6 +1,6 @@
 // The active server loses power: the standby takes over within the limit, and the lost server rejoins as standby.
 import { message } from 'haywire'
-import { whileLost } from 'haywire/checks'
+import { nodeLossChecks } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -24,7 +24,7 @@ export default ssmScenario(
     covers: ['SSM-55'],
     checks: [
       ...underLoad,
-      ...whileLost,
+      ...nodeLossChecks,
       'outage-shorter-than-bound',
       'views-agree',
       'no-automatic-failback',
@@ -60,11 +60,11 @@ export default ssmScenario(
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await ssm.expectVipServedBy(survivor, { within: ssm.patience.takeover, rows: ['SSM-55'] })
+    await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover, rows: ['SSM-55'] })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
       {
-        within: ssm.patience.service,
+        within: ssm.timeouts.service,
         rows: ['SSM-55'],
       },
     )
@@ -73,8 +73,8 @@ export default ssmScenario(
       await ssm.expectAccount(deleted, 'not listed')
     }
     await ssm.expectEvents(events)
-    await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.patience.view, rows: ['SSM-55'] })
-    await ssm.expectStatus(survivor, masterBesideDead(survivor, lost), { within: ssm.patience.page, rows: ['SSM-55'] })
+    await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.timeouts.view, rows: ['SSM-55'] })
+    await ssm.expectStatus(survivor, masterBesideDead(survivor, lost), { within: ssm.timeouts.page, rows: ['SSM-55'] })
 
     story.stage('heal')
     await loss.heal()

@@ -1,6 +1,6 @@
 // The standby loses power twice: clients notice only a pause in writes, and no acknowledged write is lost.
 import { message } from 'haywire'
-import { whileLost } from 'haywire/checks'
+import { nodeLossChecks } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import { degradedPage, masterBesideDead, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
 
@@ -8,7 +8,7 @@ export default standbyScenario(
   'ssm/power-loss-of-the-standby',
   {
     title: 'Standby loses power twice: no read outage, writes pause but none fails',
-    checks: ['no-write-fails', 'views-agree', ...whileLost],
+    checks: ['no-write-fails', 'views-agree', ...nodeLossChecks],
     limit: '10min',
     needs: ['power'],
     uses: ['workload', 'recorder'],
@@ -41,17 +41,17 @@ export default standbyScenario(
     for (const { again, atOnce } of rounds) {
       story.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
-      await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
+      await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
       await ssm.expectVipServedBy(active, { for: '3s' })
 
       story.stage('fault')
       await using loss = await cluster.inject(powerOff(standby))
       story.stage('observe')
-      await ssm.expectPage(degradedPage(cluster, active), { within: ssm.patience.view })
-      await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.patience.page })
-      await ssm.expectAcknowledged(again, { within: ssm.patience.writing })
+      await ssm.expectPage(degradedPage(cluster, active), { within: ssm.timeouts.view })
+      await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.timeouts.page })
+      await ssm.expectAcknowledged(again, { within: ssm.timeouts.writing })
       // By now the active server has stopped waiting for its standby.
-      await ssm.expectAcknowledged(atOnce, { within: ssm.patience.atOnce })
+      await ssm.expectAcknowledged(atOnce, { within: ssm.timeouts.atOnce })
 
       story.stage('heal')
       await loss.heal()

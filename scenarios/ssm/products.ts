@@ -1,7 +1,7 @@
 // Cisco's second demonstration: two products register through the VIP before the failover and two after it. Instances,
 // licences and last contacts are unchanged after the fallback.
 import type { ClusterNode } from 'haywire'
-import { secondFamily } from 'haywire/faults'
+import { addIpv6Address } from 'haywire/faults'
 import {
   convergence,
   degradedPage,
@@ -108,13 +108,13 @@ export default ssmScenario(
     // Deregister what earlier scenarios left. The products need a certificate for the VIP to do so.
     await licensing.setHostCommonName(cluster.vip)
     await licensing.synchronize(account)
-    const asBefore = await licensing.expectSynchronized(account, { within: ssm.patience.page })
+    const asBefore = await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
     for (const product of all) await licensing.deregister(product)
 
     const { fqdn } = licensing
     await licensing.setHostCommonName(fqdn)
     await licensing.synchronize(account)
-    const earlier = await licensing.expectSynchronized(account, { after: asBefore, within: ssm.patience.page })
+    const earlier = await licensing.expectSynchronized(account, { after: asBefore, within: ssm.timeouts.page })
     await licensing.expectCertificate({
       hostCommonName: fqdn,
       certificateCommonName: fqdn,
@@ -130,14 +130,14 @@ export default ssmScenario(
     await licensing.expectInstances(account, [], { rows: ['SSM-36'] })
     await licensing.purchase(account, purchased.licence, purchased.count)
     await licensing.synchronize(account)
-    const later = await licensing.expectSynchronized(account, { after: earlier, within: ssm.patience.page })
+    const later = await licensing.expectSynchronized(account, { after: earlier, within: ssm.timeouts.page })
     await licensing.expectCertificate(
       { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
       { rows: ['SSM-35'] },
     )
     // With both IPv4 and IPv6, one address no longer identifies the host, so an FQDN is required.
     story.stage('fault')
-    await using two = await cluster.inject(secondFamily(first))
+    await using two = await cluster.inject(addIpv6Address(first))
     story.stage('observe')
     await licensing.expectCommonNameRefused(cluster.vip, /must be a fully qualified domain name, not an IP address/, {
       rows: ['SSM-34'],
@@ -194,7 +194,7 @@ export default ssmScenario(
     }
     await ssm.expectSystemHealth(
       { ...health, server: first.name, alerts: ['Insufficient Licenses'] },
-      { within: ssm.patience.page, rows: ['SSM-06'] },
+      { within: ssm.timeouts.page, rows: ['SSM-06'] },
     )
 
     story.stage('fault')
@@ -203,7 +203,7 @@ export default ssmScenario(
     await expectHandover(ssm, first, second, ['SSM-43'])
     await licensing.expectCertificate(
       { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
-      { within: ssm.patience.page, rows: ['SSM-33'] },
+      { within: ssm.timeouts.page, rows: ['SSM-33'] },
     )
     await ssm.expectSystemHealth(
       {
@@ -211,7 +211,7 @@ export default ssmScenario(
         server: second.name,
         alerts: ['The cluster is degraded One of the cluster nodes is offline', 'Insufficient Licenses'],
       },
-      { within: ssm.patience.page, rows: ['SSM-06'] },
+      { within: ssm.timeouts.page, rows: ['SSM-06'] },
     )
     await licensing.expectRegistrationByPage(
       pi37,
@@ -269,22 +269,22 @@ export default ssmScenario(
     await licensing.expectAddingUp(account, all, { on: [second], rows: ['SSM-42'] })
     await licensing.purchase(account, purchased.licence, purchased.count + 1)
     await licensing.synchronize(account)
-    await licensing.expectSynchronized(account, { after: later, within: ssm.patience.page })
+    await licensing.expectSynchronized(account, { after: later, within: ssm.timeouts.page })
     await licensing.expectCentralKnows(account, all, { rows: ['SSM-42'] })
 
     story.stage('heal')
     await failover.heal()
     story.stage('settle')
-    await ssm.expectStatus(second, masterOf(first), { within: ssm.patience.rejoin, rows: ['SSM-44'] })
-    await ssm.expectStatus(first, slaveOf(second), { within: ssm.patience.rejoin, rows: ['SSM-44'] })
-    await ssm.expectPage(normalPage(cluster, second), { within: ssm.patience.view, rows: ['SSM-44'] })
-    await ssm.expectWhole(second)
+    await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin, rows: ['SSM-44'] })
+    await ssm.expectStatus(first, slaveOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-44'] })
+    await ssm.expectPage(normalPage(cluster, second), { within: ssm.timeouts.view, rows: ['SSM-44'] })
+    await ssm.expectHealthy(second)
     story.stage('fault')
     const fallback = await cluster.inject(haStop(second))
     story.stage('observe')
     await expectHandover(ssm, second, first, ['SSM-45'])
     // No product has reported since, so the last contacts must match to the second.
-    await licensing.expectInstances(account, instances ?? after, { within: ssm.patience.page, rows: ['SSM-46'] })
+    await licensing.expectInstances(account, instances ?? after, { within: ssm.timeouts.page, rows: ['SSM-46'] })
     await licensing.expectLicences(account, usageOf(all), {
       purchased: { [purchased.licence]: purchased.count + 1 },
       rows: ['SSM-46'],
@@ -292,14 +292,14 @@ export default ssmScenario(
     story.stage('heal')
     await fallback.heal()
     story.stage('settle')
-    await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.rejoin, rows: ['SSM-45'] })
-    await ssm.expectStatus(second, slaveOf(first), { within: ssm.patience.rejoin, rows: ['SSM-45'] })
-    await ssm.expectPage(normalPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-45'] })
+    await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-45'] })
+    await ssm.expectStatus(second, slaveOf(first), { within: ssm.timeouts.rejoin, rows: ['SSM-45'] })
+    await ssm.expectPage(normalPage(cluster, first), { within: ssm.timeouts.view, rows: ['SSM-45'] })
     await ssm.expectSystemHealth(
       { ...health, server: first.name, alerts: ['Insufficient Licenses'] },
-      { within: ssm.patience.page, rows: ['SSM-06'] },
+      { within: ssm.timeouts.page, rows: ['SSM-06'] },
     )
-    await licensing.expectAddingUp(account, all, { within: ssm.patience.page, rows: ['SSM-46'] })
+    await licensing.expectAddingUp(account, all, { within: ssm.timeouts.page, rows: ['SSM-46'] })
     await licensing.expectInstances(account, instances ?? after, { rows: ['SSM-46'] })
     // Registrations from before both switchovers are still valid.
     for (const product of all)
@@ -320,7 +320,7 @@ export default ssmScenario(
 
 /** Expects the GUI at the VIP and not on the stopped server, showing the new active server and a degraded cluster. */
 async function expectHandover(ssm: Ssm, from: ClusterNode, to: ClusterNode, rows: string[]): Promise<void> {
-  await ssm.expectVipServedBy(to, { within: ssm.patience.handover, rows })
+  await ssm.expectVipServedBy(to, { within: ssm.timeouts.handover, rows })
   await ssm.expectNoGui(from, { rows })
-  await ssm.expectPage(degradedPage(ssm.cluster, to), { within: ssm.patience.view, rows })
+  await ssm.expectPage(degradedPage(ssm.cluster, to), { within: ssm.timeouts.view, rows })
 }

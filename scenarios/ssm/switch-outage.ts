@@ -58,20 +58,20 @@ export default ssmScenario(
     await bothLose(['public'], '15s', async () =>
       cluster.target.capabilities.sql ? ssm.expectTakesWrites(active) : undefined,
     )
-    await ssm.expectVipServedBy(active, { within: ssm.patience.atOnce })
+    await ssm.expectVipServedBy(active, { within: ssm.timeouts.atOnce })
     await ssm.expectAcknowledged(message('step.accounts-acknowledged-again', 'accounts are acknowledged again'), {
-      within: ssm.patience.writing,
+      within: ssm.timeouts.writing,
     })
-    await ssm.expectStatus(active, masterOf(standby), { within: ssm.patience.page })
-    await ssm.expectWhole(active)
+    await ssm.expectStatus(active, masterOf(standby), { within: ssm.timeouts.page })
+    await ssm.expectHealthy(active)
 
     // Longer than T1 and T2, the step-down and takeover timers.
     await bothLose(['public', 'heartbeat'], '20s')
-    await ssm.expectSteady({ within: ssm.patience.rejoin })
+    await ssm.expectSteady({ within: ssm.timeouts.rejoin })
     const serving = await ssm.active()
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-once-more', 'accounts are acknowledged once more'),
-      { within: ssm.patience.service },
+      { within: ssm.timeouts.service },
     )
     await ssm.expectFollows(cluster.otherThan(serving), serving)
     await ssm.expectNoGui(cluster.otherThan(serving))

@@ -43,15 +43,15 @@ export default ssmScenario(
     await ssm.expectAccount(account, 'Active')
     await licensing.expectSynchronization(account, { last: '--', due: '--', alert: '' }, { rows: ['SSM-07'] })
     await licensing.synchronize(account)
-    const byHand = await licensing.expectSynchronized(account, { within: ssm.patience.page, rows: ['SSM-07'] })
+    const byHand = await licensing.expectSynchronized(account, { within: ssm.timeouts.page, rows: ['SSM-07'] })
     const next = new Date(Date.now() + 3000)
     await licensing.schedule(account, 30, next)
     const onSchedule = await licensing.expectSynchronized(account, {
       after: byHand,
-      within: ssm.patience.page,
+      within: ssm.timeouts.page,
       rows: ['SSM-07'],
     })
-    await licensing.expectSchedule(account, 30, next, { within: ssm.patience.page, rows: ['SSM-07'] })
+    await licensing.expectSchedule(account, 30, next, { within: ssm.timeouts.page, rows: ['SSM-07'] })
     await licensing.expectSynchronized(account, { after: byHand, once: true })
 
     // The takeover must work while Cisco Software Central is down.
@@ -59,12 +59,12 @@ export default ssmScenario(
     await using away = await cluster.inject(centralBehaviour({ is: 'away' }))
     const failover = await cluster.inject(haStop(first))
     story.stage('observe')
-    await ssm.expectVipServedBy(second, { within: ssm.patience.handover })
-    await licensing.expectSchedule(account, 30, next, { within: ssm.patience.page })
+    await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
+    await licensing.expectSchedule(account, 30, next, { within: ssm.timeouts.page })
     await licensing.expectSynchronization(
       account,
       { last: onSchedule?.last ?? '', alert: 'Synchronization Successful' },
-      { within: ssm.patience.page, rows: ['SSM-18'] },
+      { within: ssm.timeouts.page, rows: ['SSM-18'] },
     )
     await expectNothingClaimed(onSchedule)
     story.stage('heal')
@@ -72,7 +72,7 @@ export default ssmScenario(
     await licensing.synchronize(account)
     const afterwards = await licensing.expectSynchronized(account, {
       after: onSchedule,
-      within: ssm.patience.page,
+      within: ssm.timeouts.page,
       rows: ['SSM-18'],
     })
 
@@ -84,34 +84,34 @@ export default ssmScenario(
     story.stage('heal')
     await refusal.heal()
     await licensing.synchronize(account)
-    const again = await licensing.expectSynchronized(account, { after: afterwards, within: ssm.patience.page })
+    const again = await licensing.expectSynchronized(account, { after: afterwards, within: ssm.timeouts.page })
     // A schedule can be changed while the standby is down, too.
     const sooner = new Date(Date.now() + 3000)
     await licensing.schedule(account, 7, sooner)
-    const last = await licensing.expectSynchronized(account, { after: again, within: ssm.patience.page })
+    const last = await licensing.expectSynchronized(account, { after: again, within: ssm.timeouts.page })
 
     story.stage('heal')
     await failover.heal()
     story.stage('settle')
-    await ssm.expectStatus(second, masterOf(first), { within: ssm.patience.rejoin })
-    await ssm.expectWhole(second)
+    await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
+    await ssm.expectHealthy(second)
     story.stage('fault')
     await using fallback = await cluster.inject(haStop(second))
     story.stage('observe')
-    await ssm.expectVipServedBy(first, { within: ssm.patience.handover })
-    await licensing.expectSchedule(account, 7, sooner, { within: ssm.patience.page })
+    await ssm.expectVipServedBy(first, { within: ssm.timeouts.handover })
+    await licensing.expectSchedule(account, 7, sooner, { within: ssm.timeouts.page })
     await licensing.expectSynchronized(account, { after: again, once: true })
     story.stage('heal')
     await fallback.heal()
     story.stage('settle')
-    await ssm.expectStatus(first, masterOf(second), { within: ssm.patience.rejoin })
+    await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin })
     await licensing.expectSynchronization(
       account,
       { last: last?.last ?? '', alert: 'Synchronization Successful' },
-      { within: ssm.patience.page, rows: ['SSM-32'] },
+      { within: ssm.timeouts.page, rows: ['SSM-32'] },
     )
     await licensing.synchronize(account)
-    await licensing.expectSynchronized(account, { after: last, within: ssm.patience.page, rows: ['SSM-32'] })
+    await licensing.expectSynchronized(account, { after: last, within: ssm.timeouts.page, rows: ['SSM-32'] })
 
     /** Expects a failed synchronization to keep the previous time and raise an alert. */
     async function expectNothingClaimed(before: Synchronized | undefined): Promise<void> {
@@ -119,7 +119,7 @@ export default ssmScenario(
       await licensing.expectSynchronization(
         account,
         { last: before?.last ?? '', alert: failed },
-        { within: ssm.patience.page },
+        { within: ssm.timeouts.page },
       )
       await licensing.expectAlert(account, failed)
     }

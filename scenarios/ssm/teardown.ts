@@ -66,8 +66,8 @@ export default ssmScenario(
     await ssm.expectVipServedBy(first, { for: '5s', rows: ['SSM-50'] })
     await expectAlone(second, ['SSM-47', 'SSM-49'])
     await ssm.expectAccount(before, 'Active', { on: second, rows: ['SSM-47'] })
-    await ssm.expectStatus(first, masterAlone(second), { within: ssm.patience.handover, rows: ['SSM-50'] })
-    await ssm.expectPage(degradedPage(cluster, first), { within: ssm.patience.view, rows: ['SSM-50'] })
+    await ssm.expectStatus(first, masterAlone(second), { within: ssm.timeouts.handover, rows: ['SSM-50'] })
+    await ssm.expectPage(degradedPage(cluster, first), { within: ssm.timeouts.view, rows: ['SSM-50'] })
 
     // From here on, changes on one server do not reach the other.
     await ssm.createAccount({ name: between, virtualAccount: 'TEST123' })
@@ -98,7 +98,7 @@ export default ssmScenario(
 
     async function synchronizedOnce(): Promise<Synchronized | undefined> {
       await ssm.licensing.synchronize(before)
-      return ssm.licensing.expectSynchronized(before, { within: ssm.patience.page })
+      return ssm.licensing.expectSynchronized(before, { within: ssm.timeouts.page })
     }
 
     /** Each server still shows the synchronization that the cluster performed. */
@@ -108,7 +108,7 @@ export default ssmScenario(
         .expectSynchronization(
           before,
           { last, alert: 'Synchronization Successful' },
-          { within: ssm.patience.page, rows: ['SSM-56'] },
+          { within: ssm.timeouts.page, rows: ['SSM-56'] },
         )
     }
 
@@ -128,7 +128,7 @@ export default ssmScenario(
       await licensing.synchronize(before)
       await licensing.expectSynchronized(before, {
         after: synchronized,
-        within: ssm.patience.page,
+        within: ssm.timeouts.page,
         rows: ['SSM-53'],
       })
       await licensing.expectCertificate(
@@ -151,13 +151,13 @@ export default ssmScenario(
       story.stage('heal')
       await loss.heal()
       story.stage('settle')
-      await ssm.expectAccount(before, 'Active', { on: node, within: ssm.patience.service })
+      await ssm.expectAccount(before, 'Active', { on: node, within: ssm.timeouts.service })
       await expectAlone(node, ['SSM-49'])
     }
 
     async function expectAlone(node: ClusterNode, rows: string[]): Promise<void> {
       await ssm.expectStatus(node, notEnabled, { rows })
-      await ssm.expectWorkspace({ title, tiles: tilesWithoutHa }, { on: node, within: ssm.patience.page, rows })
+      await ssm.expectWorkspace({ title, tiles: tilesWithoutHa }, { on: node, within: ssm.timeouts.page, rows })
       await ssm.expectNetwork({ state: 'Connected', link: 'Edit Interface' }, { on: node, rows })
     }
   },

@@ -1,5 +1,5 @@
 // Ten switchovers back and forth reveal leaks that a single one hides.
-import { again } from 'haywire'
+import { repeatFailure } from 'haywire'
 import { haStop, plannedOutage, ssmScenario, underLoad, writeStall } from 'haywire/ssm'
 
 export default ssmScenario(
@@ -17,16 +17,16 @@ export default ssmScenario(
   async ssm => {
     const { cluster, story } = ssm
     let active = await ssm.active()
-    await again(10, ssm, async () => {
+    await repeatFailure(10, ssm, async () => {
       const other = cluster.otherThan(active)
       story.stage('fault')
       await using stop = await cluster.inject(haStop(active))
       story.stage('observe')
-      await ssm.expectVipServedBy(other, { within: ssm.patience.handover })
+      await ssm.expectVipServedBy(other, { within: ssm.timeouts.handover })
       story.stage('heal')
       await stop.heal()
       story.stage('settle')
-      await ssm.expectWhole(other)
+      await ssm.expectHealthy(other)
       active = other
     })
     await ssm.expectFollows(cluster.otherThan(active), active)

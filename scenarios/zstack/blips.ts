@@ -1,26 +1,26 @@
 // The links of the management VM's node flap, as when a switch resets a port. The VM must not move.
-import { blips } from 'haywire/faults'
-import { afterBlips, zstackScenario } from 'haywire/zstack'
+import { flapLinks } from 'haywire/faults'
+import { afterLinkFlaps, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/blips',
   {
     title: "Link flaps on all networks of the management VM's node: no failover",
-    limits: { outageMs: afterBlips },
+    limits: { outageMs: afterLinkFlaps },
     limit: '6min',
     needs: ['root-shell', 'nft'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
 
     story.stage('fault')
     // Consul may lose its leader in a flap and takes 2 s to elect another. The pause keeps the outages separate.
-    await using cuts = await cluster.inject(blips(holder, [5, 50, 500, 1500, 50, 3000], { pauseMs: 4000 }))
+    await using cuts = await cluster.inject(flapLinks(primary, [5, 50, 500, 1500, 50, 3000], { pauseMs: 4000 }))
     await cuts.heal()
     story.stage('settle')
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectWhole(holder, { within: patience.rejoined })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHealthy(primary, { within: timeouts.rejoined })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -8,7 +8,7 @@ import {
   expectFirstPassword,
   expectNameServer,
   haltVm,
-  importAnew,
+  reimport,
   vmPassword,
   withNameServer,
   zstackScenario,
@@ -25,35 +25,35 @@ export default zstackScenario(
     needs: ['root-shell', 'vm-login'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const present = await currentConfiguration(zstack, holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const present = await currentConfiguration(zstack, primary)
     const changed = withNameServer(present)
 
     story.stage('steady')
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
     story.stage('fault')
     // Change the memory size too, but restore it before the VM restarts: the host may have no memory to spare.
-    await using noted = await cluster.inject(configured(holder, {}))
+    await using noted = await cluster.inject(configured(primary, {}))
     for (const memory of [Number(present.MemorySizeInGB) + 1, present.MemorySizeInGB])
-      await importAnew(zstack, holder, { ...present, MemorySizeInGB: memory }, { rows: ['ZST-41'] })
+      await reimport(zstack, primary, { ...present, MemorySizeInGB: memory }, { rows: ['ZST-41'] })
     await noted.heal()
-    await using imported = await cluster.inject(configured(holder, changed))
+    await using imported = await cluster.inject(configured(primary, changed))
     story.stage('observe')
-    await expectConfiguration(zstack, { ...present, ...changed }, { within: patience.shown, rows: ['ZST-41'] })
-    await expectExported(zstack, holder, { ...present, ...changed }, { rows: ['ZST-41'] })
+    await expectConfiguration(zstack, { ...present, ...changed }, { within: timeouts.shown, rows: ['ZST-41'] })
+    await expectExported(zstack, primary, { ...present, ...changed }, { rows: ['ZST-41'] })
     // An import does not affect the running VM.
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
 
     story.stage('fault')
     // If Haywire logs in to the VM with the password, it must not change that password.
     const { ssh } = cluster.target.managementVm
-    await using secret = ssh?.password === undefined ? await cluster.inject(vmPassword(holder)) : undefined
-    await using halted = await cluster.inject(haltVm(holder))
+    await using secret = ssh?.password === undefined ? await cluster.inject(vmPassword(primary)) : undefined
+    await using halted = await cluster.inject(haltVm(primary))
     story.stage('observe')
     await expectNameServer(zstack, { asked: true, rows: ['ZST-41'] })
     // A password changed inside the VM is stored in its image, so it survives the restart.
-    if (secret) await expectFirstPassword(zstack, holder, { accepted: false, rows: ['ZST-45'] })
+    if (secret) await expectFirstPassword(zstack, primary, { accepted: false, rows: ['ZST-45'] })
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-by-vm-with-its-new-configuration',
@@ -61,16 +61,16 @@ export default zstackScenario(
       ),
       { rows: ['ZST-41'] },
     )
-    await zstack.expectWhole(holder, { within: patience.rejoined, rows: ['ZST-41'] })
+    await zstack.expectHealthy(primary, { within: timeouts.rejoined, rows: ['ZST-41'] })
 
     story.stage('heal')
     await halted.heal()
     await secret?.heal()
     await imported.heal()
-    await using haltedAgain = await cluster.inject(haltVm(holder))
+    await using haltedAgain = await cluster.inject(haltVm(primary))
     story.stage('settle')
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
     await haltedAgain.heal()
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -68,8 +68,8 @@ export default plainScenario(
   },
   async zstack => {
     const { cluster, story } = zstack
-    const holder = await zstack.holder()
-    const [node] = zstack.othersThan(holder)
+    const primary = await zstack.primary()
+    const [node] = zstack.othersThan(primary)
     const present = await currentConfiguration(zstack, node)
 
     story.stage('steady')
@@ -193,7 +193,7 @@ export default plainScenario(
     await expectConfiguration(zstack, present, {
       rows: ['ZST-30', 'ZST-42', ...(cluster.target.twin ? ['ZST-43'] : [])],
     })
-    await zstack.expectWhole(holder, { by: node, rows: ['ZST-48'] })
+    await zstack.expectHealthy(primary, { by: node, rows: ['ZST-48'] })
   },
 )
 

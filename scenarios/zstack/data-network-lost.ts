@@ -13,17 +13,17 @@ export default zstackScenario(
     needs: ['firewall', 'data-network'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(holder)
+    await zstack.expectHealthy(primary)
 
     story.stage('fault')
-    await using loss = await cluster.inject(isolate(holder, { from: [dataNetwork] }))
+    await using loss = await cluster.inject(isolate(primary, { from: [dataNetwork] }))
     story.stage('observe')
-    await zstack.expectStaysOn(holder, { for: patience.takenOver, rows: ['ZST-70'] })
-    await zstack.expectWhole(holder, { rows: ['ZST-70'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-70'] })
+    await zstack.expectHealthy(primary, { rows: ['ZST-70'] })
     await zstack.expectHostsConnected({ rows: ['ZST-70'] })
 
     story.stage('heal')

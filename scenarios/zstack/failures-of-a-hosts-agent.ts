@@ -13,12 +13,12 @@ export default zstackScenario(
     needs: ['root-shell', 'business-vms', agentRead],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [host] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [host] = zstack.othersThan(primary)
 
     story.stage('steady')
-    await zstack.expectWhole(holder)
+    await zstack.expectHealthy(primary)
     const { neverStop, none } = await vmsOn(zstack, host)
 
     story.stage('fault')
@@ -27,18 +27,18 @@ export default zstackScenario(
       await using killed = await cluster.inject(killProcessWith(host, argument, ...names))
       await killed.heal()
     })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
 
     await using hang = await cluster.inject(pauseProcessWith(host, argument, ...names))
     story.stage('observe')
-    await zstack.expectHosts({ [host.name]: { status: 'Disconnected' } }, { within: patience.hosts })
+    await zstack.expectHosts({ [host.name]: { status: 'Disconnected' } }, { within: timeouts.hosts })
     // Wait long enough for the platform to start them elsewhere. The hosts' flight recorders would show that.
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
 
     story.stage('heal')
     await hang.heal()
     story.stage('settle')
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
     // An agent that resumes after its timeout may stop the VMs first.
     await expectProcess(zstack, neverStop)
     await hands.heal()

@@ -21,9 +21,9 @@ export default zstackScenario(
     needs: ['power', 'vm-login'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [away, present] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [away, present] = zstack.othersThan(primary)
     const configuration = await currentConfiguration(zstack, present)
     const changed = withNameServer(configuration)
 
@@ -31,18 +31,18 @@ export default zstackScenario(
     await using absence = await cluster.inject(powerOff(away))
     // Until the node is reported lost, consul may have no leader and reject writes.
     const alive = zstack.othersThan(away).map(({ name }) => name)
-    await zstack.expectStatus(present, { alive }, { within: patience.ended })
+    await zstack.expectStatus(present, { alive }, { within: timeouts.ended })
     await using imported = await cluster.inject(configured(present, changed))
     story.stage('heal')
     await absence.heal()
     story.stage('observe')
-    await expectConfiguration(zstack, { ...configuration, ...changed }, { within: patience.rejoined, rows: ['ZST-41'] })
-    await zstack.expectSteady({ within: patience.rejoined })
+    await expectConfiguration(zstack, { ...configuration, ...changed }, { within: timeouts.rejoined, rows: ['ZST-41'] })
+    await zstack.expectSteady({ within: timeouts.rejoined })
 
     story.stage('fault')
-    await using loss = await cluster.inject(powerOff(holder))
+    await using loss = await cluster.inject(powerOff(primary))
     story.stage('observe')
-    const successor = await zstack.expectMovedFrom(holder, { rows: ['ZST-41'] })
+    const successor = await zstack.expectMovedFrom(primary, { rows: ['ZST-41'] })
     await expectNameServer(zstack, { asked: true, rows: ['ZST-41'] })
 
     story.stage('heal')
@@ -52,6 +52,6 @@ export default zstackScenario(
     story.stage('settle')
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
     await halted.heal()
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

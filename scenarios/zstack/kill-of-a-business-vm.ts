@@ -20,12 +20,12 @@ export default zstackScenario(
     needs: ['root-shell', 'business-vms'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [host] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [host] = zstack.othersThan(primary)
 
     story.stage('steady')
-    await zstack.expectWhole(holder)
+    await zstack.expectHealthy(primary)
     const { neverStop, none } = await vmsOn(zstack, host)
     await expectLevelTaken(zstack, none)
 
@@ -36,9 +36,9 @@ export default zstackScenario(
       await killed.heal()
     }
     story.stage('observe')
-    await expectVm(zstack, none, 'stays stopped', { within: patience.hosts })
+    await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
     await expectProcess(zstack, neverStop)
-    await expectVm(zstack, none, 'stays stopped', { for: patience.untouched })
+    await expectVm(zstack, none, 'stays stopped', { for: timeouts.untouched })
     await startVmByHand(zstack, none)
     await hands.heal()
   },

@@ -12,26 +12,30 @@ export default zstackScenario(
     needs: ['power', 'root-shell'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [maintained] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [maintained] = zstack.othersThan(primary)
     const services = zstack.othersThan(maintained).map(({ name }) => name)
 
     story.stage('fault')
     await using mode = await cluster.inject(maintenance(maintained))
     await zstack.expectHosts(
       { [maintained.name]: { state: 'Maintenance' } },
-      { within: patience.shown, rows: ['ZST-51'] },
+      { within: timeouts.shown, rows: ['ZST-51'] },
     )
     await using off = await cluster.inject(shutDown(maintained))
     story.stage('observe')
-    await zstack.expectStatus(holder, { runsOn: [holder.name], services }, { within: patience.hosts, rows: ['ZST-51'] })
+    await zstack.expectStatus(
+      primary,
+      { runsOn: [primary.name], services },
+      { within: timeouts.hosts, rows: ['ZST-51'] },
+    )
 
     story.stage('heal')
     await off.heal()
-    await zstack.expectWhole(holder, { by: maintained, within: patience.rejoined, rows: ['ZST-53'] })
+    await zstack.expectHealthy(primary, { by: maintained, within: timeouts.rejoined, rows: ['ZST-53'] })
     await mode.heal()
     story.stage('settle')
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-53'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-53'] })
   },
 )

@@ -13,8 +13,8 @@ export default zstackScenario(
     needs: ['power', 'root-shell'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const maintained = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const maintained = await zstack.primary()
     const [to] = zstack.othersThan(maintained)
 
     story.stage('fault')
@@ -22,7 +22,7 @@ export default zstackScenario(
     await using mode = await cluster.inject(maintenance(maintained))
     await zstack.expectHosts(
       { [maintained.name]: { state: 'Maintenance' } },
-      { within: patience.shown, rows: ['ZST-52'] },
+      { within: timeouts.shown, rows: ['ZST-52'] },
     )
     await using off = await cluster.inject(shutDown(maintained))
     story.stage('observe')
@@ -33,10 +33,10 @@ export default zstackScenario(
 
     story.stage('heal')
     await off.heal()
-    await zstack.expectWhole(to, { by: maintained, within: patience.rejoined, rows: ['ZST-53'] })
+    await zstack.expectHealthy(to, { by: maintained, within: timeouts.rejoined, rows: ['ZST-53'] })
     await mode.heal()
     story.stage('settle')
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-53'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-53'] })
     await moveVm(zstack, to, { to: maintained, by: 'address', rows: ['ZST-36'] })
   },
 )

@@ -14,11 +14,11 @@ export default zstackScenario(
     needs: ['firewall', 'storage-network'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(holder)
+    await zstack.expectHealthy(primary)
 
     story.stage('fault')
     const losses = await Promise.all(
@@ -27,7 +27,7 @@ export default zstackScenario(
     story.stage('observe')
     await Promise.all([
       // Disabling ports at the switch also cuts off SSH, so this step needs a packet filter.
-      zstack.expectStaysOn(holder, { for: lasts, needs: ['packet-filter'] }),
+      zstack.expectStaysOn(primary, { for: lasts, needs: ['packet-filter'] }),
       ...losses.map(loss => loss.hold(lasts, story.signal)),
     ])
 
@@ -35,7 +35,7 @@ export default zstackScenario(
     await Promise.all(losses.map(loss => loss.heal()))
     story.stage('settle')
     await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'the VM accepts new zones again'))
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -13,27 +13,27 @@ export default zstackScenario(
     needs: ['firewall', 'storage-network'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const lost = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const lost = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(lost)
+    await zstack.expectHealthy(lost)
 
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
     story.stage('observe')
-    const holder = await zstack.expectMovedFrom(lost)
+    const primary = await zstack.expectMovedFrom(lost)
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
     )
     // Disabling a port at the switch also cuts off SSH, so this step needs a packet filter.
-    await zstack.expectWhole(holder, { by: lost, needs: ['packet-filter'] })
-    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: lost, needs: ['packet-filter'] })
+    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts })
 
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -13,9 +13,9 @@ export default zstackScenario(
     needs: ['firewall', 'storage-network', 'business-vms'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [lost] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [lost] = zstack.othersThan(primary)
 
     story.stage('steady')
     const vms = Object.values(await vmsOn(zstack, lost))
@@ -23,20 +23,20 @@ export default zstackScenario(
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
     story.stage('observe')
-    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts })
+    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts })
     // Wait long enough for the platform to start them elsewhere.
-    await zstack.expectStaysOn(holder, { for: patience.untouched })
+    await zstack.expectStaysOn(primary, { for: timeouts.untouched })
 
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { within: patience.rejoined })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHealthy(primary, { within: timeouts.rejoined })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
     await expectPlatform(
       zstack,
       message('step.business-vms-where-they-were', 'the business VMs have not moved'),
       { vms: Object.fromEntries(vms.map(({ name }) => [name, { state: 'Running', node: lost.name }])) },
-      { within: patience.hosts, check: 'business-vms-run-once' },
+      { within: timeouts.hosts, check: 'business-vms-run-once' },
     )
   },
 )

@@ -13,15 +13,15 @@ export default zstackScenario(
     needs: ['power'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [, dying] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [, dying] = zstack.othersThan(primary)
 
     story.stage('fault')
-    const moving = await beginToMove(zstack, holder, dying)
+    const moving = await beginToMove(zstack, primary, dying)
     await using loss = await cluster.inject(powerOff(dying))
     story.stage('observe')
-    await expectStays(zstack, holder, moving)
+    await expectStays(zstack, primary, moving)
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-where-it', 'the VM accepts new zones on the same node'),
       { rows: ['ZST-40'] },
@@ -30,7 +30,7 @@ export default zstackScenario(
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: dying, within: patience.rejoined })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: dying, within: timeouts.rejoined })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -14,13 +14,13 @@ export default zstackScenario(
     limit: '10min',
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const first = cluster.nodes.indexOf(await zstack.holder())
+    const { cluster, story, timeouts } = zstack
+    const first = cluster.nodes.indexOf(await zstack.primary())
     const nodeAfter = (count: number) => cluster.nodes[(first + count) % cluster.nodes.length]
 
     story.stage('fault')
-    const [holder, to, on] = [nodeAfter(0), nodeAfter(1), nodeAfter(2)]
-    if (holder && to) await moveVm(zstack, holder, { to, by: 'name', on, rows: ['ZST-36', 'ZST-83'] })
+    const [primary, to, on] = [nodeAfter(0), nodeAfter(1), nodeAfter(2)]
+    if (primary && to) await moveVm(zstack, primary, { to, by: 'name', on, rows: ['ZST-36', 'ZST-83'] })
     for (let move = 1; move < moves; move += 1) {
       const [from, to] = [nodeAfter(move), nodeAfter(move + 1)]
       if (from && to) await moveVm(zstack, from, { to, by: 'address', rows: ['ZST-36'] })
@@ -30,6 +30,6 @@ export default zstackScenario(
       message('step.zones-acknowledged-after-last-move', 'the VM accepts new zones after the last migration'),
       { rows: ['ZST-36'] },
     )
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

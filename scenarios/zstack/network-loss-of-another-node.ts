@@ -13,25 +13,29 @@ export default zstackScenario(
     needs: ['firewall'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [lost] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [lost] = zstack.othersThan(primary)
 
     story.stage('steady')
-    await zstack.expectWhole(holder)
+    await zstack.expectHealthy(primary)
 
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
     story.stage('observe')
     const services = zstack.othersThan(lost).map(({ name }) => name)
-    await zstack.expectStatus(holder, { runsOn: [holder.name], services }, { within: patience.hosts, rows: ['ZST-68'] })
-    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-68'] })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver, rows: ['ZST-68'] })
+    await zstack.expectStatus(
+      primary,
+      { runsOn: [primary.name], services },
+      { within: timeouts.hosts, rows: ['ZST-68'] },
+    )
+    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts, rows: ['ZST-68'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-68'] })
 
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined, rows: ['ZST-68'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-68'] })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-68'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-68'] })
   },
 )

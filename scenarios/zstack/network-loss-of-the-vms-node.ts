@@ -13,29 +13,29 @@ export default zstackScenario(
     needs: ['firewall'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const lost = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const lost = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(lost)
+    await zstack.expectHealthy(lost)
 
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
     story.stage('observe')
     // Disabling a port at the switch also cuts off SSH, so this step needs a packet filter.
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'], needs: ['packet-filter'] })
-    const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
+    const primary = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
       { rows: ['ZST-69'] },
     )
-    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-69'] })
+    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts, rows: ['ZST-69'] })
 
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined, rows: ['ZST-69'] })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver, rows: ['ZST-69'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-69'] })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-69'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-69'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-69'] })
   },
 )

@@ -1,6 +1,6 @@
 // The node that currently runs the management VM is isolated, ten times. Each round measures when the old copy stops
 // and when the new one responds. State leaked by the early failovers shows up in the last one.
-import { again, message } from 'haywire'
+import { repeatFailure, message } from 'haywire'
 import { isolate } from 'haywire/faults'
 import { vitalNetworks, zstackScenario } from 'haywire/zstack'
 
@@ -17,15 +17,15 @@ export default zstackScenario(
     needs: ['firewall'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    let holder = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    let primary = await zstack.primary()
 
-    await again(losses, zstack, async () => {
-      const lost = holder
+    await repeatFailure(losses, zstack, async () => {
+      const lost = primary
       story.stage('fault')
       await using cut = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
       story.stage('observe')
-      holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
+      primary = await zstack.expectMovedFrom(lost, { rows: ['ZST-69', 'ZST-81'] })
       await zstack.expectAcknowledged(
         message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
         { rows: ['ZST-69'] },
@@ -33,10 +33,10 @@ export default zstackScenario(
       story.stage('heal')
       await cut.heal()
       story.stage('settle')
-      await zstack.expectSteady({ within: patience.rejoined, rows: ['ZST-69'] })
+      await zstack.expectSteady({ within: timeouts.rejoined, rows: ['ZST-69'] })
       // Cluster health is sampled every 5 s. Wait for a sample before the next partition.
-      await zstack.expectStaysOn(holder, { for: patience.takenOver })
+      await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
     })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-69'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-69'] })
   },
 )

@@ -25,8 +25,8 @@ export default zstackScenario(
     needs: ['power', 'business-vms'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const first = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const first = await zstack.primary()
     const [lost] = zstack.othersThan(first)
 
     story.stage('steady')
@@ -41,7 +41,7 @@ export default zstackScenario(
     const deleted = await makeAndDelete(zstack)
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
+    const primary = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-started-anew', 'the restarted VM accepts new zones'),
       { rows: ['ZST-66'] },
@@ -52,9 +52,9 @@ export default zstackScenario(
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined })
-    await zstack.expectHostsConnected({ within: patience.hosts })
-    await expectVm(zstack, none, 'stays stopped', { within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
+    await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
     await startVmByHand(zstack, none)
     await hands.heal()
   },

@@ -25,13 +25,13 @@ export default zstackScenario(
     needs: ['power', 'business-vms'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [lost] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [lost] = zstack.othersThan(primary)
 
     story.stage('steady')
     await expectStorages(zstack, { rows: [] })
-    const configuration = await currentConfiguration(zstack, holder)
+    const configuration = await currentConfiguration(zstack, primary)
     await expectStoragesShared(zstack, configuration, { rows: ['ZST-33'] })
     const { neverStop, none } = await vmsOn(zstack, lost)
 
@@ -39,18 +39,18 @@ export default zstackScenario(
     await using hands = await cluster.inject(byHand(cluster))
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: patience.hosts, rows: ['ZST-64'] })
+    await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts, rows: ['ZST-64'] })
     await expectRunsWithout(zstack, lost, neverStop, { rows: ['ZST-76'] })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver, rows: ['ZST-64'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-64'] })
 
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { within: patience.rejoined, rows: ['ZST-65'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-65'] })
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined, rows: ['ZST-86'] })
+    await zstack.expectHealthy(primary, { within: timeouts.rejoined, rows: ['ZST-65'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-65'] })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-86'] })
     await expectImage(zstack, configuration, { rows: ['ZST-86'] })
-    await expectVm(zstack, none, 'stays stopped', { within: patience.hosts })
+    await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
     await startVmByHand(zstack, none)
     await hands.heal()
   },

@@ -15,12 +15,12 @@ export default zstackScenario(
     needs: ['power'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const first = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const first = await zstack.primary()
     const others = zstack.othersThan(first)
 
     story.stage('steady')
-    await zstack.expectWhole(first)
+    await zstack.expectHealthy(first)
 
     story.stage('fault')
     // The node that ran the VM stays off: the others must not wait for it.
@@ -36,13 +36,13 @@ export default zstackScenario(
       message('step.zones-acknowledged-with-two-of-three-nodes', 'the VM accepts new zones with two of three nodes up'),
       { rows: ['ZST-01', 'ZST-72'] },
     )
-    const holder = await zstack.holder(others)
+    const primary = await zstack.primary(others)
 
     story.stage('heal')
     await last.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: first, within: patience.rejoined, rows: ['ZST-72'] })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-72'] })
+    await zstack.expectHealthy(primary, { by: first, within: timeouts.rejoined, rows: ['ZST-72'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-72'] })
   },
 )

@@ -1,5 +1,5 @@
 // A node without the management VM loses power. The VM is unaffected, and the node is reported lost until it returns.
-import { whileLost } from 'haywire/checks'
+import { nodeLossChecks } from 'haywire/checks'
 import { powerOff } from 'haywire/faults'
 import { componentFailure } from 'haywire/zstack'
 
@@ -11,6 +11,6 @@ export default componentFailure('zstack/power-loss-of-another-node', {
   hits: 'another node',
   vm: 'stays',
   leavesConsul: true,
-  checks: whileLost,
+  checks: nodeLossChecks,
   needs: ['power'],
 })

@@ -17,11 +17,11 @@ export default zstackScenario(
     needs: ['power', 'three-nodes'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const first = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const first = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(first)
+    await zstack.expectHealthy(first)
 
     story.stage('fault')
     await using firstLoss = await cluster.inject(powerOff(first))
@@ -38,10 +38,10 @@ export default zstackScenario(
     const left = cluster.nodes.find(({ name }) => name !== first.name && name !== second.name)
     if (!left)
       throw new Error('this scenario needs a third node, but the cluster has only the two that were powered off')
-    await zstack.expectNoApi({ for: patience.takenOver, rows: ['ZST-01', 'ZST-72'] })
-    await zstack.expectNowhere(left, { within: patience.ended, rows: ['ZST-72'] })
+    await zstack.expectNoApi({ for: timeouts.takenOver, rows: ['ZST-01', 'ZST-72'] })
+    await zstack.expectNowhere(left, { within: timeouts.ended, rows: ['ZST-72'] })
 
-    await firstLoss.hold(patience.told, story.signal)
+    await firstLoss.hold(timeouts.told, story.signal)
 
     story.stage('heal')
     await firstLoss.heal()
@@ -53,13 +53,13 @@ export default zstackScenario(
       ),
       { rows: ['ZST-72'] },
     )
-    const holder = await zstack.holder([left])
+    const primary = await zstack.primary([left])
 
     story.stage('heal')
     await secondLoss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: second, within: patience.rejoined, rows: ['ZST-72'] })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-72'] })
+    await zstack.expectHealthy(primary, { by: second, within: timeouts.rejoined, rows: ['ZST-72'] })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-72'] })
   },
 )

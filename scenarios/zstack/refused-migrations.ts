@@ -16,19 +16,19 @@ export default zstackScenario(
     needs: ['power'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [, lost] = zstack.othersThan(holder)
-    const named = async (node: string) => (await addressedAs(cluster.access, holder.name, node, story.signal)).name
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [, lost] = zstack.othersThan(primary)
+    const named = async (node: string) => (await addressedAs(cluster.access, primary.name, node, story.signal)).name
 
     story.stage('steady')
-    await expectMigrationRefused(zstack, holder, {
-      target: () => named(holder.name),
+    await expectMigrationRefused(zstack, primary, {
+      target: () => named(primary.name),
       called: message('step.node-that-runs-it', "the VM's current node"),
       words: /domain '.*' is already active/,
       rows: ['ZST-38'],
     })
-    await expectMigrationRefused(zstack, holder, {
+    await expectMigrationRefused(zstack, primary, {
       target: async () => stranger,
       called: message('step.stranger', 'an unknown machine'),
       rows: ['ZST-39'],
@@ -37,14 +37,14 @@ export default zstackScenario(
     story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
     story.stage('observe')
-    await expectMigrationRefused(zstack, holder, {
-      target: async () => (await addressedAs(cluster.access, holder.name, lost.name, story.signal)).address,
+    await expectMigrationRefused(zstack, primary, {
+      target: async () => (await addressedAs(cluster.access, primary.name, lost.name, story.signal)).address,
       called: message('step.node-that-off', 'a powered-off node'),
       rows: ['ZST-40'],
     })
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -42,25 +42,25 @@ export default plainScenario(
     needs: ['workload', 'suite', 'power', 'reinstall'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [lost, healthy] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [lost, healthy] = zstack.othersThan(primary)
 
     story.stage('observe')
     await replace(zstack, lost, ['ZST-73'])
-    await zstack.expectStatus(healthy, { runsOn: [holder.name] }, { rows: ['ZST-73'] })
+    await zstack.expectStatus(healthy, { runsOn: [primary.name] }, { rows: ['ZST-73'] })
     const configuration = await currentConfiguration(zstack, healthy)
     await install(zstack, healthy, { configuration, rows: ['ZST-73'] })
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined, rows: ['ZST-73'] })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-73'] })
     await reconnect(zstack, lost, ['ZST-73'])
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-73'] })
-    await expectConfiguration(zstack, configuration, { within: patience.shown, rows: ['ZST-73'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-73'] })
+    await expectConfiguration(zstack, configuration, { within: timeouts.shown, rows: ['ZST-73'] })
 
     // With one of the old nodes down, quorum depends on the new node.
     story.stage('fault')
-    await using loss = await cluster.inject(powerOff(holder))
+    await using loss = await cluster.inject(powerOff(primary))
     story.stage('observe')
-    await zstack.expectMovedFrom(holder, { rows: ['ZST-73'] })
+    await zstack.expectMovedFrom(primary, { rows: ['ZST-73'] })
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-with-new-node-in-majority',
@@ -71,8 +71,8 @@ export default plainScenario(
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectSteady({ within: patience.rejoined, rows: ['ZST-73'] })
-    const last = await zstack.holder()
+    await zstack.expectSteady({ within: timeouts.rejoined, rows: ['ZST-73'] })
+    const last = await zstack.primary()
     if (last.name !== lost.name) await moveVm(zstack, last, { to: lost, by: 'address', rows: ['ZST-73'] })
   },
 )

@@ -42,9 +42,9 @@ export default plainScenario(
     uses: ['recorder'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [node, other] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [node, other] = zstack.othersThan(primary)
     const configuration = await currentConfiguration(zstack, node)
 
     story.stage('fault')
@@ -57,13 +57,13 @@ export default plainScenario(
       files: { [`a different password on ${other}`]: configuration },
       rows: ['ZST-26'],
     })
-    await zstack.expectWhole(holder, { by: node, rows: ['ZST-26'] })
+    await zstack.expectHealthy(primary, { by: node, rows: ['ZST-26'] })
 
     story.stage('fault')
     for (const each of cluster.nodes.filter(({ name }) => name !== other.name))
       changed.use(await cluster.inject(nodePassword(each)))
     story.stage('observe')
-    await moveVm(zstack, holder, { to: other, by: 'address', rows: ['ZST-84'] })
+    await moveVm(zstack, primary, { to: other, by: 'address', rows: ['ZST-84'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-moved-vm', 'the migrated VM accepts new zones'),
       {
@@ -71,7 +71,7 @@ export default plainScenario(
         rows: ['ZST-84'],
       },
     )
-    await zstack.expectWhole(other, { by: node, within: patience.shown, rows: ['ZST-84'] })
+    await zstack.expectHealthy(other, { by: node, within: timeouts.shown, rows: ['ZST-84'] })
 
     story.stage('heal')
     await changed.disposeAsync()

@@ -12,10 +12,10 @@ export default zstackScenario(
     needs: ['root-shell', 'nft'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
+    const { cluster, story, timeouts } = zstack
 
     story.stage('steady')
-    await zstack.expectWhole(await zstack.holder())
+    await zstack.expectHealthy(await zstack.primary())
 
     story.stage('fault')
     const failures = await Promise.all(cluster.nodes.map(node => cluster.inject(sharedVolume(node, 'hangs'))))
@@ -25,10 +25,10 @@ export default zstackScenario(
     await Promise.all(failures.map(failure => failure.heal()))
     story.stage('settle')
     await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'the VM accepts new zones again'))
-    await zstack.expectSteady({ within: patience.rejoined })
-    const holder = await zstack.holder()
-    await zstack.expectWhole(holder)
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectSteady({ within: timeouts.rejoined })
+    const primary = await zstack.primary()
+    await zstack.expectHealthy(primary)
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

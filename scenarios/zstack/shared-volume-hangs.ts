@@ -11,11 +11,11 @@ export default zstackScenario(
     needs: ['root-shell', 'nft'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const hurt = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const hurt = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(hurt)
+    await zstack.expectHealthy(hurt)
 
     story.stage('fault')
     await using failure = await cluster.inject(sharedVolume(hurt, 'hangs'))
@@ -23,14 +23,14 @@ export default zstackScenario(
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-whose-volume-works', 'the VM accepts new zones on a working volume'),
     )
-    const holder = await zstack.holder(zstack.othersThan(hurt))
-    await zstack.expectStatus(hurt, { runsOn: [holder.name], hostIo: /^(?!done)/ })
+    const primary = await zstack.primary(zstack.othersThan(hurt))
+    await zstack.expectStatus(hurt, { runsOn: [primary.name], hostIo: /^(?!done)/ })
 
     story.stage('heal')
     await failure.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: hurt, within: patience.rejoined })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: hurt, within: timeouts.rejoined })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

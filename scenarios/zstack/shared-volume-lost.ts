@@ -14,26 +14,26 @@ export default zstackScenario(
     needs: ['root-shell', 'nft'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const first = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const first = await zstack.primary()
     const [other] = zstack.othersThan(first)
 
     story.stage('fault')
     await using loss = await cluster.inject(sharedVolume(other, 'gone'))
     story.stage('observe')
     await zstack.expectStatus(other, { runsOn: [first.name], ...ioFails })
-    await zstack.expectStaysOn(first, { for: patience.takenOver })
+    await zstack.expectStaysOn(first, { for: timeouts.takenOver })
     story.stage('heal')
     await loss.heal()
-    await zstack.expectWhole(first, { by: other, within: patience.rejoined })
+    await zstack.expectHealthy(first, { by: other, within: timeouts.rejoined })
 
     story.stage('fault')
     await using failure = await cluster.inject(sharedVolume(first, 'read-only'))
     story.stage('observe')
-    await zstack.expectStatus(first, ioFails, { within: patience.moved })
+    await zstack.expectStatus(first, ioFails, { within: timeouts.moved })
     // A VM that already has its image open may still be able to write, so it is allowed to stay.
-    await failure.hold(patience.takenOver, story.signal)
-    const holder = await zstack.expectRuns({ by: other })
+    await failure.hold(timeouts.takenOver, story.signal)
+    const primary = await zstack.expectRuns({ by: other })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-whose-volume-works', 'the VM accepts new zones on a working volume'),
     )
@@ -41,8 +41,8 @@ export default zstackScenario(
     story.stage('heal')
     await failure.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: first, within: patience.rejoined })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: first, within: timeouts.rejoined })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -29,9 +29,9 @@ export default zstackScenario(
     needs: ['power', 'root-shell', 'business-vms'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
+    const { cluster, story, timeouts } = zstack
     const { nodes } = cluster
-    const first = await zstack.holder()
+    const first = await zstack.primary()
 
     story.stage('steady')
     const { neverStop, none } = await vmOfEachLevel(zstack)
@@ -51,7 +51,7 @@ export default zstackScenario(
     await using stop = await cluster.inject(zshaStop(first), { for: '60min' })
     // `zsha stop` leaves consul running.
     const status = { runsOn: [], services: [], alive: nodes.map(({ name }) => name) }
-    for (const node of nodes) await zstack.expectStatus(node, status, { within: patience.moved, rows: ['ZST-56'] })
+    for (const node of nodes) await zstack.expectStatus(node, status, { within: timeouts.moved, rows: ['ZST-56'] })
     await zstack.expectNoApi({ for: '5s', rows: ['ZST-56'] })
     await using off = new AsyncDisposableStack()
     const losses = []
@@ -69,7 +69,7 @@ export default zstackScenario(
     story.stage('heal')
     await Promise.all(losses.map(({ loss }) => loss.heal()))
     story.stage('observe')
-    await zstack.expectNowhere(first, { for: patience.takenOver, rows: ['ZST-57'] })
+    await zstack.expectNowhere(first, { for: timeouts.takenOver, rows: ['ZST-57'] })
     const [other] = zstack.othersThan(first)
     story.stage('fault')
     // Only on a twin: on a real cluster, consul may not be a separate service, or may itself wait for `zsha start`.
@@ -79,29 +79,29 @@ export default zstackScenario(
     story.stage('heal')
     await stop.heal()
     story.stage('observe')
-    await zstack.expectStatus(first, { alive: status.alive }, { within: patience.rejoined, rows: ['ZST-58'] })
+    await zstack.expectStatus(first, { alive: status.alive }, { within: timeouts.rejoined, rows: ['ZST-58'] })
     await consul?.heal()
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-after-zsha-start', 'the VM accepts new zones after zsha start'),
       { rows: ['ZST-58'] },
     )
-    const holder = await zstack.holder()
-    await zstack.expectWhole(holder, { by: first, within: patience.rejoined, rows: ['ZST-59'] })
+    const primary = await zstack.primary()
+    await zstack.expectHealthy(primary, { by: first, within: timeouts.rejoined, rows: ['ZST-59'] })
     const maintained = nodes.map(({ name }) => [name, { state: 'Maintenance' }] as const)
-    await zstack.expectHosts(Object.fromEntries(maintained), { within: patience.hosts, rows: ['ZST-59'] })
+    await zstack.expectHosts(Object.fromEntries(maintained), { within: timeouts.hosts, rows: ['ZST-59'] })
     for (const node of nodes) await setHostsByHand(zstack, [node], 'Enabled', { rows: ['ZST-60'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-60'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-60'] })
     await expectPlatform(
       zstack,
       message('step.no-vm-starts-while-ha-switch', 'no VM starts while the HA switch is off'),
       both('Stopped'),
       {
-        for: patience.untouched,
+        for: timeouts.untouched,
       },
     )
     await setHaSwitchByHand(zstack, true, { rows: ['ZST-61'] })
-    await expectVm(zstack, neverStop, 'runs again', { within: patience.restarted, rows: ['ZST-62'] })
-    await expectVm(zstack, none, 'stays stopped', { for: patience.untouched, rows: ['ZST-63'] })
+    await expectVm(zstack, neverStop, 'runs again', { within: timeouts.restarted, rows: ['ZST-62'] })
+    await expectVm(zstack, none, 'stays stopped', { for: timeouts.untouched, rows: ['ZST-63'] })
     await startVmByHand(zstack, none, { rows: ['ZST-63'] })
     await hands.heal()
   },

@@ -15,17 +15,17 @@ export default zstackScenario(
     needs: ['firewall', 'storage-network'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const lost = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const lost = await zstack.primary()
 
     story.stage('steady')
-    await zstack.expectWhole(lost)
+    await zstack.expectHealthy(lost)
 
     story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: [storageNetwork] }))
     story.stage('observe')
     await expectCopyEnded(zstack, lost, { rows: ['ZST-81'] })
-    const holder = await zstack.expectMovedFrom(lost, { rows: ['ZST-81'] })
+    const primary = await zstack.expectMovedFrom(lost, { rows: ['ZST-81'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
     )
@@ -33,8 +33,8 @@ export default zstackScenario(
     story.stage('heal')
     await loss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined })
-    await zstack.expectStaysOn(holder, { for: patience.takenOver })
-    await zstack.expectHostsConnected({ within: patience.hosts })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined })
+    await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
+    await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

@@ -15,20 +15,20 @@ export default zstackScenario(
     needs: ['firewall', 'three-nodes'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [other, left] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [other, left] = zstack.othersThan(primary)
 
     story.stage('steady')
-    await zstack.expectWhole(holder, { by: left })
+    await zstack.expectHealthy(primary, { by: left })
 
     story.stage('fault')
     await using first = await cluster.inject(isolate(other, { from: vitalNetworks(other) }))
-    await using second = await cluster.inject(isolate(holder, { from: vitalNetworks(holder) }))
+    await using second = await cluster.inject(isolate(primary, { from: vitalNetworks(primary) }))
     story.stage('observe')
-    await expectCopyEnded(zstack, holder, { rows: ['ZST-72', 'ZST-81'], needs: ['packet-filter'] })
-    await zstack.expectNowhere(left, { within: patience.ended, rows: ['ZST-72', 'ZST-81'] })
-    await zstack.expectNowhere(left, { for: patience.takenOver, rows: ['ZST-72', 'ZST-81'] })
+    await expectCopyEnded(zstack, primary, { rows: ['ZST-72', 'ZST-81'], needs: ['packet-filter'] })
+    await zstack.expectNowhere(left, { within: timeouts.ended, rows: ['ZST-72', 'ZST-81'] })
+    await zstack.expectNowhere(left, { for: timeouts.takenOver, rows: ['ZST-72', 'ZST-81'] })
 
     story.stage('heal')
     await first.heal()
@@ -37,12 +37,12 @@ export default zstackScenario(
       message('step.zones-acknowledged-when-second-node-back', 'the VM accepts new zones when a second node is back'),
       { rows: ['ZST-72'] },
     )
-    const next = await zstack.holder([left])
+    const next = await zstack.primary([left])
 
     story.stage('heal')
     await second.heal()
     story.stage('settle')
-    await zstack.expectWhole(next, { by: holder, within: patience.rejoined, rows: ['ZST-72'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-72'] })
+    await zstack.expectHealthy(next, { by: primary, within: timeouts.rejoined, rows: ['ZST-72'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-72'] })
   },
 )

@@ -16,22 +16,22 @@ export default zstackScenario(
     needs: ['power', 'three-nodes'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
+    const { cluster, story, timeouts } = zstack
     // Keep the VM's node running, so that it has to stop a working copy.
-    const left = await zstack.holder()
+    const left = await zstack.primary()
     const [first, second] = zstack.othersThan(left)
 
     story.stage('steady')
-    await zstack.expectWhole(left)
+    await zstack.expectHealthy(left)
 
     story.stage('fault')
     await using firstLoss = await cluster.inject(powerOff(first))
     await using secondLoss = await cluster.inject(powerOff(second))
     story.stage('observe')
-    await zstack.expectNowhere(left, { within: patience.ended, rows: ['ZST-72'] })
-    await zstack.expectNoApi({ for: patience.takenOver, rows: ['ZST-01', 'ZST-72'] })
+    await zstack.expectNowhere(left, { within: timeouts.ended, rows: ['ZST-72'] })
+    await zstack.expectNoApi({ for: timeouts.takenOver, rows: ['ZST-01', 'ZST-72'] })
 
-    await firstLoss.hold(patience.told, story.signal)
+    await firstLoss.hold(timeouts.told, story.signal)
 
     story.stage('heal')
     await firstLoss.heal()
@@ -40,12 +40,12 @@ export default zstackScenario(
       message('step.zones-acknowledged-when-second-node-back', 'the VM accepts new zones when a second node is back'),
       { rows: ['ZST-72'] },
     )
-    const holder = await zstack.holder([left])
+    const primary = await zstack.primary([left])
 
     story.stage('heal')
     await secondLoss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: second, within: patience.rejoined, rows: ['ZST-72'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-72'] })
+    await zstack.expectHealthy(primary, { by: second, within: timeouts.rejoined, rows: ['ZST-72'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-72'] })
   },
 )

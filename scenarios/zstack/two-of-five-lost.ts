@@ -12,12 +12,12 @@ export default zstackScenario(
     needs: ['power', 'five-nodes'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const lost = await zstack.holder()
+    const { cluster, story, timeouts } = zstack
+    const lost = await zstack.primary()
     const [other, left] = zstack.othersThan(lost)
 
     story.stage('steady')
-    await zstack.expectWhole(lost, { by: left })
+    await zstack.expectHealthy(lost, { by: left })
 
     story.stage('fault')
     await using firstLoss = await cluster.inject(powerOff(other))
@@ -30,13 +30,13 @@ export default zstackScenario(
       ),
       { rows: ['ZST-75'] },
     )
-    const holder = await zstack.holder([left])
+    const primary = await zstack.primary([left])
 
     story.stage('heal')
     await firstLoss.heal()
     await secondLoss.heal()
     story.stage('settle')
-    await zstack.expectWhole(holder, { by: lost, within: patience.rejoined, rows: ['ZST-75'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-75'] })
+    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-75'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-75'] })
   },
 )

@@ -24,18 +24,18 @@ export default plainScenario(
   },
   async zstack => {
     const { cluster, story } = zstack
-    const holder = await zstack.holder()
-    const configuration = await currentConfiguration(zstack, holder)
+    const primary = await zstack.primary()
+    const configuration = await currentConfiguration(zstack, primary)
 
     story.stage('observe')
-    await expectSaid(zstack, holder, 'zsha uninstall', {
+    await expectSaid(zstack, primary, 'zsha uninstall', {
       parse: parseUninstall,
       promised: { nodes: [] },
       rows: ['ZST-48'],
     })
-    await zstack.expectWhole(holder, { rows: ['ZST-48'] })
-    await expectStopped(zstack, holder, { rows: ['ZST-49'] })
-    await uninstall(zstack, holder, { rows: ['ZST-49'] })
+    await zstack.expectHealthy(primary, { rows: ['ZST-48'] })
+    await expectStopped(zstack, primary, { rows: ['ZST-49'] })
+    await uninstall(zstack, primary, { rows: ['ZST-49'] })
     for (const node of cluster.nodes) await expectNoSuite(zstack, node, ['ZST-49'])
     await expectImage(zstack, configuration, { rows: ['ZST-49'] })
   },

@@ -12,7 +12,7 @@ import {
   expectSaid,
   expectStopped,
   hostLate,
-  importAnew,
+  reimport,
   install,
   installer,
   parseWritten,
@@ -55,9 +55,9 @@ export default plainScenario(
     uses: ['recorder'],
   },
   async zstack => {
-    const { cluster, story, patience } = zstack
-    const holder = await zstack.holder()
-    const [node, other] = zstack.othersThan(holder)
+    const { cluster, story, timeouts } = zstack
+    const primary = await zstack.primary()
+    const [node, other] = zstack.othersThan(primary)
     const configuration = await currentConfiguration(zstack, node)
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-before', 'the VM accepts new zones before the installation'),
@@ -78,7 +78,7 @@ export default plainScenario(
     await refused(message('step.no-image', 'no image on {node}', { node: other }), {}, ['ZST-09'])
     story.stage('heal')
     await gone.heal()
-    await zstack.expectWhole(holder, { by: other, within: patience.rejoined, rows: ['ZST-09'] })
+    await zstack.expectHealthy(primary, { by: other, within: timeouts.rejoined, rows: ['ZST-09'] })
 
     story.stage('fault')
     await using bridges = new AsyncDisposableStack()
@@ -91,7 +91,7 @@ export default plainScenario(
     )
     story.stage('heal')
     await bridges.disposeAsync()
-    await zstack.expectWhole(holder, { by: node, rows: ['ZST-27'] })
+    await zstack.expectHealthy(primary, { by: node, rows: ['ZST-27'] })
 
     story.stage('observe')
     await using noted = await cluster.inject(configured(node, {}))
@@ -99,7 +99,7 @@ export default plainScenario(
     await install(zstack, node, { configuration: edited, by: 'zsha', rows: ['ZST-25'] })
     await expectRunsAgain(zstack, 'ZST-25')
     await expectConfiguration(zstack, edited, { rows: ['ZST-25'] })
-    await importAnew(zstack, node, configuration, { rows: ['ZST-35'] })
+    await reimport(zstack, node, configuration, { rows: ['ZST-35'] })
 
     const file = '/tmp/current.config.json'
     await expectSaid(zstack, node, 'zsha export-config', {
@@ -114,7 +114,7 @@ export default plainScenario(
     story.stage('settle')
     await expectRunsAgain(zstack, 'ZST-35')
     await expectConfiguration(zstack, configuration, { rows: ['ZST-35'] })
-    await zstack.expectHostsConnected({ within: patience.hosts, rows: ['ZST-35'] })
+    await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-35'] })
     await noted.heal()
   },
 )
@@ -129,6 +129,6 @@ async function expectRunsAgain(zstack: Zstack, row: string): Promise<void> {
     message('step.zones-acknowledged-after-installation', 'the VM accepts new zones after the installation'),
     { check: kept, rows: [row] },
   )
-  const holder = await zstack.holder()
-  await zstack.expectWhole(holder, { within: zstack.patience.rejoined, rows: [row] })
+  const primary = await zstack.primary()
+  await zstack.expectHealthy(primary, { within: zstack.timeouts.rejoined, rows: [row] })
 }

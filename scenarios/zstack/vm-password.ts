@@ -35,13 +35,13 @@ export default plainScenario(
   },
   async zstack => {
     const { cluster, story } = zstack
-    const holder = await zstack.holder()
-    const [node] = zstack.othersThan(holder)
+    const primary = await zstack.primary()
+    const [node] = zstack.othersThan(primary)
 
     const present = await currentConfiguration(zstack, node)
 
     story.stage('fault')
-    await using changed = await cluster.inject(vmPassword(holder))
+    await using changed = await cluster.inject(vmPassword(primary))
     story.stage('observe')
     await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-45'] })
     // If the configuration already allows the reset, the command would really reset the password.

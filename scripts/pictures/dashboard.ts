@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
-import { readHistory, type History } from '../../harness/history.ts'
+import { readHistory, type History } from '../../harness/history/history.ts'
 
 interface Frame {
   /** The moment of the run, in ms. */

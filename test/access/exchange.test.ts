@@ -7,7 +7,7 @@ import { exchangeHttp } from '../../harness/access/exchange.ts'
 import { timeStandsStill } from '../until-end.ts'
 import { certificate, nobody, serve, wellBehaved } from '../probes/misbehaving-server.ts'
 
-const patience = { connectMs: 2000, answerMs: 300 }
+const timeouts = { connectMs: 2000, answerMs: 300 }
 
 beforeEach(timeStandsStill)
 
@@ -32,7 +32,7 @@ test('an answer comes with its status, headers and text', async () => {
   const outcome = await exchangeHttp(
     { host: '127.0.0.1', port },
     { method: 'PUT', path: '/it', headers: { authorization: 'OAuth 1' }, body: '{"名":1}' },
-    patience,
+    timeouts,
   )
   expect(outcome).toMatchObject({
     answer: { status: 202, headers: { location: '/job' }, body: 'PUT /it OAuth 1 {"名":1}' },
@@ -41,7 +41,7 @@ test('an answer comes with its status, headers and text', async () => {
 
 test('nothing was sent where nobody accepts the connection', async () => {
   const place = { host: '127.0.0.1', port: await nobody() }
-  expect(await exchangeHttp(place, { method: 'GET', path: '/' }, patience)).toEqual({ error: 'refused', sent: false })
+  expect(await exchangeHttp(place, { method: 'GET', path: '/' }, timeouts)).toEqual({ error: 'refused', sent: false })
 })
 
 test('with TLS nothing was sent to a server whose certificate nobody believes', async () => {
@@ -50,7 +50,7 @@ test('with TLS nothing was sent to a server whose certificate nobody believes', 
     exchangeHttp(
       { host: '127.0.0.1', port: server.port, secureContext: createSecureContext({ ca }) },
       { method: 'GET', path: '/health' },
-      patience,
+      timeouts,
     )
   expect(await ask(certificate)).toMatchObject({ answer: { status: 200, body: '{}' } })
   expect(await ask(undefined)).toEqual({ error: 'certificate DEPTH_ZERO_SELF_SIGNED_CERT', sent: false })
@@ -60,10 +60,10 @@ test('a request that was broken off, or is never answered, may have been read', 
   const broken = await listening(createServer(request => request.socket.destroy()))
   const asked = Promise.withResolvers<void>()
   const silent = await listening(createServer(() => asked.resolve()))
-  const ask = (port: number) => exchangeHttp({ host: '127.0.0.1', port }, { method: 'GET', path: '/' }, patience)
+  const ask = (port: number) => exchangeHttp({ host: '127.0.0.1', port }, { method: 'GET', path: '/' }, timeouts)
   expect(await ask(broken)).toEqual({ error: 'reset', sent: true })
   const unanswered = ask(silent)
   await asked.promise
-  vi.advanceTimersByTime(patience.answerMs)
+  vi.advanceTimersByTime(timeouts.answerMs)
   expect(await unanswered).toEqual({ error: 'timeout', sent: true })
 })

@@ -1,6 +1,6 @@
 // What a login prints by itself is not taken for a command's output, and an expired password is called that.
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { lookAsRoot } from '../../app/targets/root-look.ts'
+import { inspectAsRoot } from '../../app/targets/inspect-as-root.ts'
 import { plainShell, rootShell } from '../../harness/access/shell.ts'
 import { SshConnection } from '../../harness/access/ssh.ts'
 import { untilEnd } from '../until-end.ts'
@@ -43,7 +43,7 @@ test('what .bashrc prints is not part of a stream', async () => {
 test('a root shell is recognized although .bashrc prints', async () => {
   const shell = rootShell(await loginThatRuns(talkative))
   const asRoot = { ...shell, run: (command: string) => shell.run(`id() { echo 0; }\n${command}`) }
-  expect(await lookAsRoot(asRoot, untilEnd())).not.toContain('Welcome to node-1')
+  expect(await inspectAsRoot(asRoot, untilEnd())).not.toContain('Welcome to node-1')
 })
 
 // As OpenSSH 9.2 prints it.

@@ -3,7 +3,13 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { catalogue, chooseScenarios, loadNamed, nameOf, type CatalogueEntry } from '../../app/catalogue/catalogue.ts'
+import {
+  catalogue,
+  chooseScenarios,
+  loadNamed,
+  loadableName,
+  type CatalogueEntry,
+} from '../../app/catalogue/catalogue.ts'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { projectRoot } from '../../app/project.ts'
 import { targetFor } from '../app/catalogue/target-for.ts'
@@ -24,7 +30,7 @@ test.each((await catalogue()).map(scenario => [scenario.id, scenario.system, sce
     copyFileSync(join(projectRoot, shipped.file), file)
     const chosen = await chooseScenarios([file], system)
     // The runner loads it again by name, and must not get the shipped scenario of that id.
-    const loaded = await loadNamed(chosen.map(nameOf), system)
+    const loaded = await loadNamed(chosen.map(loadableName), system)
     expect(loaded).toMatchObject([{ id, file }])
     expect(await planOf(loaded[0])).toBe(await planOf(shipped))
   },

@@ -1,20 +1,20 @@
 // The harness's own audits keep nodes busy when the watch is over: an answer that is late then is nobody's outage.
 import { expect, test } from 'vitest'
-import { ack, checks, fault, heal, look, looks, viewOf } from './literal.ts'
+import { ack, checks, fault, heal, sample, sampleSeries, viewOf } from './literal.ts'
 
 /** Pages that are asked for from 10 s to 13 s, long after the heal, fare so. */
 function verdict(fare, watchedUntilS, ...more) {
-  const page = (seconds, tookMs) => look(seconds, 'vip-https', { status: 200 }, { from: 'harness', tookMs })
+  const page = (seconds, tookMs) => sample(seconds, 'vip-https', { status: 200 }, { from: 'harness', tookMs })
   const view = viewOf(
     { recoveryGapMs: 1500 },
     fault(2, 'cut'),
     heal(3, 'cut'),
-    looks(0, 16, 10, seconds => look(seconds, 'vip-tcp', { connected: true }, { from: 'harness' })),
-    looks(0, 10, 200, seconds => page(seconds, 10)),
-    looks(10, 13, 200, seconds =>
+    sampleSeries(0, 16, 10, seconds => sample(seconds, 'vip-tcp', { connected: true }, { from: 'harness' })),
+    sampleSeries(0, 10, 200, seconds => page(seconds, 10)),
+    sampleSeries(10, 13, 200, seconds =>
       fare === 'late' ? page(seconds, 3000) : { ...page(seconds, 3000), value: undefined, error: 'timeout' },
     ),
-    looks(13, 16, 200, seconds => page(seconds, 10)),
+    sampleSeries(13, 16, 200, seconds => page(seconds, 10)),
     { t: watchedUntilS * 1000, type: 'step', step: 'settled', title: 'steady', phase: 'end', stage: 'settle' },
     ...more,
   )

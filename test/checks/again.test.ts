@@ -1,6 +1,6 @@
 // What one failover leaves behind shows when many of them are compared.
 import { expect, test } from 'vitest'
-import { readWear } from '../../harness/systems/again.ts'
+import { readWear } from '../../harness/systems/repeat-failure.ts'
 import { judge, type Turn } from './turns.ts'
 
 test('ten failovers that are alike pass, whatever the roles need', () => {

@@ -8,7 +8,7 @@ function verdictOf(said: Record<string, boolean[]>, moved: { node: string; t: nu
   const held = new Map(
     Object.entries(said).map(([node, answers], order) => [
       node,
-      answers.map((value, look) => ({ t: look * 5000 + order, end: look * 5000 + order + 900, value })),
+      answers.map((value, sample) => ({ t: sample * 5000 + order, end: sample * 5000 + order + 900, value })),
     ]),
   )
   const events = moved.flatMap(({ node, t }, index) =>

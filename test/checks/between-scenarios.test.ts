@@ -1,18 +1,18 @@
 // Split brain and failback are judged over the whole run, also where no scenario is watching.
 import { expect, test } from 'vitest'
 import { glossary } from '../../app/run/glossary.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
 import { verdictOf } from '../../reports/verdict/verdict.ts'
 import { record, viewOf } from '../systems/described/literal.ts'
-import { fault, heal, look, looks } from './literal.ts'
+import { fault, heal, sample, sampleSeries } from './literal.ts'
 
 type Primary = (seconds: number) => boolean
 
-const promised = ['one-holder-at-a-time', 'no-automatic-failback']
+const checkNames = ['one-holder-at-a-time', 'no-automatic-failback']
 
 /** Two scenarios, from 0 to 30 s and from 60 to 90 s. Flight recorders run in them, the `word` probe all the time. */
-function run(primary: Record<string, Primary>, { promises = promised, error, asked = true }: Options = {}) {
+function run(primary: Record<string, Primary>, { promises = checkNames, error, asked = true }: Options = {}) {
   const scenario = (name: string, from: number, node: string): HistoryEvent[] => [
     { t: from * 1000, type: 'scenario', scenario: name, phase: 'begin', promises },
     ...fault(from + 5, name, 'power-off', node),
@@ -22,7 +22,9 @@ function run(primary: Record<string, Primary>, { promises = promised, error, ask
     { t: (from + 30) * 1000, type: 'scenario', scenario: name, phase: 'end', ...(error && { error }) },
   ]
   const words = Object.entries(primary).flatMap(([node, holds]) =>
-    looks(0, asked ? 120 : 0, 2000, seconds => look(seconds, 'word', { holds: holds(seconds) }, { node, tookMs: 50 })),
+    sampleSeries(0, asked ? 120 : 0, 2000, seconds =>
+      sample(seconds, 'word', { holds: holds(seconds) }, { node, tookMs: 50 }),
+    ),
   )
   const events = [viewOf(['majority']).run!, ...scenario('first', 0, 'n1'), ...scenario('second', 60, 'n2'), ...words]
   return events.sort((a, b) => a.t - b.t)

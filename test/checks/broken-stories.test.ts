@@ -4,7 +4,7 @@ import { checks } from './literal.ts'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import type { HistoryEvent, OpEvent, SampleEvent } from '../../harness/history.ts'
+import type { HistoryEvent, OpEvent, SampleEvent } from '../../harness/history/history.ts'
 import {
   addresses,
   frozenActive,
@@ -17,7 +17,7 @@ import {
   standbyLost,
   tell,
   withChanges,
-  type Story,
+  type TestHistory,
 } from './story.ts'
 
 interface Case {
@@ -47,14 +47,14 @@ const sample = (
   )
 const ops = (events: HistoryEvent[], change: (event: OpEvent) => OpEvent | undefined): HistoryEvent[] =>
   events.flatMap((event): HistoryEvent[] => (event.type === 'op' ? [change(event) ?? []].flat() : [event]))
-const reads = (story: Story, node: string | undefined, change: (names: string[]) => string[]): HistoryEvent[] =>
+const reads = (story: TestHistory, node: string | undefined, change: (names: string[]) => string[]): HistoryEvent[] =>
   ops(tell(story), op =>
     op.f === 'read' && op.phase === 'ok' && (node === undefined || op.node === node)
       ? { ...op, value: change(op.value as string[]) }
       : op,
   )
 /** The same clients register products beside the accounts; what is read back of those is changed. */
-const registrations = (story: Story, change: (names: string[]) => string[]): HistoryEvent[] => {
+const registrations = (story: TestHistory, change: (names: string[]) => string[]): HistoryEvent[] => {
   const check = 'no-acknowledged-registration-lost'
   const events = tell(story).map(event =>
     event.type === 'scenario' && event.phase === 'begin'
@@ -74,7 +74,7 @@ const registrations = (story: Story, change: (names: string[]) => string[]): His
 
 /** Of the pages asked for between two moments each so-many-th turns out otherwise. */
 const answers = (
-  story: Story,
+  story: TestHistory,
   from: number,
   to: number,
   each: number,
@@ -93,7 +93,7 @@ const answers = (
 }
 
 /** When the thawed server lets go. */
-const lettingGo = (later: number): Story => ({
+const lettingGo = (later: number): TestHistory => ({
   ...frozenActive,
   changes: frozenActive.changes.map(change =>
     change.t === 25_350 || change.t === 25_360 ? { ...change, t: change.t + later } : change,

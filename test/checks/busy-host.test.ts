@@ -2,10 +2,10 @@
 // again.
 import { expect, test } from 'vitest'
 import { scenariosOf, type ScenarioView, type Verdict } from '../../harness/check.ts'
-import { hostTooLate, spoiledByHost } from '../../harness/checks/reading/host.ts'
+import { hostTooLate, hostOverloadIn } from '../../harness/checks/tolerances/overloaded-host.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import type { HistoryEvent, StepEvent } from '../../harness/history.ts'
-import { look, looks, step, viewOf } from './literal.ts'
+import type { HistoryEvent, StepEvent } from '../../harness/history/history.ts'
+import { sample, sampleSeries, step, viewOf } from './literal.ts'
 import { isolatedActive, plannedHandover, primary, secondary, tell, withChanges } from './story.ts'
 
 const hostLate = (events: HistoryEvent[], from: number, to: number): HistoryEvent[] =>
@@ -28,7 +28,7 @@ const unseen = (events: HistoryEvent[], from: number, to: number): HistoryEvent[
 const judged = (events: HistoryEvent[]): { view: ScenarioView; verdicts: Verdict[]; spoiled: string | undefined } => {
   const view = scenariosOf(events)[0]!
   const verdicts = judgeScenario(view)
-  return { view, verdicts, spoiled: spoiledByHost(view, verdicts) }
+  return { view, verdicts, spoiled: hostOverloadIn(view, verdicts) }
 }
 
 test('what is late on a host that was too busy to measure shows nothing; what is wrong stays wrong, and is not measured again', () => {
@@ -56,7 +56,7 @@ test('what is late on a host that was too busy to measure shows nothing; what is
 })
 
 test('of what a scenario asserted only that with a limit of time is excused, and what was not seen at all', () => {
-  const busy = looks(0, 20, 1000, seconds => look(seconds, 'host', { lateMs: 900 }, { from: 'harness' }))
+  const busy = sampleSeries(0, 20, 1000, seconds => sample(seconds, 'host', { lateMs: 900 }, { from: 'harness' }))
   const said = (limit: Partial<StepEvent>): Verdict | undefined => {
     const events = step(5, 'Accounts lists TEST', 'accounts-as-documented', 'fail', 'TEST is Pending').map(
       event => ({ ...event, ...limit }) as HistoryEvent,
@@ -132,12 +132,12 @@ test('answers that come late on a busy host are no refusals; a service that hang
 })
 
 test('a way that loses answers before any fault tells nothing of a cluster elsewhere', () => {
-  const served = (twin: boolean, ...silences: number[]): string => {
+  const served = (twin: boolean, ...interruptions: number[]): string => {
     const events = tell(plannedHandover).map(event => {
       if (event.type === 'run') return { ...event, target: { ...event.target, twin } }
       if (event.type !== 'sample' || event.probe !== 'vip-tcp' || event.from !== 'harness') return event
-      const { value: _, ...look } = event
-      return silences.some(t => event.t >= t && event.t < t + 1800) ? { ...look, error: 'timeout' } : event
+      const { value: _, ...sample } = event
+      return interruptions.some(t => event.t >= t && event.t < t + 1800) ? { ...sample, error: 'timeout' } : event
     }) as HistoryEvent[]
     return judged(events).verdicts.find(
       verdict => (verdict as { check?: string }).check === 'no-read-refused-in-service',
@@ -182,8 +182,8 @@ test('a single stall has spoiled what was not seen then, and nothing else', () =
 
 test('a cluster that was not healthy in time is excused by a host that was late in that time', () => {
   const events = [
-    ...looks(0, 30, 1000, seconds => look(seconds, 'host', { lateMs: 3 }, { from: 'harness' })),
-    ...looks(31, 60, 1000, seconds => look(seconds, 'host', { lateMs: 800 }, { from: 'harness' })),
+    ...sampleSeries(0, 30, 1000, seconds => sample(seconds, 'host', { lateMs: 3 }, { from: 'harness' })),
+    ...sampleSeries(31, 60, 1000, seconds => sample(seconds, 'host', { lateMs: 800 }, { from: 'harness' })),
   ].flat()
   expect(hostTooLate(events, { from: 31_000, limitMs: 500 })).toContain('800 ms late')
   expect(hostTooLate(events.slice(0, 30), { from: 0, limitMs: 500 })).toBeUndefined()

@@ -1,9 +1,9 @@
 // What clients must never notice fails without a stated limit, and the reported outage is the one that they had.
 import { describe, expect, test } from 'vitest'
-import { boundsFor, nobodyStates } from '../../harness/scenario.ts'
-import { judgeScenario, outages, sightings } from '../../harness/systems/checks.ts'
-import { readGap, recoveryGap } from '../../harness/systems/ssm/bounds.ts'
-import { promisedBy, verdictOn, viewOf, type Served } from './served.ts'
+import { limitsFor, nobodyStates } from '../../harness/scenario.ts'
+import { judgeScenario, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
+import { readGap, recoveryGap } from '../../harness/systems/ssm/limits.ts'
+import { checksOf, verdictOn, viewOf, type Served } from './served.ts'
 
 const standbyLost: Served = { scenario: 'any/loss-of-another-node', limits: { outageMs: 40_000 } }
 const failover = { from: 10, to: 15 }
@@ -46,17 +46,17 @@ describe('no stated limit is needed', () => {
       { writes: [failover, { from: 70, to: 76, refused: true }] },
     ],
   ])('%s fails', (_, check, served) => {
-    expect(promisedBy(served.scenario ?? 'any/loss-of-the-holder')).toContain(check)
+    expect(checksOf(served.scenario ?? 'any/loss-of-the-holder')).toContain(check)
     expect(verdictOn(check, served).verdict).toBe('fail')
     expect(verdictOn(check, { ...served, requests: [], writes: [] }).verdict).toBe('pass')
   })
 
   test('a product on real machines gets the same short gaps', () => {
-    const { bounds } = boundsFor(
+    const { bounds: limits } = limitsFor(
       { bounds: { readGapMs: readGap, recoveryGapMs: recoveryGap } },
       { twin: false, bounds: {} },
     )
-    expect(bounds).toEqual({ readGapMs: 3500, recoveryGapMs: 3500 })
+    expect(limits).toEqual({ readGapMs: 3500, recoveryGapMs: 3500 })
   })
 
   test('an old history that allowed 10 minutes is judged by them, too', () => {
@@ -97,7 +97,7 @@ describe.each(['any/isolation-of-the-holder', 'any/cut-from-the-others'])('%s', 
       'unknown',
     ],
   ])('%s', (_, check, served, verdict) => {
-    expect(promisedBy(scenario)).toContain(check)
+    expect(checksOf(scenario)).toContain(check)
     expect(verdictOn(check, { ...isolated, ...served }).verdict).toBe(verdict)
   })
 })
@@ -181,7 +181,7 @@ describe('writes', () => {
 
 describe('the reported outage', () => {
   const reported = (served: Served) =>
-    outages(viewOf(served)).map(({ ms, seenBy, node, alsoFaults }) => ({
+    scenarioOutages(viewOf(served)).map(({ ms, seenBy, node, alsoFaults }) => ({
       s: Math.round(ms / 1000),
       seenBy,
       node,
@@ -191,7 +191,7 @@ describe('the reported outage', () => {
   test('includes writes that stall while reads are answered', () => {
     const served = { requests: [{ from: 10, to: 14 }], writes: [{ from: 10, to: 26 }] }
     expect(reported(served)).toEqual([{ s: 16, seenBy: 'writes', node: 'n1' }])
-    expect(sightings(viewOf(served)).map(({ seenBy, ms }) => [seenBy, Math.round(ms / 1000)])).toEqual([
+    expect(scenarioOutagesByObserver(viewOf(served)).map(({ seenBy, ms }) => [seenBy, Math.round(ms / 1000)])).toEqual([
       ['web-tcp from harness', 4],
       ['web-http from harness', 4],
       ['writes', 16],

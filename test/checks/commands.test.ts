@@ -1,7 +1,7 @@
 // A console command that returns before it has done what it says is seen by the server's own record.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
-import { checks, look, looks, viewOf } from './literal.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
+import { checks, sample, sampleSeries, viewOf } from './literal.ts'
 import { primary } from './story.ts'
 
 const entered = (from: number, to: number, phase: 'ok' | 'info' = 'ok'): HistoryEvent[] => {
@@ -13,8 +13,8 @@ const entered = (from: number, to: number, phase: 'ok' | 'info' = 'ok'): History
 }
 /** The server's record, ten times a second: it is active until then, and has stopped from then on. */
 const record = (stops: number, until = 6): HistoryEvent[] =>
-  looks(0, until, 100, seconds =>
-    look(
+  sampleSeries(0, until, 100, seconds =>
+    sample(
       seconds,
       'flight',
       seconds < stops ? { vip: true, role: 'primary', writable: true } : { vip: false, role: 'down', writable: false },

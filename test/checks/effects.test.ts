@@ -1,11 +1,11 @@
 // Checks excuse and expect by what a fault does to its node, whatever the fault is called.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { effectByName, faultsOf } from '../../harness/checks/reading/faults.ts'
+import { effectByName, faultsOf } from '../../harness/checks/analysis/faults.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
-import { closed } from '../../harness/systems/zstack/checks/doors.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import { closed } from '../../harness/systems/zstack/checks/endpoints.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { fault, viewOf } from './literal.ts'
 import { stories, tell } from './story.ts'
 
@@ -33,7 +33,7 @@ test('an effect that this version does not know leaves the name', () => {
 })
 
 test('the management VM may be away while HA is stopped, and not while one node is upgraded', () => {
-  const excused = (kind: string) => {
+  const tolerated = (kind: string) => {
     const effect = faultKinds[kind]?.effect({})
     return closed(
       viewOf(
@@ -42,5 +42,5 @@ test('the management VM may be away while HA is stopped, and not while one node 
       ),
     ).length
   }
-  expect([excused('zsha-stop'), excused('upgrade')]).toEqual([1, 0])
+  expect([tolerated('zsha-stop'), tolerated('upgrade')]).toEqual([1, 0])
 })

@@ -2,7 +2,12 @@
 // good run.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { convergences, judgeScenario, outages, sightings } from '../../harness/systems/checks.ts'
+import {
+  convergences,
+  judgeScenario,
+  scenarioOutages,
+  scenarioOutagesByObserver,
+} from '../../harness/systems/checks.ts'
 import {
   frozenActive,
   isolatedActive,
@@ -11,7 +16,7 @@ import {
   standbyLost,
   stories,
   tell,
-  type Story,
+  type TestHistory,
 } from './story.ts'
 
 test.each(stories)('$scenario: every promise is kept', story => {
@@ -27,7 +32,7 @@ test('what a thawed server held is told, though it is no failure', () => {
 test('each place and protocol tells its own outage, and none where it saw none', () => {
   expect(
     [isolatedActive, standbyLost].flatMap(story =>
-      sightings(viewOf(story)).map(({ fault, seenBy, ms }) => [fault, seenBy, Math.round(ms / 1000)]),
+      scenarioOutagesByObserver(viewOf(story)).map(({ fault, seenBy, ms }) => [fault, seenBy, Math.round(ms / 1000)]),
     ),
   ).toMatchInlineSnapshot(`
     [
@@ -125,7 +130,7 @@ test('how long it took from the heal to a whole cluster; null where nobody saw i
 })
 
 test('each outage is measured after its fault, with its error bar', () => {
-  expect([plannedHandover, isolatedActive, standbyLost, staleStandby].flatMap(story => outages(viewOf(story))))
+  expect([plannedHandover, isolatedActive, standbyLost, staleStandby].flatMap(story => scenarioOutages(viewOf(story))))
     .toMatchInlineSnapshot(`
       [
         {
@@ -232,7 +237,7 @@ test('a standby that is behind stays what it is, as its checks word it', () => {
   `)
 })
 
-function viewOf(story: Story) {
+function viewOf(story: TestHistory) {
   const [view] = scenariosOf(tell(story))
   if (!view) throw new Error('the story has no scenario')
   return view

@@ -1,6 +1,6 @@
 // Histories small enough to write down: seconds in, whole events out.
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
-import type { Bounds, FaultPhase, HistoryEvent, OpEvent, Outcome } from '../../harness/history.ts'
+import type { LimitValues, FaultPhase, HistoryEvent, OpEvent, Outcome } from '../../harness/history/history.ts'
 import { ssmChecks } from '../../harness/systems/ssm/checks/index.ts'
 import { run } from './story.ts'
 
@@ -40,7 +40,7 @@ export const acks = (from: number, to: number): HistoryEvent[] =>
     ack(seconds, `at ${seconds.toFixed(1)}`),
   )
 
-export const look = (
+export const sample = (
   seconds: number,
   probe: string,
   value: unknown,
@@ -48,7 +48,7 @@ export const look = (
 ): HistoryEvent => ({ t: seconds * 1000, type: 'sample', probe, value, ...more })
 
 /** One probe's looks at its own rate. */
-export const looks = (
+export const sampleSeries = (
   from: number,
   to: number,
   periodMs: number,
@@ -60,20 +60,20 @@ export const looks = (
 
 /** TCP and HTTPS at the VIP: an answer, or none. */
 export const answers = (from: number, to: number): HistoryEvent[] => [
-  ...looks(from, to, 10, seconds => look(seconds, 'vip-tcp', { connected: true }, { from: 'harness' })),
-  ...looks(from, to, 200, seconds =>
-    look(seconds, 'vip-https', { status: 200, server: 'primary-node' }, { from: 'harness' }),
+  ...sampleSeries(from, to, 10, seconds => sample(seconds, 'vip-tcp', { connected: true }, { from: 'harness' })),
+  ...sampleSeries(from, to, 200, seconds =>
+    sample(seconds, 'vip-https', { status: 200, server: 'primary-node' }, { from: 'harness' }),
   ),
 ]
-export const silence = (from: number, to: number): HistoryEvent[] => [
-  ...looks(from, to, 10, seconds => ({
+export const interruption = (from: number, to: number): HistoryEvent[] => [
+  ...sampleSeries(from, to, 10, seconds => ({
     t: seconds * 1000,
     type: 'sample',
     probe: 'vip-tcp',
     from: 'harness',
     error: 'timeout',
   })),
-  ...looks(from, to, 200, seconds => ({
+  ...sampleSeries(from, to, 200, seconds => ({
     t: seconds * 1000,
     type: 'sample',
     probe: 'vip-https',
@@ -104,8 +104,8 @@ export const step = (
 ]
 
 /** The view of a history without frame, with its bounds. */
-export function viewOf(bounds: Bounds, ...events: (HistoryEvent | HistoryEvent[])[]): ScenarioView {
-  const [view] = scenariosOf([{ ...run(), bounds }, ...events.flat()].sort((a, b) => a.t - b.t))
+export function viewOf(limits: LimitValues, ...events: (HistoryEvent | HistoryEvent[])[]): ScenarioView {
+  const [view] = scenariosOf([{ ...run(), bounds: limits }, ...events.flat()].sort((a, b) => a.t - b.t))
   if (!view) throw new Error('a history without a scenario')
   return view
 }

@@ -1,9 +1,9 @@
 // What the logs tell: bad news whoever asks, errors that nobody expects, and what could not be read of them.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import type { LogLists } from '../../harness/logs.ts'
-import { checks, fault, heal, look, looks } from './literal.ts'
+import { checks, fault, heal, sample, sampleSeries } from './literal.ts'
 import { primary, run, secondary } from './story.ts'
 
 const lists: LogLists = {
@@ -210,8 +210,8 @@ test('without lists there is nothing to judge by', () => {
 })
 
 test("an error that came while the host stood still is not known to be the product's", () => {
-  const host = looks(0, 30, 250, seconds =>
-    look(seconds, 'host', { lateMs: seconds === 12 ? 3000 : 3 }, { from: 'harness' }),
+  const host = sampleSeries(0, 30, 250, seconds =>
+    sample(seconds, 'host', { lateMs: seconds === 12 ? 3000 : 3 }, { from: 'harness' }),
   )
   const begin = { logs: lists, bounds: { hostLateMs: 500 } }
   const told = (line: object): unknown =>
@@ -237,7 +237,9 @@ test("an error that came while the host stood still is not known to be the produ
 })
 
 test('nor is one on a host that was too crowded all the time; bad news stays bad', () => {
-  const crowded = looks(0, 30, 1000, seconds => look(seconds, 'host', { lateMs: 3, waitMs: 900 }, { from: 'harness' }))
+  const crowded = sampleSeries(0, 30, 1000, seconds =>
+    sample(seconds, 'host', { lateMs: 3, waitMs: 900 }, { from: 'harness' }),
+  )
   const told = (line: object): unknown =>
     verdictOn({ logs: lists, bounds: { hostLateMs: 500 } }, [
       ...crowded,

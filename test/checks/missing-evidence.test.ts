@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import type { HistoryEvent, SampleEvent } from '../../harness/history.ts'
+import type { HistoryEvent, SampleEvent } from '../../harness/history/history.ts'
 import {
   isolatedActive,
   plannedHandover,
@@ -13,21 +13,21 @@ import {
   staleStandby,
   standbyLost,
   tell,
-  type Story,
+  type TestHistory,
 } from './story.ts'
 
-const without = (story: Story, gone: (event: HistoryEvent) => boolean) => (): HistoryEvent[] =>
+const without = (story: TestHistory, gone: (event: HistoryEvent) => boolean) => (): HistoryEvent[] =>
   tell(story).filter(event => !gone(event))
 const probe = (event: HistoryEvent, name: string, node?: string): event is SampleEvent =>
   event.type === 'sample' && event.probe === name && (node === undefined || event.node === node)
 const between = (event: HistoryEvent, from: number, to: number): boolean => event.t > from && event.t < to
-const garbled = (story: Story, name: string, value: unknown) => (): HistoryEvent[] =>
+const garbled = (story: TestHistory, name: string, value: unknown) => (): HistoryEvent[] =>
   tell(story).map(event =>
     probe(event, name) && between(event, 12_000, 12_500)
       ? ({ ...event, value, error: undefined } as SampleEvent)
       : event,
   )
-const bound = (story: Story, name: string) => (): HistoryEvent[] =>
+const limit = (story: TestHistory, name: string) => (): HistoryEvent[] =>
   tell({ ...story, bounds: Object.fromEntries(Object.entries(story.bounds).filter(([key]) => key !== name)) })
 
 const all = [...plannedHandover.promises, 'console-as-documented']
@@ -448,18 +448,18 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
   },
   {
     what: 'no bound outageMs',
-    history: bound(plannedHandover, 'outageMs'),
+    history: limit(plannedHandover, 'outageMs'),
     unknown: ['outage-shorter-than-bound', 'vip-announced-after-takeover'],
   },
   {
     what: 'no bound writeStallMs',
-    history: bound(plannedHandover, 'writeStallMs'),
+    history: limit(plannedHandover, 'writeStallMs'),
     unknown: ['writes-stall-shorter-than-bound'],
   },
-  { what: 'no bound viewsAgreeMs', history: bound(plannedHandover, 'viewsAgreeMs'), unknown: ['views-agree'] },
-  { what: 'no bound convergenceMs', history: bound(plannedHandover, 'convergenceMs'), unknown: ['cluster-converges'] },
-  { what: 'no bound loadPerSecond', history: bound(plannedHandover, 'loadPerSecond'), unknown: ['load-high-enough'] },
-  { what: 'no bound readGapMs', history: bound(standbyLost, 'readGapMs'), unknown: ['reads-see-no-gap'] },
+  { what: 'no bound viewsAgreeMs', history: limit(plannedHandover, 'viewsAgreeMs'), unknown: ['views-agree'] },
+  { what: 'no bound convergenceMs', history: limit(plannedHandover, 'convergenceMs'), unknown: ['cluster-converges'] },
+  { what: 'no bound loadPerSecond', history: limit(plannedHandover, 'loadPerSecond'), unknown: ['load-high-enough'] },
+  { what: 'no bound readGapMs', history: limit(standbyLost, 'readGapMs'), unknown: ['reads-see-no-gap'] },
 ]
 
 test.each(cases)('$what', ({ history, unknown }) => {

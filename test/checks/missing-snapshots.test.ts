@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest'
 import type { ScenarioView } from '../../harness/check.ts'
 import { nothingLeftBehind } from '../../harness/checks/nothing-left-behind.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
-import { fault, heal, look, viewOf } from './literal.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
+import { fault, heal, sample, viewOf } from './literal.ts'
 import { primary } from './story.ts'
 
 const check = nothingLeftBehind({ statement: '', sections: {} })
-const taken = (seconds: number, at: string): HistoryEvent => look(seconds, 'residue', { at }, { node: primary })
+const taken = (seconds: number, at: string): HistoryEvent => sample(seconds, 'residue', { at }, { node: primary })
 const failed = (seconds: number, error: string): HistoryEvent => ({
   t: seconds * 1000,
   type: 'sample',

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import type { HistoryEvent, SampleEvent } from '../../harness/history.ts'
+import type { HistoryEvent, SampleEvent } from '../../harness/history/history.ts'
 import {
   frozenActive,
   isolatedActive,
@@ -16,7 +16,7 @@ import {
   stories,
   tell,
   withChanges,
-  type Story,
+  type TestHistory,
 } from './story.ts'
 
 const probe = (event: HistoryEvent, ...names: string[]): event is SampleEvent =>
@@ -324,8 +324,8 @@ test('a thawed server that has let go of all but its web application is still ha
           ? { t: 24_940, node: primary, set: { role: 'down', running: false, alsoServes: true } }
           : change,
     ),
-  } satisfies Story
-  const stops = (t: number): Story => withChanges(lettingGo, { t, node: primary, set: { alsoServes: false } })
-  const verdictOf = (story: Story): string | undefined => judgeScenario(scenariosOf(tell(story))[0]!)[0]?.verdict
+  } satisfies TestHistory
+  const stops = (t: number): TestHistory => withChanges(lettingGo, { t, node: primary, set: { alsoServes: false } })
+  const verdictOf = (story: TestHistory): string | undefined => judgeScenario(scenariosOf(tell(story))[0]!)[0]?.verdict
   expect([25_700, 32_000].map(t => verdictOf(stops(t)))).toEqual(['pass', 'fail'])
 })

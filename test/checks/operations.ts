@@ -1,6 +1,6 @@
 // Literal operations of clients, for the checks on records, logins, calls and disks. Times are in seconds.
 import type { Check, Verdict } from '../../harness/check.ts'
-import type { HistoryEvent, OpEvent } from '../../harness/history.ts'
+import type { HistoryEvent, OpEvent } from '../../harness/history/history.ts'
 import { viewOf } from './literal.ts'
 
 type Answer = Pick<OpEvent, 'phase' | 'value' | 'error' | 'contents'>

@@ -1,18 +1,18 @@
 // People who talk while a fault keeps the service away make no outage longer, and hide none.
 import { expect, test } from 'vitest'
-import { ack, answers, checks, fault, heal, silence, viewOf } from './literal.ts'
+import { ack, answers, checks, fault, heal, interruption, viewOf } from './literal.ts'
 
 const pause = (from, to, about) => [
   { t: from * 1000, type: 'pause', pause: '1', phase: 'begin', ...about },
   { t: to * 1000, type: 'pause', pause: '1', phase: 'end', by: 'board' },
 ]
 /** Nobody serves from 2 s to 14 s, while the run waits from 4 s to 12 s. */
-const talked = (about, bounds) =>
+const talked = (about, limits) =>
   viewOf(
-    bounds,
+    limits,
     answers(0, 2),
     fault(2, 'all-off'),
-    silence(2, 14),
+    interruption(2, 14),
     pause(4, 12, about),
     heal(13, 'all-off'),
     answers(14, 16),
@@ -42,9 +42,9 @@ const talked = (about, bounds) =>
 test.each([
   ['outage-shorter-than-bound', 'outageMs'],
   ['writes-stall-shorter-than-bound', 'writeStallMs'],
-])('%s: what was mended right after people had talked is counted without that', (check, bound) => {
+])('%s: what was mended right after people had talked is counted without that', (check, limit) => {
   const { judge } = checks[check]
-  expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [bound]: 7000 })).verdict).toBe('pass')
-  expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [bound]: 3000 })).verdict).toBe('fail')
-  expect(judge(talked({ at: 'fault' }, { [bound]: 7000 })).verdict).toBe('fail')
+  expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [limit]: 7000 })).verdict).toBe('pass')
+  expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [limit]: 3000 })).verdict).toBe('fail')
+  expect(judge(talked({ at: 'fault' }, { [limit]: 7000 })).verdict).toBe('fail')
 })

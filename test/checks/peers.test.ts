@@ -4,23 +4,23 @@ import { scenariosOf, type Check } from '../../harness/check.ts'
 import { clusterConverges } from '../../harness/checks/cluster-converges.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/every-fault-proven-and-healed.ts'
 import { judgeBy } from '../../harness/checks/judge.ts'
-import { logsTellNoBadNews } from '../../harness/checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../harness/checks/logs-tell-no-bad-news.ts'
 import { noReadRefusedInService } from '../../harness/checks/no-read-refused-in-service.ts'
 import { nothingAcknowledgedLost } from '../../harness/checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind, sameList } from '../../harness/checks/nothing-left-behind.ts'
-import { outageShorterThanBound } from '../../harness/checks/outage-shorter-than-bound.ts'
-import { doorsOf } from '../../harness/checks/reading/availability.ts'
-import { isRecord, nodesOf, readingsOf } from '../../harness/checks/reading/evidence.ts'
-import { outOfReach } from '../../harness/checks/reading/watch.ts'
+import { outageShorterThanLimit } from '../../harness/checks/outage-shorter-than-bound.ts'
+import { analyzeEndpoints } from '../../harness/checks/analysis/availability.ts'
+import { isRecord, nodesOf, readingsOf } from '../../harness/checks/analysis/evidence.ts'
+import { outOfReach } from '../../harness/checks/analysis/watch.ts'
 import { readsSeeNoGap } from '../../harness/checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../harness/checks/recovery-interrupts-nobody.ts'
 import { unspoken, viewOf, viewsAgree } from '../../harness/checks/views-agree.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { cutApart, peer, peerLost, tellPeers, type PeerStory } from './peers.ts'
 
 const read = value => (isRecord(value) && Array.isArray(value.active) ? value : undefined)
 const said = (view, probe) => nodesOf(view).map(name => ({ name, ...readingsOf(view, { probe, node: name }, read) }))
-const doors = doorsOf(view =>
+const endpoints = analyzeEndpoints(view =>
   nodesOf(view).map(node => ({ name: 'web', called: node, node, http: 'https', gapMs: { tcp: 1000, http: 5000 } })),
 )
 const gapMs = 15_000
@@ -37,10 +37,10 @@ const checks: Check[] = [
     writes: { create: 'set', read: 'get', thing: 'setting' },
     readers: nodesOf,
   }),
-  outageShorterThanBound({ statement, doors }),
-  recoveryInterruptsNobody({ door: 'a peer', doors }),
-  noReadRefusedInService({ door: 'a peer', doors }),
-  readsSeeNoGap({ door: 'the other peers', doors }),
+  outageShorterThanLimit({ statement, doors: endpoints }),
+  recoveryInterruptsNobody({ door: 'a peer', doors: endpoints }),
+  noReadRefusedInService({ door: 'a peer', doors: endpoints }),
+  readsSeeNoGap({ door: 'the other peers', doors: endpoints }),
   viewsAgree({
     statement,
     agreed: 'page and console of each peer agree on who is active',
@@ -74,7 +74,7 @@ const checks: Check[] = [
   }),
   everyFaultProvenAndHealed,
   nothingLeftBehind({ statement, sections: { peers: sameList('peers') } }),
-  logsTellNoBadNews,
+  noFatalLogLines,
 ]
 
 const judge = (history: HistoryEvent[]) => scenariosOf(history).flatMap(view => judgeBy(checks, view))

@@ -1,6 +1,6 @@
 // Peers of an Expressway cluster: every one serves at its own door, nobody holds anything alone, and the configuration of
 // the first is copied to the others in a cycle.
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { audits, every, frame, inOrder, worldOf, type Fault, type Machine } from './small-clusters.ts'
 
 interface Peer extends Machine {
@@ -24,7 +24,7 @@ export const peer =
   (name: string, set: Partial<Peer>) =>
   (peers: Peers): Peers => ({ ...peers, [name]: { ...peers[name]!, ...set } })
 
-const promises = [
+const checks = [
   'no-acknowledged-setting-lost',
   'outage-shorter-than-bound',
   'recovery-interrupts-nobody',
@@ -40,7 +40,7 @@ const promises = [
 export const peerLost = (peers: number): PeerStory => ({
   scenario: `power loss of one of ${peers}`,
   peers,
-  promises: peers > 1 ? [...promises, 'reads-see-no-gap'] : promises,
+  promises: peers > 1 ? [...checks, 'reads-see-no-gap'] : checks,
   faults: [{ fault: 'power-off', effect: 'off', node: `peer-${peers}`, from: 10, to: 30 }],
   changes: [
     { t: 10.02, set: peer(`peer-${peers}`, { on: false }) },
@@ -53,7 +53,7 @@ export const peerLost = (peers: number): PeerStory => ({
 export const cutApart: PeerStory = {
   scenario: 'two peers cut apart',
   peers: 2,
-  promises: [...promises, 'reads-see-no-gap'],
+  promises: [...checks, 'reads-see-no-gap'],
   faults: [{ fault: 'isolate', effect: 'cut-apart', node: 'peer-2', from: 10, to: 30 }],
   changes: [
     { t: 10.02, set: peer('peer-2', { reachable: false }) },
@@ -62,7 +62,7 @@ export const cutApart: PeerStory = {
   until: 60,
 }
 
-const bounds = {
+const limits = {
   outageMs: 15_000,
   recoveryGapMs: 1500,
   readGapMs: 1500,
@@ -79,17 +79,17 @@ export function tellPeers({ peers, promises, faults, changes, until }: PeerStory
   /** whom that peer hears: itself, and whoever hears it */
   const hears = (t: number, name: string): string[] =>
     names.filter(other => other === name || [name, other].every(one => at(t)[one]!.on && at(t)[one]!.reachable))
-  const look = (t: number, probe: string, node: string, value: object): HistoryEvent => {
+  const sample = (t: number, probe: string, node: string, value: object): HistoryEvent => {
     const head = { t, type: 'sample' as const, probe, node, from: 'harness' }
     return at(t)[node]!.on ? { ...head, value, tookMs: 4 } : { ...head, error: 'timeout', tookMs: 250 }
   }
   return inOrder([
-    ...frame({ nodes: names, faults, until, promises, bounds }),
+    ...frame({ nodes: names, faults, until, promises, bounds: limits }),
     ...names.flatMap(name => [
-      ...every(100, until, t => look(t, 'web-tcp', name, { connected: true })),
-      ...every(500, until, t => look(t, 'web-https', name, { status: 200, server: name })),
-      ...every(2000, until, t => look(t, 'page', name, { active: hears(t, name), has: at(t)[name]!.has })),
-      ...every(3000, until, t => look(t, 'console', name, { active: hears(t, name), has: at(t)[name]!.has })),
+      ...every(100, until, t => sample(t, 'web-tcp', name, { connected: true })),
+      ...every(500, until, t => sample(t, 'web-https', name, { status: 200, server: name })),
+      ...every(2000, until, t => sample(t, 'page', name, { active: hears(t, name), has: at(t)[name]!.has })),
+      ...every(3000, until, t => sample(t, 'console', name, { active: hears(t, name), has: at(t)[name]!.has })),
     ]),
     ...audits(names, until, { peers: names }),
     ...settings(names, until),

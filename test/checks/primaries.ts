@@ -1,11 +1,11 @@
 // The history of a described cluster of three nodes, told by who is primary when. All times are in seconds.
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
-import type { Bounds, Effect, HistoryEvent } from '../../harness/history.ts'
+import type { LimitValues, Effect, HistoryEvent } from '../../harness/history/history.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import { door } from '../systems/described/literal.ts'
-import { look, looks } from './literal.ts'
+import { endpoint } from '../systems/described/literal.ts'
+import { sample, sampleSeries } from './literal.ts'
 import { frame, inOrder } from './small-clusters.ts'
 
 export type Period = [from: number, to: number]
@@ -20,7 +20,7 @@ export interface Primaries {
   /** which start of the service answers at the endpoint; undefined: none does */
   answeredBy?: (seconds: number) => string | undefined
   /** stated by the target file */
-  limits?: Bounds
+  limits?: LimitValues
   clockErrorMs?: number
   /** more fields of the scenario's first event */
   begin?: object
@@ -60,11 +60,16 @@ function viewOf({
     return event.type === 'scenario' && event.phase === 'begin' ? { ...event, boundSources, ...begin } : event
   })
   const records = nodes.flatMap(node =>
-    looks(0, until, 200, seconds =>
-      look(seconds, 'flight', { holds: within(seconds, ...(primary[node] ?? [])), clockErrorMs }, { node, tookMs: 5 }),
+    sampleSeries(0, until, 200, seconds =>
+      sample(
+        seconds,
+        'flight',
+        { holds: within(seconds, ...(primary[node] ?? [])), clockErrorMs },
+        { node, tookMs: 5 },
+      ),
     ).filter(({ t }) => !within(t / 1000, silent[node] ?? [0, 0])),
   )
-  const answers = door(0, until, answeredBy as never).map(event =>
+  const answers = endpoint(0, until, answeredBy as never).map(event =>
     answeredBy(event.t / 1000) === undefined ? { ...event, value: undefined, error: 'timeout' } : event,
   )
   const settled = { t: until * 1000, type: 'step', step: 'settled', phase: 'end', title: 'steady', stage: 'settle' }

@@ -1,6 +1,6 @@
 // Broken clusters that the checks on who is primary must not pass, and healthy ones that they must.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { catalogue } from '../../app/catalogue/catalogue.ts'
 import { records } from '../../harness/systems/described/writes.ts'
 import { nodes, until, verdictOn, type Primaries } from './primaries.ts'
@@ -121,7 +121,9 @@ test.each<[string, Primaries, string]>([
 
 test('every scenario that partitions the primary of a described cluster checks the minority', async () => {
   const scenarios = (await catalogue()).filter(({ system }) => system === 'described')
-  expect(scenarios.filter(({ promises }) => promises.includes('minority-holds-nothing')).map(({ id }) => id)).toEqual(
+  expect(
+    scenarios.filter(({ promises: checks }) => checks.includes('minority-holds-nothing')).map(({ id }) => id),
+  ).toEqual(
     expect.arrayContaining(['any/cut-from-the-others', 'any/isolation-of-the-holder', 'any/isolations-in-a-row']),
   )
 })

@@ -1,6 +1,6 @@
 // What became of records: their content, their number, their order, and writes that were repeated.
 import { describe, expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { describedChecks } from '../../harness/systems/described/checks/index.ts'
 import { ssmChecks } from '../../harness/systems/ssm/checks/index.ts'
 import { viewOf } from './literal.ts'

@@ -2,8 +2,13 @@
 import { checks } from './literal.ts'
 import { expect, test, vi } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { convergences, judgeScenario, outages, sightings } from '../../harness/systems/checks.ts'
-import { parseHistory, type HistoryEvent } from '../../harness/history.ts'
+import {
+  convergences,
+  judgeScenario,
+  scenarioOutages,
+  scenarioOutagesByObserver,
+} from '../../harness/systems/checks.ts'
+import { parseHistory, type HistoryEvent } from '../../harness/history/history.ts'
 import { isolatedActive, plannedHandover, staleStandby, standbyLost, stories as everyStory, tell } from './story.ts'
 
 // Hundreds of whole runs are judged here: seconds of work, on a busy host more.
@@ -53,7 +58,8 @@ test('values and events of any shape are missing evidence, never an error', () =
     })
     for (const view of scenariosOf(history)) {
       expect(() => judgeScenario(view, every)).not.toThrow()
-      for (const measure of [outages, sightings, convergences]) expect(() => measure(view)).not.toThrow()
+      for (const measure of [scenarioOutages, scenarioOutagesByObserver, convergences])
+        expect(() => measure(view)).not.toThrow()
     }
   }
 })
@@ -112,7 +118,7 @@ test('a quarter of an hour, a quarter of a million events, is judged with a few 
   // Time of this process, not of the clock: other work on the machine is not the judge's fault.
   const before = process.cpuUsage()
   const verdicts = judgeScenario(view!)
-  outages(view!)
+  scenarioOutages(view!)
   const { user, system } = process.cpuUsage(before)
   expect((user + system) / 1000).toBeLessThan(5000)
   expect(verdicts.filter(({ verdict }) => verdict !== 'pass')).toEqual([])

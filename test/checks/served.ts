@@ -1,8 +1,8 @@
 // A described cluster as its clients saw it, with the limits and checks of a real scenario. All times are in seconds.
 import { catalogue } from '../../app/catalogue/catalogue.ts'
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
-import type { Effect, HistoryEvent } from '../../harness/history.ts'
-import { boundsFor, hostCrowded } from '../../harness/scenario.ts'
+import type { Effect, HistoryEvent } from '../../harness/history/history.ts'
+import { limitsFor, hostCrowded } from '../../harness/scenario.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { records } from '../../harness/systems/described/writes.ts'
 
@@ -44,7 +44,7 @@ const scenarios = (await catalogue()).filter(({ system }) => system === 'describ
 
 export const primaryLost = [{ effect: 'off' as const, node: 'n1', from: 10, to: 60 }]
 
-export function promisedBy(id: string): string[] {
+export function checksOf(id: string): string[] {
   return scenarioCalled(id).promises
 }
 
@@ -55,7 +55,7 @@ export function verdictOn(check: string, served: Served) {
 export function viewOf(served: Served): ScenarioView {
   const { scenario: id = 'any/loss-of-the-holder', faults = primaryLost, until = 100, limits = {} } = served
   const scenario = scenarioCalled(id)
-  const { recoveryWatchMs: _, ...bounds } = scenario.bounds
+  const { recoveryWatchMs: _, ...limitValues } = scenario.bounds
   const owners = served.eachNode ? nodes : [undefined]
   const events: HistoryEvent[] = [
     {
@@ -79,7 +79,7 @@ export function viewOf(served: Served): ScenarioView {
       scenario: id,
       phase: 'begin',
       promises: scenario.promises,
-      ...boundsFor({ bounds: { hostCrowdedMs: hostCrowded, ...bounds } }, { twin: false, bounds: limits }),
+      ...limitsFor({ bounds: { hostCrowdedMs: hostCrowded, ...limitValues } }, { twin: false, bounds: limits }),
     },
     ...faults.flatMap(({ effect, node, from, to, peers }, index): HistoryEvent[] => {
       const head = { type: 'fault' as const, id: `fault-${index}`, fault: effect, node }

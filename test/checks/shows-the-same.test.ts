@@ -1,9 +1,9 @@
 // What no other check looks at has a sign somewhere on the product's face: it is another one after the faults.
 import { expect, test } from 'vitest'
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
-import type { HistoryEvent, MayDiffer } from '../../harness/history.ts'
+import type { HistoryEvent, MayDiffer } from '../../harness/history/history.ts'
 import { notDescribed } from '../../scripts/described.ts'
-import { fault, heal, look, viewOf } from './literal.ts'
+import { fault, heal, sample, viewOf } from './literal.ts'
 
 type Facts = Record<string, string>
 const nodes = ['node-1', 'node-2']
@@ -17,8 +17,8 @@ const healthy: Facts = {
   Role: 'Active',
 }
 
-const face = (seconds: number, at: 'before' | 'after', node: string, facts: Facts | string): HistoryEvent =>
-  look(
+const snapshot = (seconds: number, at: 'before' | 'after', node: string, facts: Facts | string): HistoryEvent =>
+  sample(
     seconds,
     'face',
     { at, reading: 'overview', called: 'the Overview', ...(typeof facts === 'string' ? { unread: facts } : { facts }) },
@@ -34,11 +34,11 @@ const mayDiffer: MayDiffer[] = [
 
 function judge(after: Facts | string, { before = healthy, other = {} as Facts } = {}) {
   const events = [
-    ...nodes.map(node => face(1, 'before', node, before)),
+    ...nodes.map(node => snapshot(1, 'before', node, before)),
     ...fault(2, 'cut'),
     ...heal(9, 'cut'),
-    face(20, 'after', 'node-1', typeof after === 'string' ? after : { ...before, ...after }),
-    face(20, 'after', 'node-2', { ...before, ...(typeof after === 'string' ? {} : after), ...other }),
+    snapshot(20, 'after', 'node-1', typeof after === 'string' ? after : { ...before, ...after }),
+    snapshot(20, 'after', 'node-2', { ...before, ...(typeof after === 'string' ? {} : after), ...other }),
   ]
   expect(notDescribed(JSON.parse(JSON.stringify(events)) as unknown[])).toEqual([])
   const view = viewOf({}, ...events)
@@ -130,8 +130,8 @@ test('what could not be read before is not held against the cluster', () => {
   const view = (...before: (Facts | string)[]) =>
     viewOf(
       {},
-      before.map((facts, index) => face(1, 'before', nodes[index]!, facts)),
-      nodes.map(node => face(20, 'after', node, healthy)),
+      before.map((facts, index) => snapshot(1, 'before', nodes[index]!, facts)),
+      nodes.map(node => snapshot(20, 'after', node, healthy)),
     )
   expect(showsTheSameAsBefore.judge(view('no such page', healthy)).verdict).toBe('pass')
   expect(showsTheSameAsBefore.unwatched?.({ ...view('no such page', 'no such page'), run: undefined })).toBe(

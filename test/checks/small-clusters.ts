@@ -1,6 +1,6 @@
 // Clusters that are no SSM, as literal as a model can make them: nodes that change at given moments, watched at the doors
 // and on the nodes.
-import type { Effect, HistoryEvent } from '../../harness/history.ts'
+import type { Effect, HistoryEvent } from '../../harness/history/history.ts'
 
 export interface Fault {
   fault: string
@@ -78,9 +78,9 @@ export function frame({
 }
 
 /** One event for each period, from a moment that differs by the period. */
-export function every(periodMs: number, until: number, look: (t: number) => HistoryEvent): HistoryEvent[] {
+export function every(periodMs: number, until: number, observe: (t: number) => HistoryEvent): HistoryEvent[] {
   const events: HistoryEvent[] = []
-  for (let t = 200 + (periodMs % 7); t < until * 1000; t += periodMs) events.push(look(t))
+  for (let t = 200 + (periodMs % 7); t < until * 1000; t += periodMs) events.push(observe(t))
   return events
 }
 

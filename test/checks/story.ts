@@ -1,6 +1,6 @@
 // A whole run as literal as a model can make it: a small cluster that changes at given moments, watched by every probe
 // at its real rate.
-import type { FaultPhase, HistoryEvent, RunEvent } from '../../harness/history.ts'
+import type { FaultPhase, HistoryEvent, RunEvent } from '../../harness/history/history.ts'
 
 export const [primary, secondary] = ['primary-node', 'secondary-node'] as const
 export type Node = typeof primary | typeof secondary
@@ -49,7 +49,7 @@ export interface Change {
   set: Partial<NodeState & Common>
 }
 
-export interface Story {
+export interface TestHistory {
   scenario: string
   promises: string[]
   bounds: Record<string, number>
@@ -72,7 +72,7 @@ interface World extends Common {
 }
 
 const allNodes: Node[] = [primary, secondary]
-const bounds = {
+const limits = {
   outageMs: 15_000,
   writeStallMs: 15_000,
   viewsAgreeMs: 8000,
@@ -101,7 +101,7 @@ const always = [
 ]
 
 /** HA is stopped on the active server: VIP and database move within the same tenth of a second. */
-export const plannedHandover: Story = {
+export const plannedHandover: TestHistory = {
   scenario: 'ssm/planned-handover',
   promises: [
     ...always,
@@ -110,7 +110,7 @@ export const plannedHandover: Story = {
     'writes-stall-shorter-than-bound',
     'vip-announced-after-takeover',
   ],
-  bounds: { ...bounds, recoveryGapMs: 1500 },
+  bounds: { ...limits, recoveryGapMs: 1500 },
   faults: [
     {
       id: 'stop-1',
@@ -132,7 +132,7 @@ export const plannedHandover: Story = {
 }
 
 /** The active server is cut off from everything for longer than T2. */
-export const isolatedActive: Story = {
+export const isolatedActive: TestHistory = {
   scenario: 'ssm/isolated-active',
   promises: [
     ...always,
@@ -141,7 +141,7 @@ export const isolatedActive: Story = {
     'vip-announced-after-takeover',
     'gives-up-before-takeover',
   ],
-  bounds,
+  bounds: limits,
   faults: [
     {
       id: 'cut-1',
@@ -168,7 +168,7 @@ export const isolatedActive: Story = {
  * The active server is cut off for longer than T1 and less than T2: it gives up, and the other may take over as soon as
  * it can say so.
  */
-export const briefIsolation: Story = {
+export const briefIsolation: TestHistory = {
   scenario: 'ssm/brief-isolation',
   promises: [
     ...always,
@@ -177,7 +177,7 @@ export const briefIsolation: Story = {
     'vip-announced-after-takeover',
     'gives-up-before-takeover',
   ],
-  bounds,
+  bounds: limits,
   faults: [
     {
       id: 'cut-1',
@@ -201,10 +201,10 @@ export const briefIsolation: Story = {
 }
 
 /** The standby loses power and comes back. */
-export const standbyLost: Story = {
+export const standbyLost: TestHistory = {
   scenario: 'ssm/standby-lost',
   promises: [...always, 'reads-see-no-gap', 'writes-stall-shorter-than-bound', 'no-write-fails'],
-  bounds,
+  bounds: limits,
   faults: [
     {
       id: 'off-1',
@@ -230,10 +230,10 @@ export const standbyLost: Story = {
 }
 
 /** The heartbeat network is cut, the standby falls behind, the active server loses power and comes back. */
-export const staleStandby: Story = {
+export const staleStandby: TestHistory = {
   scenario: 'ssm/stale-standby',
   promises: [...always, 'writes-stall-shorter-than-bound', 'nothing-stale-promoted'],
-  bounds,
+  bounds: limits,
   faults: [
     {
       id: 'cut-1',
@@ -263,7 +263,7 @@ export const staleStandby: Story = {
 }
 
 /** The active server is frozen as a whole for longer than T2; thawed it needs a moment to see what time it is. */
-export const frozenActive: Story = {
+export const frozenActive: TestHistory = {
   scenario: 'ssm/frozen-active',
   promises: [
     'one-active-at-a-time',
@@ -276,7 +276,7 @@ export const frozenActive: Story = {
     'outage-shorter-than-bound',
     'writes-stall-shorter-than-bound',
   ],
-  bounds: { ...bounds, letGoMs: 1000 },
+  bounds: { ...limits, letGoMs: 1000 },
   faults: [
     {
       id: 'freeze-1',
@@ -305,10 +305,10 @@ export const frozenActive: Story = {
  * The disk of the active server turns read-only: its database dies, the standby takes over, and the lost server is
  * switched off and on to mend it.
  */
-export const readOnlyDisk: Story = {
+export const readOnlyDisk: TestHistory = {
   scenario: 'ssm/read-only-disk',
   promises: [...always, 'outage-shorter-than-bound', 'writes-stall-shorter-than-bound', 'vip-announced-after-takeover'],
-  bounds,
+  bounds: limits,
   faults: [
     {
       id: 'disk-1',
@@ -335,10 +335,10 @@ export const readOnlyDisk: Story = {
 /**
  * The heartbeat network is cut again and again, each time for less than it takes until console and page are asked anew.
  */
-export const heartbeatCuts: Story = {
+export const heartbeatCuts: TestHistory = {
   scenario: 'ssm/heartbeat-cuts',
   promises: [...always, 'writes-stall-shorter-than-bound', 'no-write-fails'],
-  bounds,
+  bounds: limits,
   faults: [10_000, 16_000, 22_000].map((t, index) => ({
     id: `cut-${index}`,
     fault: 'isolate',
@@ -364,12 +364,12 @@ export const stories = [
 ]
 
 /** The same story with further changes: a misbehaviour that every probe sees as it would. */
-export function withChanges(story: Story, ...changes: Change[]): Story {
+export function withChanges(story: TestHistory, ...changes: Change[]): TestHistory {
   return { ...story, changes: [...story.changes, ...changes] }
 }
 
 /** Everything that the probes, the workload and the scenario wrote down. */
-export function tell(story: Story): HistoryEvent[] {
+export function tell(story: TestHistory): HistoryEvent[] {
   const { settled, scenario, promises, faults } = story
   const random = randomOf(1)
   const at = worldOf(story.changes)
@@ -409,8 +409,8 @@ export function tell(story: Story): HistoryEvent[] {
     { ...step, t: settled - 8000, phase: 'begin' },
     { ...step, t: settled, phase: 'end', outcome: 'pass', expected: 'whole', observed: 'whole' },
     ...allNodes.flatMap(node => [
-      residue(node, 'before', 500),
-      residue(node, 'after', settled + 2000),
+      nodeState(node, 'before', 500),
+      nodeState(node, 'after', settled + 2000),
       logs(node, settled + 2100),
     ]),
     { t: settled + 3000, type: 'scenario', scenario, phase: 'end' },
@@ -614,7 +614,7 @@ export function run({ client = false } = {}): RunEvent {
   }
 }
 
-export function residue(node: Node, at: 'before' | 'after', t: number): HistoryEvent {
+export function nodeState(node: Node, at: 'before' | 'after', t: number): HistoryEvent {
   const holds = at === 'before' ? node === primary : node === secondary
   return {
     t,
@@ -781,8 +781,8 @@ function worldOf(changes: Change[]): (t: number) => World {
   return t => (states.findLast(state => state.t <= t) as { world: World }).world
 }
 
-function every(periodMs: number, until: number, look: (t: number) => void): void {
-  for (let t = 200 + (periodMs % 7); t < until; t += periodMs) look(t)
+function every(periodMs: number, until: number, observe: (t: number) => void): void {
+  for (let t = 200 + (periodMs % 7); t < until; t += periodMs) observe(t)
 }
 
 /** The same numbers every time (mulberry32). */

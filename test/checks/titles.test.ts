@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { checkTitle, customChecksIn, pass } from '../../harness/check.ts'
 import { defineCheck } from '../../harness/custom/define-check.ts'
-import type { ScenarioEvent } from '../../harness/history.ts'
+import type { ScenarioEvent } from '../../harness/history/history.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
 

@@ -2,13 +2,13 @@
 import { expect } from 'vitest'
 import { judgeBy } from '../../harness/checks/judge.ts'
 import { lastFailoverIsLikeTheFirst } from '../../harness/checks/last-failover-is-like-the-first.ts'
-import { doorsOf } from '../../harness/checks/reading/availability.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import { analyzeEndpoints } from '../../harness/checks/analysis/availability.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { notDescribed } from '../../scripts/described.ts'
-import { answers, fault, heal, look, looks, silence, viewOf } from './literal.ts'
+import { answers, fault, heal, sample, sampleSeries, interruption, viewOf } from './literal.ts'
 
 const check = lastFailoverIsLikeTheFirst({
-  doors: doorsOf(() => [{ name: 'vip', called: 'the VIP', http: 'https' }]),
+  doors: analyzeEndpoints(() => [{ name: 'vip', called: 'the VIP', http: 'https' }]),
 })
 
 export interface Turn {
@@ -35,10 +35,10 @@ export function judge(turns: number, turn: (index: number) => Partial<Turn>, hos
     return [
       ...answers(from, from + 1),
       ...fault(from + 1, id, 'power-off'),
-      ...silence(from + 1, from + 1 + outageS),
+      ...interruption(from + 1, from + 1 + outageS),
       ...answers(from + 1 + outageS, from + 20),
       ...heal(from + 12, id, 'power-off'),
-      look(
+      sample(
         from + 19,
         'wear',
         { turn: index + 1, usedMb: { '/': diskMb }, memoryMb, processes, temporaryFiles },
@@ -53,7 +53,7 @@ export function judge(turns: number, turn: (index: number) => Partial<Turn>, hos
     viewOf(
       { diskGrowthMb: 100, hostLateMs: 500 },
       events,
-      looks(0, turns * 20, 1000, seconds => look(seconds, 'host', host, { from: 'harness' })),
+      sampleSeries(0, turns * 20, 1000, seconds => sample(seconds, 'host', host, { from: 'harness' })),
     ),
   )[0]!
 }

@@ -1,10 +1,10 @@
 // Where nobody states how long a view may lag, one that agrees in the end has lagged, and one that never does is no pass.
 import { expect, test } from 'vitest'
 import { viewsAgree } from '../../harness/checks/views-agree.ts'
-import { boundsFor } from '../../harness/scenario.ts'
-import { look, viewOf } from './literal.ts'
+import { limitsFor } from '../../harness/scenario.ts'
+import { sample, viewOf } from './literal.ts'
 
-const { bounds, boundSources } = boundsFor(
+const { bounds: limits, boundSources } = limitsFor(
   { bounds: { viewsAgreeMs: { limit: 15_000, source: 'timers of the twin' } } },
   { twin: false, bounds: {} },
 )
@@ -28,7 +28,7 @@ function judged(from: number, sources = boundSources) {
     ],
     missing: () => [],
   })
-  const view = viewOf(bounds, [look(1, 'console', {})])
+  const view = viewOf(limits, [sample(1, 'console', {})])
   return check.judge({ ...view, begin: { ...view.begin, boundSources: sources } as never }).verdict
 }
 

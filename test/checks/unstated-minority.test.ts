@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { minorityHoldsNothing } from '../../harness/checks/minority-holds-nothing.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
-import { fault, heal, look, viewOf } from './literal.ts'
+import { fault, heal, sample, viewOf } from './literal.ts'
 
 const minute = Array.from({ length: 600 }, (_, index) => index * 100)
 
@@ -16,7 +16,7 @@ function judged(until: number, source = nobodyStates) {
       missing: [],
     }),
   })
-  const view = viewOf({ giveUpMs: 600_000 }, fault(10, 'isolate'), look(30, 'flight', {}), heal(50, 'isolate'))
+  const view = viewOf({ giveUpMs: 600_000 }, fault(10, 'isolate'), sample(30, 'flight', {}), heal(50, 'isolate'))
   return check.judge({ ...view, begin: { ...view.begin, boundSources: { giveUpMs: source } } as never })
 }
 

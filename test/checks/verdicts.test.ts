@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import type { ScenarioView } from '../../harness/check.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import {
   ack,
   acks,
@@ -10,17 +10,17 @@ import {
   checks,
   fault,
   heal,
-  look,
-  looks,
+  sample,
+  sampleSeries,
   lose,
   phase,
   read,
   refuse,
-  silence,
+  interruption,
   step,
   viewOf,
 } from './literal.ts'
-import { primary, residue, secondary } from './story.ts'
+import { primary, nodeState, secondary } from './story.ts'
 
 const judge = (check: string, view: ScenarioView) => checks[check]!.judge(view)
 const readAll = (seconds: number, names: unknown): HistoryEvent[] =>
@@ -121,8 +121,8 @@ test('no-acknowledged-account-lost', () => {
 })
 
 test('outage-shorter-than-bound', () => {
-  const outage = (bounds: Record<string, number>) =>
-    viewOf(bounds, answers(0, 2), fault(2, 'off'), silence(2, 5), answers(5, 9), heal(8, 'off'))
+  const outage = (limits: Record<string, number>) =>
+    viewOf(limits, answers(0, 2), fault(2, 'off'), interruption(2, 5), answers(5, 9), heal(8, 'off'))
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 4000 }))).toMatchInlineSnapshot(`
     {
       "at": [
@@ -189,8 +189,9 @@ test('outage-shorter-than-bound', () => {
       "why": "whether the VIP answered within 2 s (outage) cannot be told: vip-tcp from harness did not ask for 3.01 s, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 2 s (outage) cannot be told: vip-https from harness did not ask for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
-  expect(judge('outage-shorter-than-bound', viewOf({ outageMs: 2000 }, silence(0, 9), fault(2, 'off'), heal(8, 'off'))))
-    .toMatchInlineSnapshot(`
+  expect(
+    judge('outage-shorter-than-bound', viewOf({ outageMs: 2000 }, interruption(0, 9), fault(2, 'off'), heal(8, 'off'))),
+  ).toMatchInlineSnapshot(`
       {
         "at": [
           0,
@@ -216,8 +217,8 @@ test('outage-shorter-than-bound', () => {
 })
 
 test('reads-see-no-gap', () => {
-  const pages = looks(0, 9, 2000, seconds =>
-    look(seconds, 'gui', { cluster: 'Normal', active: { node: primary } }, { from: 'harness' }),
+  const pages = sampleSeries(0, 9, 2000, seconds =>
+    sample(seconds, 'gui', { cluster: 'Normal', active: { node: primary } }, { from: 'harness' }),
   )
   expect(judge('reads-see-no-gap', viewOf({ readGapMs: 0 }, answers(0, 9), pages, fault(2, 'off'), heal(8, 'off'))))
     .toMatchInlineSnapshot(`
@@ -233,7 +234,7 @@ test('reads-see-no-gap', () => {
       viewOf(
         { readGapMs: 50 },
         answers(0, 2),
-        silence(2, 2.1),
+        interruption(2, 2.1),
         answers(2.2, 9),
         pages,
         fault(2, 'off'),
@@ -379,10 +380,10 @@ test('every-fault-proven-and-healed', () => {
 })
 
 test('nothing-left-behind', () => {
-  const before = [residue(primary, 'before', 0), residue(secondary, 'before', 0)]
+  const before = [nodeState(primary, 'before', 0), nodeState(secondary, 'before', 0)]
   const after = (change: object) => {
-    const event = residue(primary, 'after', 9000) as { value: object }
-    return [{ ...event, value: { ...event.value, ...change } } as HistoryEvent, residue(secondary, 'after', 9000)]
+    const event = nodeState(primary, 'after', 9000) as { value: object }
+    return [{ ...event, value: { ...event.value, ...change } } as HistoryEvent, nodeState(secondary, 'after', 9000)]
   }
   const view = (change: object) => viewOf({}, before, fault(2, 'cut'), heal(8, 'cut'), after(change))
   expect(judge('nothing-left-behind', view({}))).toMatchInlineSnapshot(`
@@ -428,15 +429,15 @@ test('nothing-left-behind', () => {
 
 test('slots of a database that was not read before are none that came', () => {
   const audit = (at: 'before' | 'after', slots: string[] | null): HistoryEvent => {
-    const event = residue(primary, at, at === 'before' ? 0 : 9000) as { value: object }
+    const event = nodeState(primary, at, at === 'before' ? 0 : 9000) as { value: object }
     return { ...event, value: { ...event.value, slots } } as HistoryEvent
   }
   const verdict = (was: string[] | null, is: string[] | null): string =>
     judge(
       'nothing-left-behind',
-      viewOf({}, [residue(secondary, 'before', 0)], [audit('before', was)], fault(2, 'cut'), heal(8, 'cut'), [
+      viewOf({}, [nodeState(secondary, 'before', 0)], [audit('before', was)], fault(2, 'cut'), heal(8, 'cut'), [
         audit('after', is),
-        residue(secondary, 'after', 9000),
+        nodeState(secondary, 'after', 9000),
       ]),
     ).verdict
   expect([verdict(null, ['old']), verdict(null, null), verdict(['old'], ['old']), verdict([], ['new'])]).toEqual([
@@ -448,7 +449,7 @@ test('slots of a database that was not read before are none that came', () => {
 })
 
 test('load-high-enough never fails', () => {
-  const host = (lateMs: number) => looks(0, 9, 1000, seconds => look(seconds, 'host', { lateMs, load: 1 }))
+  const host = (lateMs: number) => sampleSeries(0, 9, 1000, seconds => sample(seconds, 'host', { lateMs, load: 1 }))
   expect(
     judge(
       'load-high-enough',
@@ -488,10 +489,10 @@ test('load-high-enough never fails', () => {
 })
 
 test('a fault that comes while writes still stall hits a cluster under load, where it need not have settled', () => {
-  const verdict = (promises, ...between) => {
+  const verdict = (checks, ...between) => {
     const faults = [fault(5, 'cut'), heal(8, 'cut'), fault(15, 'again'), heal(18, 'again')]
     const view = viewOf({ loadPerSecond: 2 }, acks(0, 5), ...faults, ...between, acks(19, 25))
-    return judge('load-high-enough', { ...view, begin: { t: 0, promises } }).verdict
+    return judge('load-high-enough', { ...view, begin: { t: 0, promises: checks } }).verdict
   }
   const asked = refuse(14, 'stalled')
   expect(verdict([], asked)).toBe('pass')

@@ -8,7 +8,7 @@ import { everyFaultProvenAndHealed } from '../../harness/checks/every-fault-prov
 import { givesUpBeforeTakeover } from '../../harness/checks/gives-up-before-takeover.ts'
 import { judgeBy } from '../../harness/checks/judge.ts'
 import { loadHighEnough } from '../../harness/checks/load-high-enough.ts'
-import { logsTellNoBadNews } from '../../harness/checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../harness/checks/logs-tell-no-bad-news.ts'
 import { lostNodesAreTold } from '../../harness/checks/lost-nodes-are-told.ts'
 import { minorityHoldsNothing } from '../../harness/checks/minority-holds-nothing.ts'
 import { noAutomaticFailback } from '../../harness/checks/no-automatic-failback.ts'
@@ -16,20 +16,20 @@ import { noReadRefusedInService } from '../../harness/checks/no-read-refused-in-
 import { noWriteRefusedInService } from '../../harness/checks/no-write-refused-in-service.ts'
 import { nothingAcknowledgedLost } from '../../harness/checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind, sameList } from '../../harness/checks/nothing-left-behind.ts'
-import { oneHolderAtATime } from '../../harness/checks/one-holder-at-a-time.ts'
+import { onePrimaryAtATime } from '../../harness/checks/one-holder-at-a-time.ts'
 import { oneStartForEachFault } from '../../harness/checks/one-start-for-each-fault.ts'
-import { outageShorterThanBound } from '../../harness/checks/outage-shorter-than-bound.ts'
-import { doorsOf, outages } from '../../harness/checks/reading/availability.ts'
-import { readAnswer } from '../../harness/checks/reading/answers.ts'
-import { isRecord, nodesOf, readingsOf } from '../../harness/checks/reading/evidence.ts'
-import { withoutMajority } from '../../harness/checks/reading/majority.ts'
-import { heldBy, recordsOf } from '../../harness/checks/reading/roles.ts'
-import { outOfReach, recordGapMs } from '../../harness/checks/reading/watch.ts'
+import { outageShorterThanLimit } from '../../harness/checks/outage-shorter-than-bound.ts'
+import { analyzeEndpoints, outages } from '../../harness/checks/analysis/availability.ts'
+import { readAnswer } from '../../harness/checks/analysis/answers.ts'
+import { isRecord, nodesOf, readingsOf } from '../../harness/checks/analysis/evidence.ts'
+import { withoutMajority } from '../../harness/checks/analysis/majority.ts'
+import { heldBy, recordsOf } from '../../harness/checks/analysis/roles.ts'
+import { outOfReach, recordGapMs } from '../../harness/checks/analysis/watch.ts'
 import { recoveryInterruptsNobody } from '../../harness/checks/recovery-interrupts-nobody.ts'
 import { unspoken, viewOf, viewsAgree } from '../../harness/checks/views-agree.ts'
 import { whatRunsAnswers } from '../../harness/checks/what-runs-answers.ts'
-import { writesStallShorterThanBound } from '../../harness/checks/writes-stall-shorter-than-bound.ts'
-import type { HistoryEvent } from '../../harness/history.ts'
+import { writesStallShorterThanLimit } from '../../harness/checks/writes-stall-shorter-than-bound.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { hang, isolation, node, powerLoss, tellVm, twoNodesLost, vm, type VmStory } from './virtual-machine.ts'
 
 const copies = value => (isRecord(value) && typeof value.copies === 'number' ? value.copies : undefined)
@@ -41,7 +41,7 @@ const running = view => {
 const answers = view => readingsOf(view, { probe: 'api-http' }, readAnswer)
 const consoles = view =>
   nodesOf(view).map(name => ({ name, ...readingsOf(view, { probe: 'console', node: name }, status) }))
-const doors = doorsOf(
+const endpoints = analyzeEndpoints(
   () => [
     { name: 'gui', called: 'the GUI', http: 'http' },
     { name: 'api', called: 'the API', http: 'http' },
@@ -53,7 +53,7 @@ const consoleGapMs = 15_000
 const statement = ''
 
 const checks: Check[] = [
-  oneHolderAtATime({
+  onePrimaryAtATime({
     name: 'one-management-vm-at-a-time',
     statement,
     holder: 'running management VM',
@@ -71,15 +71,15 @@ const checks: Check[] = [
     ],
   }),
   nothingAcknowledgedLost({ name: 'no-acknowledged-zone-lost', statement, writes, readers: () => ['api'] }),
-  outageShorterThanBound({ statement, doors }),
-  recoveryInterruptsNobody({ door: 'the management VM', doors }),
-  noReadRefusedInService({ door: 'the management VM', doors }),
-  writesStallShorterThanBound({
+  outageShorterThanLimit({ statement, doors: endpoints }),
+  recoveryInterruptsNobody({ door: 'the management VM', doors: endpoints }),
+  noReadRefusedInService({ door: 'the management VM', doors: endpoints }),
+  writesStallShorterThanLimit({
     statement,
     writes,
     nobodyMayServe: view => ({ surely: withoutMajority(view).flatMap(({ faults }) => faults), inDoubt: [] }),
   }),
-  noWriteRefusedInService({ statement, allWrites: [writes], doors }),
+  noWriteRefusedInService({ statement, allWrites: [writes], doors: endpoints }),
   viewsAgree({
     statement,
     agreed: 'consoles and records agree on who runs the VM',
@@ -149,8 +149,8 @@ const checks: Check[] = [
     told: view =>
       consoles(view).map(({ name, readings }) => ({
         surface: `the console of ${name}`,
-        readings: readings.map(({ value, ...look }) => ({
-          ...look,
+        readings: readings.map(({ value, ...sample }) => ({
+          ...sample,
           ...(value ? { value: value.runsOn.length > 0 } : {}),
         })),
         excused: outOfReach(view, name, readings),
@@ -172,13 +172,13 @@ const checks: Check[] = [
       consoles(view).map(({ name, readings }) => ({
         surface: `the console of ${name}`,
         node: name,
-        readings: readings.map(({ value, ...look }) => ({ ...look, ...(value ? { value: value.alive } : {}) })),
+        readings: readings.map(({ value, ...sample }) => ({ ...sample, ...(value ? { value: value.alive } : {}) })),
       })),
   }),
   everyFaultProvenAndHealed,
   nothingLeftBehind({ statement, sections: { keys: sameList('keys in consul') } }),
-  logsTellNoBadNews,
-  loadHighEnough({ statement, writes, doors }),
+  noFatalLogLines,
+  loadHighEnough({ statement, writes, doors: endpoints }),
 ]
 
 const judge = (history: HistoryEvent[]) => scenariosOf(history).flatMap(view => judgeBy(checks, view))
@@ -211,7 +211,7 @@ test('who was asked before a node was back, and answers after it, may know that 
 
 test('an outage is counted from when there is a majority again, and says so', () => {
   const [view] = scenariosOf(tellVm(twoNodesLost))
-  expect(outages(view, doors)).toEqual([
+  expect(outages(view, endpoints)).toEqual([
     expect.not.objectContaining({ countedFrom: expect.anything() }),
     expect.objectContaining({ node: 'node-2', countedFrom: 'a majority of the nodes was back' }),
   ])

@@ -1,6 +1,6 @@
 // Three nodes and one management VM, as ZStack has them: exactly one node runs it, and a minority runs none. GUI and API
 // are doors at the VM's own address.
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { audits, every, frame, inOrder, worldOf, type Fault, type Machine } from './small-clusters.ts'
 
 export const nodes = ['node-1', 'node-2', 'node-3']
@@ -34,7 +34,7 @@ export const vm =
   (set: Partial<Pick<World, 'answers' | 'also'>>) =>
   (world: World): World => ({ ...world, ...set })
 
-const promises = [
+const checks = [
   'one-management-vm-at-a-time',
   'no-acknowledged-zone-lost',
   'outage-shorter-than-bound',
@@ -58,7 +58,7 @@ const promises = [
 /** The VM's node loses power; another starts the VM once the lock is free, and the lost one returns without it. */
 export const powerLoss: VmStory = {
   scenario: 'power loss of the node that runs the VM',
-  promises,
+  promises: checks,
   faults: [{ fault: 'power-off', effect: 'off', node: 'node-1', from: 10, to: 40 }],
   changes: [
     { t: 10.02, set: node('node-1', { on: false, runs: false }) },
@@ -73,7 +73,7 @@ export const powerLoss: VmStory = {
 /** The VM's node is cut off: it kills its copy before the lock can be free. */
 export const isolation: VmStory = {
   scenario: 'isolation of the node that runs the VM',
-  promises: [...promises, 'gives-up-before-takeover'],
+  promises: [...checks, 'gives-up-before-takeover'],
   faults: [{ fault: 'isolate', effect: 'cut-off', node: 'node-1', from: 10, to: 40 }],
   changes: [
     { t: 10.02, set: node('node-1', { reachable: false }) },
@@ -89,7 +89,7 @@ export const isolation: VmStory = {
 /** What renews the lock hangs on the VM's node, which is heard all the time: its copy ends nevertheless. */
 export const hang: VmStory = {
   scenario: 'hang of the daemon that renews the lock',
-  promises: [...promises.filter(name => name !== 'lost-nodes-are-told'), 'gives-up-before-takeover'],
+  promises: [...checks.filter(name => name !== 'lost-nodes-are-told'), 'gives-up-before-takeover'],
   faults: [{ fault: 'pause-process', effect: 'hurt', node: 'node-1', from: 10, to: 40 }],
   changes: [
     { t: 17, set: world => vm({ answers: undefined })(node('node-1', { runs: false })(world)) },
@@ -102,7 +102,7 @@ export const hang: VmStory = {
 /** Two nodes lose power, the VM's with them: the last one runs nothing, until a second is back. */
 export const twoNodesLost: VmStory = {
   scenario: 'two nodes lost',
-  promises: [...promises, 'minority-holds-nothing'],
+  promises: [...checks, 'minority-holds-nothing'],
   faults: [
     { fault: 'power-off', effect: 'off', node: 'node-1', from: 10, to: 90 },
     { fault: 'power-off', effect: 'off', node: 'node-2', from: 11, to: 60 },
@@ -119,7 +119,7 @@ export const twoNodesLost: VmStory = {
   until: 110,
 }
 
-const bounds = {
+const limits = {
   outageMs: 25_000,
   recoveryGapMs: 1500,
   writeStallMs: 28_000,
@@ -146,7 +146,7 @@ export function tellVm(
     changes,
   )
   let turn = 0
-  const door = (name: string): HistoryEvent[] => [
+  const endpoint = (name: string): HistoryEvent[] => [
     ...every(50, until, t => {
       const head = { t, type: 'sample' as const, probe: `${name}-tcp`, from: 'harness' }
       return at(t).answers === undefined
@@ -163,9 +163,9 @@ export function tellVm(
     }),
   ]
   return inOrder([
-    ...frame({ nodes, faults, until, promises, bounds: { ...bounds, ...more } }),
-    ...door('gui'),
-    ...door('api'),
+    ...frame({ nodes, faults, until, promises, bounds: { ...limits, ...more } }),
+    ...endpoint('gui'),
+    ...endpoint('api'),
     ...nodes.flatMap(name => [
       ...every(100, until, t => ({
         t,

@@ -2,17 +2,17 @@
 // target's own bound.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { notRunning } from '../../harness/checks/reading/watch.ts'
+import { notRunning } from '../../harness/checks/analysis/watch.ts'
 import { secondary, standbyLost, tell } from './story.ts'
 
 /**
  * Until when the standby's silence is excused, in ms after its power was given back, when its record goes on two
  * minutes after that.
  */
-function excusedFor(bounds: Record<string, number>, twin = true): number {
+function toleratedFor(limits: Record<string, number>, twin = true): number {
   const [view] = scenariosOf(
     tell(standbyLost).map(event =>
-      event.type === 'run' ? { ...event, bounds, target: { ...event.target, twin } } : event,
+      event.type === 'run' ? { ...event, bounds: limits, target: { ...event.target, twin } } : event,
     ),
   )
   if (!view) throw new Error('no scenario was told')
@@ -22,9 +22,9 @@ function excusedFor(bounds: Record<string, number>, twin = true): number {
 }
 
 test('half a minute, or as long as the target allows for getting whole again', () => {
-  expect(excusedFor({})).toBe(30_000)
-  expect(excusedFor({ convergenceMs: 10_000 })).toBe(30_000)
-  expect(excusedFor({ convergenceMs: 90_000 })).toBe(90_000)
-  expect(excusedFor({ convergenceMs: 240_000 })).toBe(120_000)
-  expect(excusedFor({}, false)).toBe(120_000)
+  expect(toleratedFor({})).toBe(30_000)
+  expect(toleratedFor({ convergenceMs: 10_000 })).toBe(30_000)
+  expect(toleratedFor({ convergenceMs: 90_000 })).toBe(90_000)
+  expect(toleratedFor({ convergenceMs: 240_000 })).toBe(120_000)
+  expect(toleratedFor({}, false)).toBe(120_000)
 })

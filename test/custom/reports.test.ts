@@ -1,10 +1,10 @@
 // Reports show a user's fault and check from the history alone, as text.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
-import { Story } from '../../reports/board/story.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
+import { ChangeBuilder } from '../../reports/dashboard/change-builder.ts'
 import { Exhibits } from '../../reports/evidence.ts'
 import { htmlReport } from '../../reports/html/report.ts'
-import { junitXml } from '../../reports/junit.ts'
+import { junitXml } from '../../reports/ci/junit.ts'
 import { begin, ended, fault, glossary, report, temporaryFolder, verdict } from '../reports/literal.ts'
 
 const customChecks = [{ name: 'mine', statement: 'The <b>page</b> is served.' }]
@@ -28,7 +28,7 @@ test('JUnit has the check as a failed test case', () => {
 })
 
 test('the dashboard shows the verdict with its description', () => {
-  const story = new Story(system => glossary.systems[system], { outages: () => [], made: () => [] })
+  const story = new ChangeBuilder(system => glossary.systems[system], { outages: () => [], made: () => [] })
   expect(story.take(events).filter(({ of }) => of === 'verdict')).toMatchObject([
     { check: 'mine', statement: 'The <b>page</b> is served.', verdict: 'fail', why: 'a answered 503' },
   ])

@@ -1,6 +1,6 @@
 // What `haywire doctor` reports about the container engine, the base image and the disk.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Finding } from '../../app/cli/doctor/need.ts'
+import type { PrerequisiteStatus } from '../../app/cli/doctor/need.ts'
 import { needs } from '../../app/cli/doctor/needs.ts'
 import { docker, mockEngine, podman } from '../engine/mock-engine.ts'
 
@@ -15,7 +15,7 @@ afterEach(() => {
 })
 
 /** Runs the check against an engine that reports this info and has no image. */
-async function check(name: string, info: object): Promise<{ finding: Finding | undefined; host: string }> {
+async function check(name: string, info: object): Promise<{ finding: PrerequisiteStatus | undefined; host: string }> {
   const socket = await mockEngine(({ path }) => {
     if (path === '/info') return { json: info }
     // Docker gives this answer if the registry is unreachable; Podman always does.

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { installedBy } from '../../app/cli/doctor/fix.ts'
 import { kernelOption } from '../../app/cli/doctor/kernel.ts'
-import { describeExamined, verdictOf, type Examined, type Finding } from '../../app/cli/doctor/need.ts'
+import { describeExamined, hostFitnessOf, type Examined, type PrerequisiteStatus } from '../../app/cli/doctor/need.ts'
 
-const found: Finding = { state: 'found', what: 'there' }
-const absent: Finding = { state: 'missing', what: 'not installed', fix: { packages: ['some-package'] } }
-const need = (name: string, finding: Finding, without?: string): Examined => ({
+const found: PrerequisiteStatus = { state: 'found', what: 'there' }
+const absent: PrerequisiteStatus = { state: 'missing', what: 'not installed', fix: { packages: ['some-package'] } }
+const need = (name: string, finding: PrerequisiteStatus, without?: string): Examined => ({
   name,
   finding,
   ...(without === undefined ? {} : { without }),
@@ -13,7 +13,7 @@ const need = (name: string, finding: Finding, without?: string): Examined => ({
 
 describe('a machine', () => {
   test('is ready if everything is there', () => {
-    expect(verdictOf([need('engine', found), need('Java', found, 'no Allure report')])).toEqual({
+    expect(hostFitnessOf([need('engine', found), need('Java', found, 'no Allure report')])).toEqual({
       fit: true,
       missing: [],
       lacking: [],
@@ -21,7 +21,7 @@ describe('a machine', () => {
   })
 
   test('is ready without the optional prerequisites', () => {
-    expect(verdictOf([need('engine', found), need('Java', absent, 'no Allure report')])).toEqual({
+    expect(hostFitnessOf([need('engine', found), need('Java', absent, 'no Allure report')])).toEqual({
       fit: true,
       missing: [],
       lacking: ['Java'],
@@ -29,7 +29,7 @@ describe('a machine', () => {
   })
 
   test('is not ready without a required one', () => {
-    expect(verdictOf([need('engine', absent), need('Java', absent, 'no Allure report')])).toEqual({
+    expect(hostFitnessOf([need('engine', absent), need('Java', absent, 'no Allure report')])).toEqual({
       fit: false,
       missing: ['engine'],
       lacking: ['Java'],
@@ -37,7 +37,7 @@ describe('a machine', () => {
   })
 
   test('is still ready if a prerequisite could not be checked', () => {
-    expect(verdictOf([need('nftables', { state: 'unknown', what: 'no nft here' })]).fit).toBe(true)
+    expect(hostFitnessOf([need('nftables', { state: 'unknown', what: 'no nft here' })]).fit).toBe(true)
   })
 })
 

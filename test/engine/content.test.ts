@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { contentOf } from '../../harness/engine/engine.ts'
+import { folderDigest } from '../../harness/engine/engine.ts'
 
 let folder: string
 let before: string
@@ -12,7 +12,7 @@ beforeEach(() => {
   mkdirSync(join(folder, 'node'))
   writeFileSync(join(folder, 'Dockerfile'), 'FROM base\nCOPY node/ /\n')
   writeFileSync(join(folder, 'node', 'run'), '#!/bin/sh\n', { mode: 0o755 })
-  before = contentOf(folder, 'base-1')
+  before = folderDigest(folder, 'base-1')
 })
 
 afterEach(() => rmSync(folder, { recursive: true }))
@@ -30,7 +30,7 @@ test.each<[string, () => void]>([
   ],
 ])('an image is the same one when %s', (_, change) => {
   change()
-  expect(contentOf(folder, 'base-1')).toBe(before)
+  expect(folderDigest(folder, 'base-1')).toBe(before)
 })
 
 test.each<[string, () => void]>([
@@ -40,9 +40,9 @@ test.each<[string, () => void]>([
   ['a new file', () => writeFileSync(join(folder, 'node', 'more'), '')],
 ])('another image comes of another %s', (_, change) => {
   change()
-  expect(contentOf(folder, 'base-1')).not.toBe(before)
+  expect(folderDigest(folder, 'base-1')).not.toBe(before)
 })
 
 test('another image comes of another base', () => {
-  expect(contentOf(folder, 'base-2')).not.toBe(before)
+  expect(folderDigest(folder, 'base-2')).not.toBe(before)
 })

@@ -7,7 +7,7 @@ import { defectsOn } from '../../containers/twin-defects.ts'
 import { addressIn } from '../../containers/twin-lab.ts'
 import { describedTarget } from '../../containers/twin-up.ts'
 
-const demonstrations = allTwins.flatMap(twin =>
+const variants = allTwins.flatMap(twin =>
   Object.entries(twin.demonstrations).map(([name, demonstration]) => ({
     twin,
     system: twin.system,
@@ -16,7 +16,7 @@ const demonstrations = allTwins.flatMap(twin =>
   })),
 )
 
-test.each(demonstrations)('$system, demonstration $name: no two have the same address', ({ demonstration }) => {
+test.each(variants)('$system, demonstration $name: no two have the same address', ({ demonstration }) => {
   for (const { gateway = 1, hosts } of Object.values(demonstration.networks)) {
     const others = Object.entries(hosts).filter(([name]) => name !== 'gateway')
     const numbers = [gateway, ...others.map(([, host]) => host)]
@@ -25,7 +25,7 @@ test.each(demonstrations)('$system, demonstration $name: no two have the same ad
   }
 })
 
-test.each(demonstrations)('$system, demonstration $name: it is described before it is up', each => {
+test.each(variants)('$system, demonstration $name: it is described before it is up', each => {
   const target = describedTarget(each.twin, each.name)
   expect(target.system).toBe(each.system)
   expect(target.twin).toBe(true)

@@ -1,7 +1,7 @@
 // Blips are proven by what the node has measured and counted, and by nothing else.
 import { expect, test } from 'vitest'
 import type { FaultContext } from '../../harness/fault.ts'
-import { blips, blipsKind } from '../../harness/faults/blips.ts'
+import { flapLinks, blipsKind } from '../../harness/faults/blips.ts'
 import { parseBlips } from '../../harness/faults/cut/timed.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
 import { plan } from './cut/plan.ts'
@@ -55,7 +55,7 @@ test.each([
     signal: untilEnd(),
     armed: () => undefined,
   }
-  const { parameters } = blips('primary-node', [5, 500])
+  const { parameters } = flapLinks('primary-node', [5, 500])
   const proof = await blipsKind.prove({ ...parameters, plan }, 'primary-node', context)
   expect(proof.proven ? proof.evidence : proof.why).toMatch(said)
   expect(proof.proven).toBe(String(said).startsWith('/^in each'))
@@ -74,7 +74,7 @@ test('where nobody is known nothing is proven', async () => {
     signal: untilEnd(),
     armed: () => undefined,
   }
-  const { parameters } = blips('primary-node', [5])
+  const { parameters } = flapLinks('primary-node', [5])
   expect(
     await blipsKind.prove(
       { ...parameters, plan: { ...plan, links: plan.links.filter(({ known }) => !known) } },

@@ -36,16 +36,16 @@ test.skipIf(why !== undefined)(
     // Nobody listens there: a refusal comes at once, silence until the time is up.
     const code = async (from: string, port: number): Promise<number | null> =>
       (await cluster.root(from).run(`timeout 1 bash --norc -c 'echo > /dev/tcp/${own}/${port}'`)).code
-    const look = async (): Promise<unknown> => ({
+    const observe = async (): Promise<unknown> => ({
       peer: [await code('secondary-node', 4372), await code('secondary-node', 4371)],
       client: await code('harness', 4372),
     })
-    expect(await look()).toEqual({ peer: [1, 1], client: 1 })
+    expect(await observe()).toEqual({ peer: [1, 1], client: 1 })
     await using _closed = await new Leases({
       access: cluster,
       ...runFiles(),
       kinds: { 'close-ports': closePortsKind },
     }).inject(fault)
-    expect(await look()).toEqual({ peer: [124, 1], client: 1 })
+    expect(await observe()).toEqual({ peer: [124, 1], client: 1 })
   },
 )

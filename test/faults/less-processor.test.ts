@@ -1,7 +1,7 @@
 // What a quota of somebody else's is worth: nobody takes it away who has not put it there.
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { lessProcessor, lessProcessorKind } from '../../harness/faults/less-processor.ts'
+import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
 import { untilEnd } from '../until-end.ts'
 
@@ -19,7 +19,7 @@ test('healing what never took hold leaves the quota of an administrator', async 
       stream: () => Promise.reject(new Error('no streams')),
     },
   })
-  const { parameters, node } = lessProcessor('primary-node', 20)
+  const { parameters, node } = throttleCpu('primary-node', 20)
   const context = { access, lease: 'never', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
   await lessProcessorKind.heal(parameters, node, context)
   expect(asked).toHaveLength(1)

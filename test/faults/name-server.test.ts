@@ -1,6 +1,6 @@
 // A name server that is gone or wrong keeps the contract of faults, in each way that it can fail.
 import { afterAll, expect, test } from 'vitest'
-import { nameServer, nameServerKind, type NameServerFailure } from '../../harness/faults/name-server.ts'
+import { breakDns, nameServerKind, type DnsFailure } from '../../harness/faults/name-server.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import type { MemoryCluster } from '../memory-cluster.ts'
 import { runFiles } from '../run-files.ts'
@@ -15,12 +15,12 @@ const access = (): MemoryCluster => {
   return network.access({ nft: true, iptables: false })
 }
 
-for (const failure of ['gone', 'wrong address', 'no such name'] satisfies NameServerFailure[])
+for (const failure of ['gone', 'wrong address', 'no such name'] satisfies DnsFailure[])
   faultContract({
     ...(why === undefined ? {} : { skip: why }),
     title: failure,
     kind: nameServerKind,
-    open: async () => ({ access: access(), fault: nameServer('primary-node', failure) }),
+    open: async () => ({ access: access(), fault: breakDns('primary-node', failure) }),
   })
 
 test.skipIf(why !== undefined)(
@@ -31,7 +31,7 @@ test.skipIf(why !== undefined)(
       access: cluster,
       ...runFiles(),
       kinds: { 'name-server': nameServerKind },
-    }).inject(nameServer('primary-node', 'no such name'))
+    }).inject(breakDns('primary-node', 'no such name'))
     // One beyond the network, that of systemd-resolved, and both again by IPv6.
     const { stdout } = await cluster.root('primary-node').run(`python3 - <<'EOF'
 import socket
@@ -47,7 +47,7 @@ EOF`)
 )
 
 test('the title says how it fails', () => {
-  expect([nameServer('a').title, nameServer('a', 'wrong address').title]).toEqual([
+  expect([breakDns('a').title, breakDns('a', 'wrong address').title]).toEqual([
     'the name server of a is gone',
     'the name server of a has a wrong address for every name',
   ])

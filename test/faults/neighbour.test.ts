@@ -6,8 +6,8 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { Shell } from '../../harness/access.ts'
 import type { FaultContext } from '../../harness/fault.ts'
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk-traffic.ts'
-import { lessMemory, lessMemoryKind } from '../../harness/faults/less-memory.ts'
-import { findProgram } from '../../harness/faults/own-program.ts'
+import { limitMemory, lessMemoryKind } from '../../harness/faults/less-memory.ts'
+import { findProcessScript } from '../../harness/faults/own-program.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { localShell } from '../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../memory-cluster.ts'
@@ -37,7 +37,7 @@ faultContract({
   ...(noMemory === undefined ? {} : { skip: noMemory }),
   title: 'in a control group of this host',
   kind: lessMemoryKind,
-  open: async () => ({ access: inMemory(), fault: lessMemory('primary-node', 20) }),
+  open: async () => ({ access: inMemory(), fault: limitMemory('primary-node', 20) }),
 })
 faultContract({
   ...(process.getuid?.() === 0 ? {} : { skip: 'needs root' }),
@@ -54,7 +54,7 @@ test.skipIf(noMemory !== undefined)(
   async () => {
     const access = inMemory()
     const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': lessMemoryKind } })
-    await using taking = await leases.inject(lessMemory('primary-node', 20))
+    await using taking = await leases.inject(limitMemory('primary-node', 20))
     // More than was left: 77 MiB.
     const another = `python3 -c "
 held = []
@@ -73,8 +73,8 @@ print(len(held))"`
 test.skipIf(noMemory !== undefined)('a neighbour that the kernel has ended is followed by another one', async () => {
   const access = inMemory()
   const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': lessMemoryKind } })
-  await using taking = await leases.inject(lessMemory('primary-node', 20))
-  const holder = async () => Number((await access.root('primary-node').run(findProgram(taking.id))).stdout)
+  await using taking = await leases.inject(limitMemory('primary-node', 20))
+  const holder = async () => Number((await access.root('primary-node').run(findProcessScript(taking.id))).stdout)
   const first = await holder()
   expect(first).toBeGreaterThan(1)
   process.kill(first, 'SIGKILL')
@@ -102,7 +102,7 @@ test.skipIf(noMemory !== undefined || old?.program === undefined)(
       ...runFiles(),
       kinds: { 'less-memory': lessMemoryKind, 'disk-traffic': diskTrafficKind },
     })
-    await using _memory = await leases.inject(lessMemory('primary-node', 20))
+    await using _memory = await leases.inject(limitMemory('primary-node', 20))
     await using _disk = await leases.inject(diskTraffic('primary-node'))
     expect(leases.open).toBe(2)
   },

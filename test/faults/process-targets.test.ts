@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Access } from '../../harness/access.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
-import { nameServer, nameServerKind } from '../../harness/faults/name-server.ts'
-import { findProgram } from '../../harness/faults/own-program.ts'
+import { breakDns, nameServerKind } from '../../harness/faults/name-server.ts'
+import { findProcessScript } from '../../harness/faults/own-program.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
 import { runsAs } from '../../harness/faults/processes.ts'
 import { setup } from '../../harness/systems/described/setup.ts'
@@ -24,8 +24,8 @@ function describedNode(...services: string[]): Promise<Sandbox> {
 
 async function targetCheck({ access }: Sandbox): Promise<string | undefined> {
   const described = access as Access as Access<DescribedTarget>
-  const look = setup.looks?.(described.target).find(({ key }) => key === 'onNodes.services')
-  return look?.see(described, untilEnd())
+  const sample = setup.looks?.(described.target).find(({ key }) => key === 'onNodes.services')
+  return sample?.see(described, untilEnd())
 }
 
 describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, () => {
@@ -69,12 +69,12 @@ describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, ()
 
   test('do not include our own programs', async () => {
     const { access, sh } = await sandbox()
-    await using wrong = await inject(access, nameServerKind, nameServer(node, 'wrong address'))
-    const ours = await sh(findProgram(wrong.id))
+    await using wrong = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    const ours = await sh(findProcessScript(wrong.id))
     await sh(`python3 -c 'import time; time.sleep(600)' >/dev/null 2>&1 &`)
     await expect.poll(() => sh(running('python3')), { timeout: 30_000 }).toBe('2')
     await (await inject(access, killProcessKind, killProcess(node, 'python3'))).heal()
-    expect(await sh(`${running('python3')}; ${findProgram(wrong.id)}`)).toBe(`1\n${ours}`)
+    expect(await sh(`${running('python3')}; ${findProcessScript(wrong.id)}`)).toBe(`1\n${ours}`)
   })
 })
 
@@ -82,8 +82,8 @@ describe.skipIf(noSandbox)(`a program of ours on a node without pgrep and pkill$
   test('is found, and ended by the healing', async () => {
     const { access, sh, remove } = await sandbox()
     await remove('pgrep', 'pkill')
-    const lease = await inject(access, nameServerKind, nameServer(node, 'wrong address'))
-    const pid = await sh(findProgram(lease.id))
+    const lease = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    const pid = await sh(findProcessScript(lease.id))
     expect(await sh(`cat /proc/${pid}/cmdline`)).toContain(`/run/haywire-${lease.id}.py`)
     await lease.heal()
     expect(await sh(`cat /proc/${pid}/cmdline 2>/dev/null; :`)).toBe('')

@@ -1,5 +1,5 @@
 // Kinds of defect, each as a change to a history that passed. `share`, from 0 to 1, picks the moment or the victim.
-import type { History, HistoryEvent, OpEvent, SampleEvent } from '../../harness/history.ts'
+import type { History, HistoryEvent, OpEvent, SampleEvent } from '../../harness/history/history.ts'
 import { systems } from '../../harness/systems/index.ts'
 import {
   atEndpoints,
@@ -26,12 +26,12 @@ const has =
   (probe: RegExp) =>
   ({ history }: Recording) =>
     history.some(event => isSample(event, probe))
-const promises =
+const checks =
   (check: RegExp) =>
   ({ history }: Recording) =>
     history.some(event => event.type === 'scenario' && event.promises?.some(name => check.test(name)))
-const hasOnePrimary = promises(/^one-.*-at-a-time$/)
-const hasWrites = promises(/^no-acknowledged-.*-lost$/)
+const hasOnePrimary = checks(/^one-.*-at-a-time$/)
+const hasWrites = checks(/^no-acknowledged-.*-lost$/)
 
 export const defects: Defect[] = [
   {
@@ -87,7 +87,7 @@ export const defects: Defect[] = [
   {
     name: 'a failback after recovery',
     wrong: true,
-    fits: recording => hasOnePrimary(recording) && promises(/^no-automatic-failback$/)(recording),
+    fits: recording => hasOnePrimary(recording) && checks(/^no-automatic-failback$/)(recording),
     mutate: (recording, share) => {
       const primary = lastPrimary(recording)
       const standby = recording.history.findLast(
@@ -135,7 +135,7 @@ export const defects: Defect[] = [
   {
     name: "a record's content is damaged",
     wrong: true,
-    fits: promises(/^content-is-intact$/),
+    fits: checks(/^content-is-intact$/),
     mutate: (recording, share) => {
       const { value: name } = pick(acknowledged(recording), share)
       const damage = ([key, text]: [string, string]): [string, string] => [

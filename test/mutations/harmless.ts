@@ -1,5 +1,5 @@
 // Changes to a history that say nothing about the cluster. `share`, from 0 to 1, picks the moment or the amount.
-import type { History } from '../../harness/history.ts'
+import type { History } from '../../harness/history/history.ts'
 import { failed, isSample, withValue, type Recording } from './recording.ts'
 
 export const harmless: { name: string; mutate(recording: Recording, share: number): History }[] = [

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { historyLine, readHistory } from '../../harness/history.ts'
+import { historyLine, readHistory } from '../../harness/history/history.ts'
 
 const [run = '', name = ''] = process.argv.slice(2)
 const lastKept = new Map<string, number>()

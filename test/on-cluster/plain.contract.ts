@@ -1,14 +1,14 @@
 // The faults that any node can suffer keep the contract on real machines: systemd, sshd, two networks.
-import { blips, blipsKind } from '../../harness/faults/blips.ts'
+import { flapLinks, blipsKind } from '../../harness/faults/blips.ts'
 import { engineDisconnect, engineDisconnectKind } from '../../harness/faults/engine-disconnect.ts'
 import { freezeNode, freezeNodeKind } from '../../harness/faults/freeze-node.ts'
 import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
-import { lessProcessor, lessProcessorKind } from '../../harness/faults/less-processor.ts'
+import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
 import { linkDown, linkDownKind } from '../../harness/faults/link-down.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
-import { secondFamily, secondFamilyKind } from '../../harness/faults/second-family.ts'
+import { addIpv6Address, secondFamilyKind } from '../../harness/faults/second-family.ts'
 import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
 import { stopService, stopServiceKind } from '../../harness/faults/stop-service.ts'
 import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
@@ -34,7 +34,7 @@ for (const contract of [
     seen: unreachable('heartbeat'),
   },
   { title: 'its peer', kind: unheardNodeKind, fault: unheardNode(peer, node), seen: unreachable('public') },
-  { title: 'all links', kind: blipsKind, fault: blips(node, [5, 50, 200], { pauseMs: 200 }) },
+  { title: 'all links', kind: blipsKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
   { title: 'one network', kind: linkDownKind, fault: linkDown(node, 'heartbeat'), seen: unreachable('heartbeat') },
   {
     title: 'from one network',
@@ -51,13 +51,13 @@ for (const contract of [
   {
     title: 'beside its IPv4 address',
     kind: secondFamilyKind,
-    fault: secondFamily(node),
+    fault: addIpv6Address(node),
     seen: onNode('ip -6 address show scope global | grep -q inet6'),
   },
   {
     title: 'a fifth of a CPU',
     kind: lessProcessorKind,
-    fault: lessProcessor(node, 20),
+    fault: throttleCpu(node, 20),
     seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),
   },
   {

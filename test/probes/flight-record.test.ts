@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { RunClock } from '../../harness/time/clock.ts'
 import type { ClockOffset } from '../../harness/probes/clock-offset.ts'
-import { readRecord, recorderScript } from '../../harness/probes/flight-record.ts'
+import { readFlightRecord, recorderScript } from '../../harness/probes/flight-record.ts'
 import { runFromStdin } from '../../harness/probes/on-node.ts'
 import { clocksInNs } from '../../harness/python.ts'
 import { expressway } from '../../harness/systems/expressway/system.ts'
@@ -21,7 +21,7 @@ const clock: RunClock = { startNs: 1_000_000_000n, startUtc: '2026-11-21T03:00:0
 const value = { vip: true, web: true, role: 'primary', writable: true, quorate: true, members: 2 }
 const line = (ns: number): string => `{"ns":${ns},"tookMs":2,"slipMs":0.1,"value":${JSON.stringify(value)}}\n`
 const read = (text: string, clocks: Record<string, ClockOffset>): unknown =>
-  readRecord(text, { node: 'primary-node', clock, clockOf: boot => clocks[boot] })
+  readFlightRecord(text, { node: 'primary-node', clock, clockOf: boot => clocks[boot] })
 
 test('on a clock that is ours', () => {
   expect(read(`\n{"boot":"one"}\n${line(1_100_000_000)}`, { one: { offsetNs: 0n, errorNs: 0n } })).toEqual([
@@ -129,7 +129,7 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
       const script = join(temporaryFolder(), 'recorder.py')
       writeFileSync(script, recorderScript(ssm.record.script))
       // The program answers once, and ends when it is asked again.
-      const looks = `import json, sys
+      const samples = `import json, sys
 ${clocksInNs}
 recorder = {'__name__': 'recorder'}
 exec(compile(open(sys.argv[1], 'rb').read(), sys.argv[1], 'exec'), recorder)
@@ -146,7 +146,7 @@ while role() != 'standby': pass
 seen = 'standby'
 while seen == 'standby': seen = role()
 print(json.dumps([seen] + [role() for _ in range(9)]))`
-      expect(await python(looks, [script], null, program)).toEqual(Array(10).fill('down'))
+      expect(await python(samples, [script], null, program)).toEqual(Array(10).fill('down'))
     },
   )
 })

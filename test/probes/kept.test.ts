@@ -2,13 +2,13 @@
 import { EventEmitter, on } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import type { Door } from '../../harness/door.ts'
-import { looksAt } from '../../harness/probes/endpoint-looks.ts'
+import type { Endpoint } from '../../harness/endpoints/endpoint.ts'
+import { samplersOf } from '../../harness/probes/endpoint-samplers.ts'
 import type { Sample } from '../../harness/probes/samples.ts'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { portOf } from './listening.ts'
 
-const protocols: Record<string, Partial<Door>> = {
+const protocols: Record<string, Partial<Endpoint>> = {
   HTTP: { http: { secure: false, path: '/', everyMs: 500, expect: 'up' } },
   TCP: { exchange: { over: 'tcp', everyMs: 500, sendHex: '3f', expectHex: Buffer.from('up').toString('hex') } },
 }
@@ -18,7 +18,7 @@ const answer = (socket: Socket, text = 'up'): void =>
 
 /** The server does `again` with every request but the first of a connection, and `first` with that. */
 async function watching(
-  asked: Partial<Door>,
+  asked: Partial<Endpoint>,
   {
     first = answer,
     again,
@@ -35,13 +35,22 @@ async function watching(
       })
     }),
   )
-  const door = { name: 'a', host: '127.0.0.1', port: await portOf(server), everyMs: 100, kept: { timeoutMs }, ...asked }
+  const endpoint = {
+    name: 'a',
+    host: '127.0.0.1',
+    port: await portOf(server),
+    everyMs: 100,
+    kept: { timeoutMs },
+    ...asked,
+  }
   const stop = new AbortController()
   onTestFinished(() => stop.abort())
   const samples = new EventEmitter()
   const kept = on(samples, 'a-kept')
   const clock = startClock()
-  const request = looksAt(door, { clock, emit: sample => samples.emit(sample.probe, sample) }, stop.signal).at(-1)
+  const request = samplersOf(endpoint, { clock, emit: sample => samples.emit(sample.probe, sample) }, stop.signal).at(
+    -1,
+  )
   return {
     async round() {
       request?.look({ t: now(clock), slipMs: 0 })

@@ -21,8 +21,8 @@ test('a connection that timed out is closed', async () => {
   const server = spawn('python3', ['-c', silentServer])
   onTestFinished(() => void server.kill())
   const port = Number(String(await once(server.stdout, 'data')))
-  const door = { name: 'a', host: '127.0.0.1', port }
-  const sample = await new Promise<Sample>(emit => tcp(door, { clock: startClock(), emit })({ t: 0, slipMs: 0 }))
+  const endpoint = { name: 'a', host: '127.0.0.1', port }
+  const sample = await new Promise<Sample>(emit => tcp(endpoint, { clock: startClock(), emit })({ t: 0, slipMs: 0 }))
   expect(sample.error).toBe('timeout')
   const synSent = `:${port.toString(16).toUpperCase().padStart(4, '0')} 02 `
   expect(readFileSync('/proc/net/tcp', 'utf8')).not.toContain(synSent)

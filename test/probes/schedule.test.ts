@@ -47,12 +47,12 @@ test('a process that was busy looks again in step, and says what it missed', asy
 
 test('a probe that was told to stop before it began never looks', async () => {
   const clock = startClock()
-  let looks = 0
-  everyPeriod(1, () => void (looks += 1), { clock, signal: AbortSignal.abort() })
+  let polls = 0
+  everyPeriod(1, () => void (polls += 1), { clock, signal: AbortSignal.abort() })
   await new Promise(resolve => {
     setTimeout(resolve, 20)
   })
-  expect(looks).toBe(0)
+  expect(polls).toBe(0)
 })
 
 test('the p99 of 200 is the second worst but one', () => {

@@ -14,10 +14,20 @@ async function firstSamples(headers: OutgoingHttpHeaders): Promise<Sample[]> {
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const { port } = server.address() as AddressInfo
-  const door = { name: 'web', host: '127.0.0.1', port, everyMs: 100, http: { secure: false, path: '/', everyMs: 500 } }
+  const endpoint = {
+    name: 'web',
+    host: '127.0.0.1',
+    port,
+    everyMs: 100,
+    http: { secure: false, path: '/', everyMs: 500 },
+  }
   const samples: Sample[] = []
   const over = new AbortController()
-  await watchServiceClocks([door], { clock: startClock(), emit: sample => samples.push(sample), signal: over.signal })
+  await watchServiceClocks([endpoint], {
+    clock: startClock(),
+    emit: sample => samples.push(sample),
+    signal: over.signal,
+  })
   over.abort()
   return samples
 }

@@ -12,18 +12,22 @@ const clock = startClock()
 
 beforeEach(timeStandsStill)
 
-const doorAt = (port: number, ca: string) => ({
+const endpointAt = (port: number, ca: string) => ({
   name: 'vip',
   host: '127.0.0.1',
   port,
   http: { secure: true, ca, path: '/', everyMs: 200, serves: [403], server: { pattern: 'served by (\\S+)' } },
 })
 
-async function look(probe: 'tcp' | 'https', port: number, ca: string = certificate): Promise<Omit<Sample, 'tookMs'>> {
+async function observe(
+  probe: 'tcp' | 'https',
+  port: number,
+  ca: string = certificate,
+): Promise<Omit<Sample, 'tookMs'>> {
   const { promise, resolve } = Promise.withResolvers<Sample>()
-  const door = doorAt(port, ca)
+  const endpoint = endpointAt(port, ca)
   const attempt =
-    probe === 'tcp' ? tcp(door, { clock, emit: resolve }) : http(door, door.http, { clock, emit: resolve })
+    probe === 'tcp' ? tcp(endpoint, { clock, emit: resolve }) : http(endpoint, endpoint.http, { clock, emit: resolve })
   attempt({ t: 1, slipMs: 0.126 })
   const { tookMs, ...sample } = await promise
   expect(tookMs).toBeTypeOf('number')
@@ -41,20 +45,20 @@ describe('TCP', () => {
 
   test('somebody listens', async () => {
     await using server = await servePlain(() => undefined)
-    expect(await look('tcp', server.port)).toEqual({ ...common, value: { connected: true } })
+    expect(await observe('tcp', server.port)).toEqual({ ...common, value: { connected: true } })
   })
 
   test('somebody listens, and this process stood still when the connection came', async () => {
     await using server = await servePlain(() => undefined)
     // Timers come first after that, as after any stall.
     await pause(1)
-    const looked = look('tcp', server.port)
+    const looked = observe('tcp', server.port)
     vi.advanceTimersByTime(60_000)
     expect(await looked).toEqual({ ...common, value: { connected: true } })
   })
 
   test('nobody listens', async () => {
-    expect(await look('tcp', await deserted())).toEqual({ ...common, error: 'refused' })
+    expect(await observe('tcp', await deserted())).toEqual({ ...common, error: 'refused' })
   })
 })
 
@@ -65,14 +69,14 @@ describe('HTTPS', () => {
     await using server = await serve((_request, response) => {
       response.end('served by primary-node')
     })
-    expect(await look('https', server.port)).toEqual({ ...common, value: { status: 200, server: 'primary-node' } })
+    expect(await observe('https', server.port)).toEqual({ ...common, value: { status: 200, server: 'primary-node' } })
   })
 
   test('it refuses who has not logged in, and so it serves', async () => {
     await using server = await serve((_request, response) => {
       response.writeHead(403).end()
     })
-    expect(await look('https', server.port)).toEqual({
+    expect(await observe('https', server.port)).toEqual({
       ...common,
       value: { status: 403, server: null, serves: true },
     })
@@ -82,16 +86,16 @@ describe('HTTPS', () => {
     await using server = await serve((_request, response) => {
       response.writeHead(503).end()
     })
-    expect(await look('https', server.port)).toEqual({ ...common, value: { status: 503, server: null } })
+    expect(await observe('https', server.port)).toEqual({ ...common, value: { status: 503, server: null } })
   })
 
   test('nobody listens', async () => {
-    expect(await look('https', await deserted())).toEqual({ ...common, error: 'refused' })
+    expect(await observe('https', await deserted())).toEqual({ ...common, error: 'refused' })
   })
 
   test('it hangs up', async () => {
     await using server = await servePlain(socket => socket.resetAndDestroy())
-    expect(await look('https', server.port)).toEqual({ ...common, error: 'reset' })
+    expect(await observe('https', server.port)).toEqual({ ...common, error: 'reset' })
   })
 
   test('it answers late', async () => {
@@ -99,17 +103,17 @@ describe('HTTPS', () => {
       vi.advanceTimersByTime(4000)
       response.end('served by primary-node')
     })
-    expect(await look('https', server.port)).toEqual({ ...common, value: { status: 200, server: 'primary-node' } })
+    expect(await observe('https', server.port)).toEqual({ ...common, value: { status: 200, server: 'primary-node' } })
   })
 
   test('it accepts and never answers', async () => {
     await using server = await servePlain(socket => socket.once('data', () => vi.advanceTimersByTime(5000)))
-    expect(await look('https', server.port)).toEqual({ ...common, error: 'timeout' })
+    expect(await observe('https', server.port)).toEqual({ ...common, error: 'timeout' })
   })
 
   test('it cannot prove who it is', async () => {
     await using server = await serve(wellBehaved)
-    expect(await look('https', server.port, '')).toEqual({
+    expect(await observe('https', server.port, '')).toEqual({
       ...common,
       error: 'certificate DEPTH_ZERO_SELF_SIGNED_CERT',
     })
@@ -124,9 +128,9 @@ test('a door without TLS is asked by POST, and the text of its answer tells who 
       socket.end(`HTTP/1.1 200 OK\r\n\r\n${JSON.stringify({ who: `${start} ${question}` })}`)
     }),
   )
-  const door = { name: 'api', host: '127.0.0.1', port: server.port }
-  const look = { secure: false, path: '/ready', post: '{}', everyMs: 200, server: { pattern: '"who":"([^"]*)"' } }
-  http(door, look, { clock, emit: resolve })({ t: 1, slipMs: 0 })
+  const endpoint = { name: 'api', host: '127.0.0.1', port: server.port }
+  const sample = { secure: false, path: '/ready', post: '{}', everyMs: 200, server: { pattern: '"who":"([^"]*)"' } }
+  http(endpoint, sample, { clock, emit: resolve })({ t: 1, slipMs: 0 })
   expect(await promise).toMatchObject({ probe: 'api-http', value: { status: 200, server: 'POST /ready HTTP/1.1 {}' } })
 })
 
@@ -135,10 +139,10 @@ test('another path is asked only until one has answered: what that says later is
   await using server = await serve((request, response) => {
     response.writeHead(answers[request.url].shift()).end()
   })
-  const door = doorAt(server.port, certificate)
+  const endpoint = endpointAt(server.port, certificate)
   const told: unknown[] = []
   const emit = ({ value }: Sample): void => void told.push(value)
-  const attempt = http(door, { ...door.http, path: '/old', orPaths: ['/new', '/newest'] }, { clock, emit })
+  const attempt = http(endpoint, { ...endpoint.http, path: '/old', orPaths: ['/new', '/newest'] }, { clock, emit })
   for (let t = 1; t < 5; t += 1) await new Promise<void>(settled => attempt({ t, slipMs: 0 }, settled))
   expect(told).toMatchObject([{ status: 403 }, { status: 404 }, { status: 403 }])
 })
@@ -152,7 +156,8 @@ test('a silent VIP holds up nobody: the attempts behind it are told before it is
     if (told.push(sample) === 2) both.resolve()
     else vi.advanceTimersByTime(5000)
   }
-  const watch = (port: number) => http(doorAt(port, certificate), doorAt(port, certificate).http, { clock, emit })
+  const watch = (port: number) =>
+    http(endpointAt(port, certificate), endpointAt(port, certificate).http, { clock, emit })
   watch(silent.port)({ t: 1, slipMs: 0 })
   watch(answering.port)({ t: 2, slipMs: 0 })
   await both.promise

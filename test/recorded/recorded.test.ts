@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
-import { parseHistory } from '../../harness/history.ts'
+import { parseHistory } from '../../harness/history/history.ts'
 
 const runs = globSync('*.jsonl.gz', { cwd: import.meta.dirname }).map(name => basename(name, '.jsonl.gz'))
 

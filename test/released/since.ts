@@ -3,7 +3,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readable } from '../../app/catalogue/plan.ts'
 import { recoveryWatchTitle } from '../../app/catalogue/recovery-watch.ts'
-import type { Duration } from '../../harness/duration.ts'
+import type { Duration } from '../../harness/time/duration.ts'
 
 /** A released plan with the advice for undoing faults by hand as it is today. */
 export function withTodaysUndo(plan: string): string {

@@ -1,8 +1,8 @@
 // A check with many assertions shows how many passed, or which failed first, and collapses the others.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { stepsVerdict } from '../../harness/checks/reading/steps.ts'
-import type { HistoryEvent, Outcome } from '../../harness/history.ts'
+import { stepsVerdict } from '../../harness/checks/analysis/steps.ts'
+import type { HistoryEvent, Outcome } from '../../harness/history/history.ts'
 import { sayOthers } from '../../reports/assertions.ts'
 import { Exhibits } from '../../reports/evidence.ts'
 import { htmlReport } from '../../reports/html/report.ts'

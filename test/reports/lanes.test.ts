@@ -1,11 +1,11 @@
 // A timeline's rows are in the words of the system, whichever it is: here one whose service is a virtual machine that
 // moves between three nodes, and one in which every peer serves.
 import { expect, test } from 'vitest'
-import type { HistoryEvent, SampleEvent } from '../../harness/history.ts'
-import { presentDoor, type Lane } from '../../harness/presentation.ts'
-import { holdersIn, rowsOf, type Row } from '../../reports/lanes.ts'
+import type { HistoryEvent, SampleEvent } from '../../harness/history/history.ts'
+import { presentEndpoint, type Lane } from '../../harness/presentation.ts'
+import { primariesIn, rowsOf, type Row } from '../../reports/lanes.ts'
 
-const look = (t: number, probe: string, more: Partial<SampleEvent>): HistoryEvent => ({
+const sample = (t: number, probe: string, more: Partial<SampleEvent>): HistoryEvent => ({
   t,
   type: 'sample',
   probe,
@@ -14,7 +14,7 @@ const look = (t: number, probe: string, more: Partial<SampleEvent>): HistoryEven
 const told = (rows: Row[]): string[] =>
   rows.map(
     ({ name, by, every, samples, stretches }) =>
-      `${[name, by].filter(Boolean).join(' ')}: ${every ? `${samples.length} looks` : stretches.map(({ from, to, style, text, holder }) => `${from}-${to} ${style} ${text}${holder ? ` (${holder})` : ''}`).join(' | ')}`,
+      `${[name, by].filter(Boolean).join(' ')}: ${every ? `${samples.length} looks` : stretches.map(({ from, to, style, text, holder: primary }) => `${from}-${to} ${style} ${text}${primary ? ` (${primary})` : ''}`).join(' | ')}`,
   )
 
 test('a machine that moves between nodes', () => {
@@ -35,23 +35,23 @@ test('a machine that moves between nodes', () => {
       const { on } = value as { on: string }
       return { about: 'cluster', name: 'management VM', by: `by ${node}`, style: 'good', text: `on ${on}`, holder: on }
     }
-    return presentDoor(sample, { gui: 'GUI', api: 'API' })
+    return presentEndpoint(sample, { gui: 'GUI', api: 'API' })
   }
   const rows = rowsOf(
     [
-      look(0, 'status', { node: 'n3', value: { on: 'n1' } }),
-      look(0, 'copies', { node: 'n2', value: { running: false } }),
-      look(0, 'copies', { node: 'n1', value: { running: true } }),
-      look(0, 'gui-http', { from: 'harness', value: { status: 200, server: 'boot-1' } }),
-      look(0, 'api-tcp', { from: 'harness', value: { connected: true } }),
-      look(10, 'api-tcp', { from: 'harness', error: 'timeout' }),
-      look(100, 'copies', { node: 'n2', value: { running: true } }),
-      look(100, 'copies', { node: 'n1', value: null }),
-      look(100, 'gui-http', { from: 'harness', error: 'refused' }),
-      look(100, 'status', { node: 'n3', value: { on: 'n2' } }),
-      look(150, 'elsewhere', { value: 1 }),
-      look(200, 'status', { node: 'n3', value: { on: 'n2' } }),
-      look(200, 'copies', { node: 'n2', value: { running: true } }),
+      sample(0, 'status', { node: 'n3', value: { on: 'n1' } }),
+      sample(0, 'copies', { node: 'n2', value: { running: false } }),
+      sample(0, 'copies', { node: 'n1', value: { running: true } }),
+      sample(0, 'gui-http', { from: 'harness', value: { status: 200, server: 'boot-1' } }),
+      sample(0, 'api-tcp', { from: 'harness', value: { connected: true } }),
+      sample(10, 'api-tcp', { from: 'harness', error: 'timeout' }),
+      sample(100, 'copies', { node: 'n2', value: { running: true } }),
+      sample(100, 'copies', { node: 'n1', value: null }),
+      sample(100, 'gui-http', { from: 'harness', error: 'refused' }),
+      sample(100, 'status', { node: 'n3', value: { on: 'n2' } }),
+      sample(150, 'elsewhere', { value: 1 }),
+      sample(200, 'status', { node: 'n3', value: { on: 'n2' } }),
+      sample(200, 'copies', { node: 'n2', value: { running: true } }),
     ],
     { present },
     ['n1', 'n2', 'n3'],
@@ -65,15 +65,15 @@ test('a machine that moves between nodes', () => {
       "management VM by n3: 0-100 good on n1 (n1) | 100-200 good on n2 (n2)",
     ]
   `)
-  expect(holdersIn(rows)).toEqual({ name: 'management VM', nodes: ['n1', 'n2'] })
+  expect(primariesIn(rows)).toEqual({ name: 'management VM', nodes: ['n1', 'n2'] })
 })
 
 test('every peer is a door, and nobody holds anything', () => {
   const rows = rowsOf(
-    ['p2', 'p1'].map(node => look(0, 'peer-tcp', { node, from: 'harness', value: { connected: true } })),
-    { present: sample => presentDoor(sample, { peer: 'peer' }) },
+    ['p2', 'p1'].map(node => sample(0, 'peer-tcp', { node, from: 'harness', value: { connected: true } })),
+    { present: sample => presentEndpoint(sample, { peer: 'peer' }) },
     ['p1', 'p2'],
   )
   expect(told(rows)).toEqual(['peer p1 by TCP from the harness: 1 looks', 'peer p2 by TCP from the harness: 1 looks'])
-  expect(holdersIn(rows)).toBeUndefined()
+  expect(primariesIn(rows)).toBeUndefined()
 })

@@ -1,6 +1,6 @@
 // Messages are translated by id, whatever their English says. Wrong translations fail here; missing ones do not.
 import { describe, expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import type { Message } from '../../harness/message.ts'
 import { catalogueOf, languages } from '../../reports/language/language.ts'
 import { oldTexts } from '../../reports/language/old-texts.ts'

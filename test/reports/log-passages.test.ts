@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../harness/history.ts'
+import type { HistoryEvent } from '../../harness/history/history.ts'
 import { Exhibits } from '../../reports/evidence.ts'
 import { htmlReport } from '../../reports/html/report.ts'
 import { passagesAround } from '../../reports/log-passages.ts'

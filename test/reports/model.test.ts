@@ -1,6 +1,6 @@
 // Reports are worked out once, and nothing is called proven, counted or read back that was not.
 import { expect, test } from 'vitest'
-import type { HistoryEvent, OpEvent } from '../../harness/history.ts'
+import type { HistoryEvent, OpEvent } from '../../harness/history/history.ts'
 import { precise, sayOutage } from '../../reports/say.ts'
 import { begin, ended, fault, report, steps, verdict } from './literal.ts'
 

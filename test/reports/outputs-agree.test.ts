@@ -5,14 +5,14 @@ import { describe, expect, test } from 'vitest'
 import { judgeCommand } from '../../app/cli/judge.ts'
 import { reportCommand } from '../../app/cli/report.ts'
 import { glossary } from '../../app/run/glossary.ts'
-import type { Ending } from '../../harness/history.ts'
-import type { Moment } from '../../reports/board/page/tape.js'
-import { bookOf, writtenBook, type Asked } from '../../reports/book/index.ts'
-import { endText, words } from '../../reports/end-text.ts'
+import type { Ending } from '../../harness/history/history.ts'
+import type { Moment } from '../../reports/dashboard/page/tape.js'
+import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } from '../../reports/acceptance/index.ts'
+import { endText, words } from '../../reports/terminal/end-text.ts'
 import { endingWords } from '../../reports/html/words.ts'
 import { openRun } from '../../reports/verdict/open-run.ts'
 import { fault } from '../checks/literal.ts'
-import { replayed } from './dashboard.ts'
+import { replayed } from './dashboard/dashboard.ts'
 import { ran } from './verdict/commands.ts'
 import { asReleased, dataLoss, evidencePath, recordRun, rewrite, splitBrain, withoutLines } from './verdict/runs.ts'
 
@@ -43,15 +43,15 @@ async function outputsOf(folder: string) {
     allure: ['failed', 'broken', 'passed'].find(status => statuses.includes(status)),
     gate: code,
     acceptance: /<div class="verdict.*?<h2>(.*?)(?: on a twin.*?)?<\/h2>/
-      .exec(await bookIn(folder))?.[1]
+      .exec(await acceptanceReportIn(folder))?.[1]
       ?.toLowerCase(),
     dashboard: { ending: end?.ending, decision: end?.decision },
   }
 }
 
-async function bookIn(folder: string): Promise<string> {
-  const asked: Asked = { details: {}, language: 'en', paper: 'a4', haywire: '0.1.0', key: undefined }
-  return writtenBook(await bookOf(new Map([['run', folder]]), asked, glossary()), asked).html
+async function acceptanceReportIn(folder: string): Promise<string> {
+  const asked: AcceptanceOptions = { details: {}, language: 'en', paper: 'a4', haywire: '0.1.0', key: undefined }
+  return renderAcceptanceReport(await acceptanceReportOf(new Map([['run', folder]]), asked, glossary()), asked).html
 }
 
 const dashboardOf = async (folder: string): Promise<Moment> => (await replayed(folder, glossary())).at(Infinity)
@@ -101,7 +101,7 @@ describe.each([
     damage(folder)
     expect(await outputsOf(folder)).toEqual(expected('inconclusive', 4))
     expect(await judged(folder)).toBe(4)
-    for (const text of [consoleOf(folder), read(folder, 'report.html'), await bookIn(folder)])
+    for (const text of [consoleOf(folder), read(folder, 'report.html'), await acceptanceReportIn(folder)])
       expect(text).toContain(why)
   })
 
@@ -158,7 +158,7 @@ test('every output has the same outage', async () => {
   expect(ms).toBeGreaterThan(3900)
   const texts = [consoleOf(folder), read(folder, 'report.html'), allureResults(folder)[0]?.description]
   expect([...(await dashboardOf(folder)).outages.values()]).toMatchObject([{ ms }])
-  for (const text of [...texts, await bookIn(folder)]) expect(text).toContain(`${(ms / 1000).toFixed(2)} s`)
+  for (const text of [...texts, await acceptanceReportIn(folder)]) expect(text).toContain(`${(ms / 1000).toFixed(2)} s`)
   expect(read(folder, 'junit.xml')).toContain(`value="${ms} ms +- `)
 })
 
@@ -172,7 +172,7 @@ describe('a pass that leaves something out', () => {
     for (const file of ['report.html', 'junit.xml']) expect(read(folder, file)).toContain(scope)
     expect(consoleOf(folder)).toContain(`PASSED: ${scope}\n`)
     expect(runJson(folder)).toMatchObject({ verdict: 'pass', scope: { passed: 1, notChecked: [{ check: dataLoss }] } })
-    expect(await bookIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 undecided, 1 not checked.')
+    expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 undecided, 1 not checked.')
     expect((await dashboardOf(folder)).end).toMatchObject({
       checks: { passed: 1, notChecked: 1 },
       reasons: ['Not checked: data loss', 'Not compared with a limit: no limit set for the 4 s outage'],

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { deflateSync, crc32 } from 'node:zlib'
-import type { HistoryEvent, Outcome } from '../../harness/history.ts'
+import type { HistoryEvent, Outcome } from '../../harness/history/history.ts'
 import type { RunFile } from '../../reports/run-file.ts'
 
 export type Kind = 'pass' | 'fail' | 'inconclusive'
@@ -34,7 +34,7 @@ export function synthetic(
   const events: HistoryEvent[] = []
   const files: Synthetic['files'] = {}
   const startUtc = '2026-11-20T14:25:08.000Z'
-  const bounds = {
+  const limits = {
     outageMs: 30_000,
     writeStallMs: 30_000,
     viewsAgreeMs: 15_000,
@@ -68,7 +68,7 @@ export function synthetic(
       index === 0
         ? 'HA stopped on the active server hands over, and back, and no account is lost'
         : 'the standby takes over when the active server loses power'
-    const why = oneScenario({ events, files, outages, from, bad, id, title, random, bounds, hostile })
+    const why = oneScenario({ events, files, outages, from, bad, id, title, random, bounds: limits, hostile })
     results.push({
       id,
       title,
@@ -134,7 +134,7 @@ function oneScenario({ events, files, outages, from, bad, id, title, random, bou
   const at = (t: number, event: Without<HistoryEvent>): void => {
     events.push({ t: from + t, ...event } as HistoryEvent)
   }
-  const promises = [
+  const checks = [
     'one-active-at-a-time',
     'no-acknowledged-account-lost',
     'outage-shorter-than-bound',
@@ -155,7 +155,7 @@ function oneScenario({ events, files, outages, from, bad, id, title, random, bou
     scenario: id,
     phase: 'begin',
     title,
-    promises,
+    promises: checks,
     covers: ['SSM-02', 'SSM-08', 'SSM-09', 'SSM-11', 'SSM-12', 'SSM-13', 'SSM-14', 'SSM-23', 'SSM-24', 'SSM-26'],
     bounds,
     boundSources: {
@@ -582,7 +582,7 @@ function oneScenario({ events, files, outages, from, bad, id, title, random, bou
       [from + 81_500],
     ]
   }
-  for (const check of promises) {
+  for (const check of checks) {
     const [verdict, reason, moments] = why[check] ?? ['pass', passes[check] ?? 'as promised at every look', []]
     events.push({ t: from + 120_500, type: 'verdict', scenario: id, check, verdict, why: reason, at: moments })
   }

@@ -1,10 +1,10 @@
 // Reads details.yaml in any encoding, and reports mistakes with their line numbers.
-import { detailsSchema, type Details } from '../../../reports/book/details.ts'
+import { detailsSchema, type Details } from '../../../reports/acceptance/details.ts'
 import { detailsAliases } from '../../aliases.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { Format } from '../../input/content.ts'
-import { readAs, type Read } from '../../input/read.ts'
-import { parseAsTyped, parseSource, readLimited, type Source } from '../../input/source.ts'
+import { readAs, type ParseResult } from '../../input/read.ts'
+import { parseAsTyped, parseSource, readLimited, type YamlSource } from '../../input/source.ts'
 
 const format: Format<Details> = {
   schema: detailsSchema,
@@ -24,7 +24,7 @@ export function readDetails(path: string): Details {
   throw new ExitError(exitCodes.usage, `${path}:\n${read.mistakes}\n${hint}`)
 }
 
-function detailsIn(source: Source): Read<Details> {
+function detailsIn(source: YamlSource): ParseResult<Details> {
   return readAs(source, format, content => filledIn(content ?? {}))
 }
 

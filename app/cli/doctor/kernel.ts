@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { findProgram, searchPath } from '../../../harness/host/programs.ts'
 import { readIfThere } from '../../../harness/host/read-file.ts'
-import type { Finding, Need } from './need.ts'
+import type { PrerequisiteStatus, Prerequisite } from './need.ts'
 
 const run = promisify(execFile)
 const attemptLimitMs = 5_000
@@ -17,7 +17,7 @@ const otherKernel = { advice: "use a kernel with this feature, such as Debian's"
 
 const asModule = 'available as a module, loaded on first use'
 
-export const kernelNeeds: Need[] = [
+export const kernelNeeds: Prerequisite[] = [
   {
     name: 'kernel: nftables',
     check: () => feature('NF_TABLES', 'nft', ['nft', 'add', 'table', 'inet', 'haywire_probe']),
@@ -54,7 +54,7 @@ export const kernelNeeds: Need[] = [
 ]
 
 /** Tries the feature, unless it is a module: trying it would load the module. */
-async function feature(option: string, program: string, command: string[]): Promise<Finding> {
+async function feature(option: string, program: string, command: string[]): Promise<PrerequisiteStatus> {
   const configured = kernelOption(kernelConfiguration(), option)
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')
@@ -83,7 +83,7 @@ async function inThrowAwayNamespace(command: string[]): Promise<void> {
   })
 }
 
-async function rawSockets(): Promise<Finding> {
+async function rawSockets(): Promise<PrerequisiteStatus> {
   const mask = /^CapBnd:\s*([0-9a-f]+)$/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]
   if (mask === undefined) return { state: 'unknown', what: 'the kernel does not report capabilities' }
   return (BigInt(`0x${mask}`) >> capNetRaw) & 1n
@@ -96,14 +96,14 @@ async function rawSockets(): Promise<Finding> {
 }
 
 /** The kernel only has to provide the device. A container creates its own device file. */
-async function tun(): Promise<Finding> {
+async function tun(): Promise<PrerequisiteStatus> {
   if (/^\s*\d+ tun$/m.test(readIfThere('/proc/misc') ?? '')) return { state: 'found', what: 'available' }
   if (kernelOption(kernelConfiguration(), 'TUN') === 'm') return { state: 'found', what: asModule }
   return { state: 'missing', what: `this kernel (${release()}) does not provide it`, fix: otherKernel }
 }
 
 /** Asks for a free loop device, which also proves that the kernel supports them. */
-async function loopDevices(): Promise<Finding> {
+async function loopDevices(): Promise<PrerequisiteStatus> {
   const configured = kernelOption(kernelConfiguration(), 'BLK_DEV_LOOP')
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')

@@ -1,13 +1,13 @@
 // A prerequisite of Haywire: how it is checked, and how the result and its fix are printed.
 
-export interface Need {
+export interface Prerequisite {
   name: string
   /** what does not work without it; absent if it is required */
   without?: string
-  check(): Promise<Finding>
+  check(): Promise<PrerequisiteStatus>
 }
 
-export type Finding =
+export type PrerequisiteStatus =
   | { state: 'found'; what: string }
   /** it could not be checked */
   | { state: 'unknown'; what: string }
@@ -21,11 +21,11 @@ export type Fix =
   /** something that a person has to do */
   | { advice: string }
 
-export interface Examined extends Pick<Need, 'name' | 'without'> {
-  finding: Finding
+export interface Examined extends Pick<Prerequisite, 'name' | 'without'> {
+  finding: PrerequisiteStatus
 }
 
-export interface Verdict {
+export interface HostFitness {
   fit: boolean
   /** names of the missing required prerequisites */
   missing: string[]
@@ -33,11 +33,11 @@ export interface Verdict {
   lacking: string[]
 }
 
-export async function examine({ name, without, check }: Need): Promise<Examined> {
+export async function examine({ name, without, check }: Prerequisite): Promise<Examined> {
   return { name, ...(without === undefined ? {} : { without }), finding: await check() }
 }
 
-export function verdictOf(examined: Examined[]): Verdict {
+export function hostFitnessOf(examined: Examined[]): HostFitness {
   const missing = examined.filter(({ finding }) => finding.state === 'missing')
   return {
     fit: missing.every(({ without }) => without !== undefined),

@@ -14,12 +14,12 @@ import { findProgram } from '../../../harness/host/programs.ts'
 import { registeredRuns } from '../../../harness/host/run-registry.ts'
 import { abandonedLabs } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
-import type { Finding, Need } from './need.ts'
+import type { PrerequisiteStatus, Prerequisite } from './need.ts'
 
 /** Node images of three systems (2 GB), the base image (0.2 GB), cached nodes, older builds and a run's evidence. */
 const diskGiB = 6
 
-export const needs: Need[] = [
+export const needs: Prerequisite[] = [
   { name: 'Node 24', check: node },
   { name: 'container engine', check: engine },
   { name: 'base image', check: base },
@@ -51,11 +51,11 @@ export const needs: Need[] = [
   },
 ]
 
-async function node(): Promise<Finding> {
+async function node(): Promise<PrerequisiteStatus> {
   return { state: 'found', what: `${process.version} (${process.execPath})` }
 }
 
-async function engine(): Promise<Finding> {
+async function engine(): Promise<PrerequisiteStatus> {
   try {
     const found = await findEngine()
     if (found) return { state: 'found', what: `running at ${found.socket}` }
@@ -85,7 +85,7 @@ async function engine(): Promise<Finding> {
   return { state: 'found', what: `none is running; Haywire starts a private ${findProgram('dockerd')} when needed` }
 }
 
-async function base(): Promise<Finding> {
+async function base(): Promise<PrerequisiteStatus> {
   const source = await baseSource(await engineOrNone())
   if (source === 'there') return { state: 'found', what: 'available locally' }
   if (source === 'registry') return { state: 'found', what: 'available from a registry' }
@@ -106,7 +106,7 @@ async function engineOrNone(): ReturnType<typeof findEngine> {
   return findEngine().catch(() => undefined)
 }
 
-async function chromium(): Promise<Finding> {
+async function chromium(): Promise<PrerequisiteStatus> {
   const path = findBrowser()
   // Without a font, text is drawn as boxes. The Chromium package only suggests the fonts.
   return path
@@ -120,7 +120,7 @@ async function chromium(): Promise<Finding> {
 
 const chineseFonts = ['fonts-wqy-microhei']
 
-async function chineseFont(): Promise<Finding> {
+async function chineseFont(): Promise<PrerequisiteStatus> {
   const lister = findProgram('fc-list')
   if (!lister) return { state: 'unknown', what: 'cannot be checked without fontconfig' }
   const { stdout } = await $({ nothrow: true, quiet: true })`${lister} :lang=zh family`
@@ -130,7 +130,7 @@ async function chineseFont(): Promise<Finding> {
     : { state: 'found', what: first }
 }
 
-async function program(name: string, version: string[], packages: string[]): Promise<Finding> {
+async function program(name: string, version: string[], packages: string[]): Promise<PrerequisiteStatus> {
   const path = findProgram(name)
   if (!path) return { state: 'missing', what: 'not installed', fix: { packages } }
   const said = await $({ nothrow: true, quiet: true })`${path} ${version}`
@@ -140,7 +140,7 @@ async function program(name: string, version: string[], packages: string[]): Pro
     : { state: 'missing', what: `${path} does not run: ${first}`, fix: { packages } }
 }
 
-async function disk(): Promise<Finding> {
+async function disk(): Promise<PrerequisiteStatus> {
   const where = (await (await engineOrNone())?.imageFolder()) ?? privateDir()
   const { bavail, bsize } = await statfs(nearest(where))
   const freeGiB = (bavail * bsize) / 2 ** 30
@@ -159,7 +159,7 @@ function nearest(path: string): string {
   return existsSync(path) ? path : nearest(dirname(path))
 }
 
-async function subnets(): Promise<Finding> {
+async function subnets(): Promise<PrerequisiteStatus> {
   const taken = [...hostSubnets(), ...((await (await engineOrNone())?.subnets()) ?? [])]
   try {
     return { state: 'found', what: `${freeSubnets(2, taken).join(' and ')} overlap none of the ${taken.length} in use` }
@@ -172,7 +172,7 @@ async function subnets(): Promise<Finding> {
   }
 }
 
-async function leftovers(): Promise<Finding> {
+async function leftovers(): Promise<PrerequisiteStatus> {
   const runs = registeredRuns()
     .filter(({ harness, guardian }) => !isAlive(harness) && !(guardian && isAlive(guardian)))
     .map(({ run }) => run)

@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { Command, type Option } from 'commander'
 import { count } from '../../../reports/say.ts'
-import { nameOf } from '../../catalogue/catalogue.ts'
+import { loadableName } from '../../catalogue/catalogue.ts'
 import { checkDefects, checkNames } from '../../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { longestSeconds, type Job } from '../../fleet/jobs.ts'
@@ -52,7 +52,7 @@ function addRuns(): Command {
       const jobs = all.flatMap(scenario =>
         seedsOf(options).map(seed => ({
           name: [scenario.id.replace('/', '-'), ...(options.seeds > 1 ? [seed] : [])].join('-'),
-          words: ['run', nameOf(scenario), ...told, '--seed', String(seed)],
+          words: ['run', loadableName(scenario), ...told, '--seed', String(seed)],
         })),
       )
       await addAll(usual, jobs, ['--target', usual.name])

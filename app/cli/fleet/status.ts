@@ -1,7 +1,7 @@
 // `haywire fleet status`: shows who is using each lab, and the progress of the jobs.
 import { renameSync, writeFileSync } from 'node:fs'
 import { Command } from 'commander'
-import { messageOf } from '../../../harness/error-text.ts'
+import { messageOf } from '../../../harness/text/error-text.ts'
 import { fleetPage, fleetText } from '../../../reports/fleet.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { statusOf } from '../../fleet/status.ts'

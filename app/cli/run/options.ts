@@ -1,9 +1,9 @@
 // The options of `haywire run`.
 import type { Workers } from '../../run/worker-count.ts'
 import type { Shard } from '../../run/shard.ts'
-import type { DashboardOptions } from '../dashboard-server.ts'
+import type { DashboardFlags } from '../dashboard-server.ts'
 
-export interface Options extends DashboardOptions {
+export interface Options extends DashboardFlags {
   target?: string
   variant?: string
   defect: string[]

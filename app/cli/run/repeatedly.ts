@@ -2,13 +2,13 @@
 import { randomInt } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { endText } from '../../../reports/end-text.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
 import { tellConclusion } from '../../../reports/index.ts'
-import { labelled, openScreen, type Screen } from '../../../reports/screen.ts'
-import { repeatSummary } from '../../../reports/summary.ts'
-import { whileWaiting } from '../../../reports/waiting.ts'
+import { labelled, openScreen, type Screen } from '../../../reports/terminal/screen.ts'
+import { repeatSummary } from '../../../reports/trends/summary.ts'
+import { whileWaiting } from '../../../reports/terminal/waiting.ts'
 import { upgradesForGood } from '../../catalogue/capabilities.ts'
-import { nameOf, type CatalogueEntry } from '../../catalogue/catalogue.ts'
+import { loadableName, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
 import { rerunCommand } from '../../run/rerun-command.ts'
@@ -17,7 +17,7 @@ import { glossary } from '../../run/glossary.ts'
 import type { Interrupts } from '../../run/interrupts.ts'
 import { WorkerCluster } from '../../run/worker-cluster.ts'
 import { Presenter } from '../../run/presenter.ts'
-import { conclude, writeConclusion, type ConcludedRun, type Attempt } from '../../run/reruns.ts'
+import { conclude, writeConclusion, type ConcludedRun, type RunAttempt } from '../../run/reruns.ts'
 import { runOnce } from '../../run/run-once.ts'
 import { runParts, type Part, type PartsRun } from '../../run/run-parts.ts'
 import type { RunResult } from '../../scenario/result.ts'
@@ -77,7 +77,7 @@ export async function runRepeatedly(
   const [only, ...more] = scenarios
   const byName = asked.askedByName || options.shard !== undefined
   const rerunCommandOf = (those: CatalogueEntry[], named: boolean): string =>
-    rerunCommand(named ? those.filter(({ onlyWith }) => !onlyWith).map(nameOf) : [], options)
+    rerunCommand(named ? those.filter(({ onlyWith }) => !onlyWith).map(loadableName) : [], options)
   const several = asked.workers > 1
   const workerOn = (screen: Screen): Worker => ({
     cluster: new WorkerCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
@@ -88,7 +88,7 @@ export async function runRepeatedly(
     several ? numbered(1) : workerOn(screen),
     ...Array.from({ length: asked.workers - 1 }, (_, index) => numbered(index + 2)),
   ]
-  let last: Attempt | undefined
+  let last: RunAttempt | undefined
 
   const runPart: PartsRun['runPart'] = async (part, number, begin) => {
     const { cluster, screen } = workers[number] ?? workers[0]
@@ -180,7 +180,7 @@ export async function runRepeatedly(
 }
 
 /** False if --hand-back was given and did not succeed. */
-function handedBack({ result }: Attempt, { handBack }: Options): boolean {
+function handedBack({ result }: RunAttempt, { handBack }: Options): boolean {
   return !handBack || result.scenarios.some(({ onlyWith, verdict }) => onlyWith !== undefined && verdict === 'pass')
 }
 

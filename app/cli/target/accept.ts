@@ -1,7 +1,7 @@
 // Turns the differences that `haywire target check` found into `labels` and `notChecked` entries of the target file.
 import { writeFileSync } from 'node:fs'
 import { isMap } from 'yaml'
-import { unwatchedBy, type ReadingFound } from '../../scenario/readings.ts'
+import { uncheckedBy, type ReadingFound } from '../../scenario/readings.ts'
 import { targetAliases } from '../../aliases.ts'
 import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
@@ -22,7 +22,7 @@ export async function proposalsFor(
   const words = Object.assign({}, ...renamed.map(({ instead }) => instead)) as Record<string, string>
   const names = new Set(renamed.map(({ reading }) => reading))
   const anew = names.size > 0 ? await read({ ...target, words: { ...target.words, ...words } }, names) : []
-  const unwatched = unwatchedBy([...findings.filter(({ reading }) => !names.has(reading)), ...anew])
+  const unwatched = uncheckedBy([...findings.filter(({ reading }) => !names.has(reading)), ...anew])
   // Drop the labels that did not help.
   const useless = renamed
     .filter(({ reading }) => unwatched[reading] !== undefined)

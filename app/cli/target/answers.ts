@@ -2,7 +2,7 @@
 import { targetAliases } from '../../aliases.ts'
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import type { Question } from '../../../harness/systems/setup.ts'
+import type { SetupQuestion } from '../../../harness/systems/setup.ts'
 import type { Asker } from './ask.ts'
 
 type Content = Record<string, unknown>
@@ -37,7 +37,7 @@ export class Answers {
   }
 
   /** An empty answer leaves the key out. */
-  async ask({ key, asks, usual, secret, unless = [] }: Question, told?: string): Promise<void> {
+  async ask({ key, asks, usual, secret, unless = [] }: SetupQuestion, told?: string): Promise<void> {
     if (this.#given.has(key)) return
     if (this.#given.keys().some(given => unless.some(other => `${given}.`.startsWith(`${other}.`)))) return
     if (secret) return this.set(key, await this.secret(asks, key))

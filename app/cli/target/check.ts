@@ -3,16 +3,16 @@ import { Command } from 'commander'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { count } from '../../../reports/say.ts'
 import { targetAliases } from '../../aliases.ts'
-import { requireBounds } from '../../catalogue/catalogue.ts'
-import { withWholePower } from '../../catalogue/capabilities.ts'
+import { requireKnownLimits } from '../../catalogue/catalogue.ts'
+import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { currentPath } from '../../input/renamed.ts'
-import { lookAt, type Finding } from '../../targets/look.ts'
+import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
-import { onEach, withPrograms } from '../../targets/root-look.ts'
-import { readAll, unwatchedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
-import { additionsTo, reachOf, type Addition, type Reach } from '../../catalogue/would-add.ts'
+import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
+import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
+import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../../catalogue/would-add.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
@@ -35,9 +35,9 @@ async function check(
   { json = false, accept = false }: { json?: boolean; accept?: boolean },
 ): Promise<void> {
   const target = readTargetFile(file)
-  await requireBounds(Object.keys(target.bounds), target.system)
+  await requireKnownLimits(Object.keys(target.bounds), target.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
-  const findings = await lookAt(target, {
+  const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),
     signal: new AbortController().signal,
   })
@@ -50,7 +50,7 @@ async function check(
     print([`\n${heading} ${file}:`, ...proposals].join('\n  '))
   }
   // A run uses only the labels that are in the file.
-  const { words, unwatched } = accept ? accepted : { words: {}, unwatched: unwatchedBy(readings) }
+  const { words, unwatched } = accept ? accepted : { words: {}, unwatched: uncheckedBy(readings) }
   const scenarios = await chooseFor([], { system: target.system, real: target.name }, {})
   const broken = findings.filter(({ works }) => !works)
   // If the root shell works and only a program is missing, a run can do without that program.
@@ -60,7 +60,7 @@ async function check(
   const unreached = broken.flatMap(({ what, node }) => (what === 'console' ? [node] : []))
   // The node's other parts may work once its console does.
   const working = withoutBroken(
-    withWholePower({
+    withFullPowerControl({
       ...target,
       words: { ...target.words, ...words },
       unwatched: { ...target.unwatched, ...unwatched },
@@ -117,32 +117,33 @@ function describeReading({ called, node, told, differs, source }: ReadingFound):
     : `DIFFERS  ${subject}: ${differs.replaceAll('\n', '\n         ')}\n         expected by ${source}`
 }
 
-function called({ what, node }: Finding): string {
+function called({ what, node }: TargetFinding): string {
   const name = currentPath(what.split('.'), targetAliases).join('.')
   return node === undefined ? name : `${name} of ${node}`
 }
 
-export function describeFinding(finding: Finding): string {
+export function describeFinding(finding: TargetFinding): string {
   const refusals = (finding.hazards ?? []).map(({ faults, why }) => `will not inject ${faults.join(', ')}: ${why}`)
   const details = [finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')
   return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${details}`
 }
 
 /** The programs that every node has. Undefined if no root shell works. */
-function programsOn(findings: Finding[]): string[] | undefined {
+function programsOn(findings: TargetFinding[]): string[] | undefined {
   return onEach(findings.flatMap(({ what, programs }) => (what === 'root' && programs ? [programs] : [])))
 }
 
 /** No run can start without every console, and the health check needs the web UI. */
-function reachNow({ runs, skipped, promises }: Reach, broken: string[]): Reach {
+function reachNow({ runs, skipped, promises }: RunnableScenarios, broken: string[]): RunnableScenarios {
   if (broken.length === 0) return { runs, skipped, promises }
   const why = `fix this first: ${broken.join(', ')}`
   return { runs: [], skipped: [...runs.map(id => ({ id, why })), ...skipped], promises: [] }
 }
 
 /** The target without the parts that do not work. */
-function withoutBroken(target: Target, findings: Finding[]): Target {
-  const broken = (what: Finding['what']): boolean => findings.some(finding => !finding.works && finding.what === what)
+function withoutBroken(target: Target, findings: TargetFinding[]): Target {
+  const broken = (what: TargetFinding['what']): boolean =>
+    findings.some(finding => !finding.works && finding.what === what)
   const { power, client, upgrade, ...rest } = target
   return withPrograms(
     {
@@ -157,11 +158,11 @@ function withoutBroken(target: Target, findings: Finding[]): Target {
 }
 
 /** `broken`: the parts without which no scenario can run. */
-function describeReach({ runs, skipped }: Reach, wouldAdd: Addition[], broken: string[]): string {
-  const [first, ...more] = wouldAdd.map(({ things, scenarios, promises }) => {
+function describeReach({ runs, skipped }: RunnableScenarios, wouldAdd: Addition[], broken: string[]): string {
+  const [first, ...more] = wouldAdd.map(({ things, scenarios, promises: checks }) => {
     const added = [
       ...(scenarios.length > 0 ? [count(scenarios.length, 'scenario')] : []),
-      ...(promises.length > 0 ? [`the check${promises.length === 1 ? '' : 's'} ${promises.join(', ')}`] : []),
+      ...(checks.length > 0 ? [`the check${checks.length === 1 ? '' : 's'} ${checks.join(', ')}`] : []),
     ]
     return `${things.join(' and ')} would add ${added.join(' and ')}`
   })

@@ -8,7 +8,7 @@ import { ExitError, exitCodes } from '../../exit.ts'
 import type { SecretRef, SshAccess } from '../../../harness/target.ts'
 import type { Answers } from './answers.ts'
 
-export type Login = Pick<SshAccess, 'password' | 'privateKey' | 'passphrase' | 'agent'>
+export type SshCredentials = Pick<SshAccess, 'password' | 'privateKey' | 'passphrase' | 'agent'>
 
 /** Asks until the answer is a login method: people often type the password itself, or mistype the path. */
 export async function askHow(user: string, answers: Answers, say: (line: string) => void): Promise<string> {
@@ -25,7 +25,7 @@ export async function askHow(user: string, answers: Answers, say: (line: string)
 export async function loginOf(
   how: string,
   { user, key, answers }: { user: string; key: string; answers: Answers },
-): Promise<Login> {
+): Promise<SshCredentials> {
   if (how === 'agent') return { agent: true }
   if (how === 'password') return { password: await answers.secret(`Password of ${user}`, key) }
   if (/^(?:env|file):/.test(how)) {

@@ -5,7 +5,7 @@ import { Command } from 'commander'
 import { stringify } from 'yaml'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { readAmount } from '../../input/amounts.ts'
-import { lookAt } from '../../targets/look.ts'
+import { inspectTarget } from '../../targets/inspect.ts'
 import { readTargetContent, readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import type { System } from '../../../harness/systems/system.ts'
@@ -109,7 +109,7 @@ export async function newTarget(
   const text = `# Each key is explained in docs/target-file.md.${secrets}\n${yaml}`
   const target = readTargetText(Buffer.from(text), path)
   say('\nTesting the new target file:')
-  await lookAt(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })
+  await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })
   writeFileSync(path, text)
   say(
     [

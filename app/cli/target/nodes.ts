@@ -3,13 +3,13 @@ import { lookup } from 'node:dns/promises'
 import { AccessError } from '../../../harness/access.ts'
 import { fingerprintOf, shownHostKey } from '../../../harness/access/host-key.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { whyNot } from '../../targets/look.ts'
+import { explainError } from '../../targets/inspect.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { Acquaintance, Introduction } from '../../../harness/systems/setup.ts'
 import type { System } from '../../../harness/systems/system.ts'
 import { hostKey as hostKeySchema } from '../../../harness/systems/target-schema.ts'
 import type { SshAccess, Target, TargetNode } from '../../../harness/target.ts'
-import { limited } from '../../../harness/time/limit.ts'
+import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import { askHow, loginOf } from './login.ts'
 
@@ -165,14 +165,14 @@ async function introduced(
   }
   throw new ExitError(
     exitCodes.unfit,
-    `${ssh.user} can log in to ${called}, but gets no ${system.name} console: ${whyNot(trouble)}\n` +
+    `${ssh.user} can log in to ${called}, but gets no ${system.name} console: ${explainError(trouble)}\n` +
       'If a command opens the console, pass it with --console',
     { cause: trouble },
   )
 }
 
 function unfit(error: unknown): never {
-  throw new ExitError(exitCodes.unfit, whyNot(error), { cause: error })
+  throw new ExitError(exitCodes.unfit, explainError(error), { cause: error })
 }
 
 /** `NAME=ADDRESS:PORT,NETWORK=ADDRESS` */

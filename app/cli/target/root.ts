@@ -1,10 +1,10 @@
 // Finds a way to get a root shell that works on all nodes, and detects their capabilities.
 import { ExitError, exitCodes } from '../../exit.ts'
-import { whyNot } from '../../targets/look.ts'
-import { describePrograms, lookAsRoot } from '../../targets/root-look.ts'
+import { explainError } from '../../targets/inspect.ts'
+import { describePrograms, inspectAsRoot } from '../../targets/inspect-as-root.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { RootAccess, Target, TargetNode } from '../../../harness/target.ts'
-import { limited } from '../../../harness/time/limit.ts'
+import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import { loginOf } from './login.ts'
 
@@ -34,7 +34,7 @@ export async function findRoot(
         say(`${node}: a root shell${way.sudo ? ' by sudo' : ''}, ${describePrograms(what)}`)
       return
     } catch (error) {
-      if (asked !== undefined) throw new ExitError(exitCodes.unfit, whyNot(error), { cause: error })
+      if (asked !== undefined) throw new ExitError(exitCodes.unfit, explainError(error), { cause: error })
     }
   }
   say('No root shell was found. Scenarios that need one will be skipped.')
@@ -62,7 +62,7 @@ async function foundOn(answers: Answers, nodes: TargetNode[]): Promise<Map<strin
       await Promise.all(
         nodes.map(async ({ name }): Promise<[string, string[]]> => [
           name,
-          await lookAsRoot(access.root(name), limit.signal),
+          await inspectAsRoot(access.root(name), limit.signal),
         ]),
       ),
     )

@@ -1,8 +1,8 @@
 // Tests each answer against the cluster as soon as it is given, and asks again if it does not work.
-import { textOf } from '../../../harness/error-text.ts'
+import { textOf } from '../../../harness/text/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { Question } from '../../../harness/systems/setup.ts'
-import { limited } from '../../../harness/time/limit.ts'
+import type { SetupQuestion } from '../../../harness/systems/setup.ts'
+import { limited } from '../../../harness/time/deadline.ts'
 import { readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 
@@ -11,7 +11,7 @@ const limitMs = 30_000
 
 /** Does nothing without prompts: the whole file is tested at the end. */
 export async function tryOut(
-  { key, asks, tried }: Question,
+  { key, asks, tried }: SetupQuestion,
   answers: Answers,
   say: (line: string) => void,
 ): Promise<void> {

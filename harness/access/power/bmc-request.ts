@@ -7,9 +7,9 @@ import { isIP } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { connect, type TLSSocket } from 'node:tls'
 import { AccessError } from '../../access.ts'
-import { sayMs } from '../../duration.ts'
-import { limited } from '../../time/limit.ts'
-import { wireWord } from '../../wire-error.ts'
+import { sayMs } from '../../time/duration.ts'
+import { limited } from '../../time/deadline.ts'
+import { wireWord } from '../../endpoints/wire-error.ts'
 
 /** Slow controllers need seconds for a handshake alone. In ms. */
 const answerLimitMs = 20_000

@@ -21,7 +21,7 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
     ).trim()
   }
 
-  async function lookAt(device: string): Promise<Pick<NetworkCard, 'mac' | 'routes' | 'defaults' | 'hosts'>> {
+  async function inspect(device: string): Promise<Pick<NetworkCard, 'mac' | 'routes' | 'defaults' | 'hosts'>> {
     const [mac, routes, defaults, hosts] = [
       await inside(`cat /sys/class/net/${device}/address`),
       await inside(showRoutes(device)),
@@ -44,7 +44,7 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
       const found = (await containers.networks(name)).find(each => each.address === address)
       const device = await deviceWith(address)
       if (!found || device === '') throw new Error(`${name} has no network card with the address ${address}`)
-      return { network: found.network, device, address, ...(await lookAt(device)) }
+      return { network: found.network, device, address, ...(await inspect(device)) }
     },
 
     async gone(card) {
@@ -68,7 +68,7 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
         return device === ''
           ? `no network card of ${name} has the address ${card.address}`
           : `the network card with the address ${card.address} is ${device}, and was ${card.device}`
-      const now = await lookAt(device)
+      const now = await inspect(device)
       if (now.mac !== card.mac) return `${device} has the hardware address ${now.mac}, and had ${card.mac}`
       const missing = card.routes.filter(route => !now.routes.includes(route))
       if (missing.length > 0) return `${device} lacks the route ${missing.join(' and ')}`

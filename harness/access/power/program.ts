@@ -1,13 +1,13 @@
 // Runs one program of this host that switches a machine, and everything that it starts ends with it.
 import { AccessError } from '../../access.ts'
-import { sayMs } from '../../duration.ts'
+import { sayMs } from '../../time/duration.ts'
 import { startGroup } from '../../host/process-group.ts'
-import { limited } from '../../time/limit.ts'
+import { limited } from '../../time/deadline.ts'
 
 /** A management controller may think for a while; one that needs longer hangs. In ms. */
 const programLimitMs = 60_000
 
-export interface Ended {
+export interface ProgramResult {
   code: number | null
   killedBy: NodeJS.Signals | null
   stdout: string
@@ -26,7 +26,7 @@ export function runProgram(
     cwd,
     signal,
   }: { called: string; env: NodeJS.ProcessEnv; cwd?: string | undefined; signal: AbortSignal },
-): Promise<Ended> {
+): Promise<ProgramResult> {
   signal.throwIfAborted()
   const started = performance.now()
   return new Promise((resolve, reject) => {

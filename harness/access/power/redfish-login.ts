@@ -1,7 +1,7 @@
 // How requests get into a BMC: each with its own Basic login where that is taken, else in a session, which is ended, as a
 // BMC has few. Redirects are followed, within the BMC.
 import { AccessError } from '../../access.ts'
-import { limited } from '../../time/limit.ts'
+import { limited } from '../../time/deadline.ts'
 import { askBmc, type BmcAnswer, type BmcRequest } from './bmc-request.ts'
 
 const sessions = '/redfish/v1/SessionService/Sessions'

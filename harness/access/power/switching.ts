@@ -2,8 +2,8 @@
 // controllers say yes and do nothing, others refuse because it is done already.
 import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
-import { longestMs, sayMs, tooLong } from '../../duration.ts'
-import { eventually, NotObserved, type Look } from '../../time/eventually.ts'
+import { longestMs, sayMs, tooLong } from '../../time/duration.ts'
+import { eventually, NotObserved, type PollResult } from '../../time/eventually.ts'
 
 export type MachineState = PowerState | 'switching on' | 'switching off'
 
@@ -44,7 +44,7 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
       return false
     }
 
-    const look = async (signal: AbortSignal): Promise<Look<unknown>> => {
+    const observe = async (signal: AbortSignal): Promise<PollResult<unknown>> => {
       try {
         return { value: undefined, satisfied: await reached(signal), observed: seen }
       } catch (error) {
@@ -58,7 +58,7 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
       }
     }
 
-    const { value: refusal } = await eventually(`${called} switches it ${wanted}`, look, {
+    const { value: refusal } = await eventually(`${called} switches it ${wanted}`, observe, {
       within: `${settleMs}ms`,
       every: '500ms',
       signal,

@@ -21,19 +21,19 @@ export const nft: Firewall = {
   shortOf: () => undefined,
   check: cut => `nft -c -f - <<'EOF'\n${ruleset(cut)}EOF`,
   begin: cut => `nft -f - <<'EOF'\n${ruleset(cut)}EOF`,
-  end: (lease, manner) => deleteTable(table(lease, manner)),
-  whetherThere: (lease, manner) => ifTable(table(lease, manner), 'echo there'),
-  counters: (lease, manner) => `nft list counters table ${table(lease, manner)}`,
+  end: (lease, manner) => deleteTable(nftTable(lease, manner)),
+  whetherThere: (lease, manner) => ifTable(nftTable(lease, manner), 'echo there'),
+  counters: (lease, manner) => `nft list counters table ${nftTable(lease, manner)}`,
   counted: text =>
     new Map(
       [...text.matchAll(/counter (\S+) \{\s*packets (\d+)/g)].map(([, name = '', count]) => [name, Number(count)]),
     ),
-  undo: (lease, manner) => `nft delete table ${table(lease, manner)}`,
+  undo: (lease, manner) => `nft delete table ${nftTable(lease, manner)}`,
 }
 
 const family: Record<Manner, string> = { drop: 'netdev', reject: 'inet' }
 
-export function table(lease: string, manner: Manner): string {
+export function nftTable(lease: string, manner: Manner): string {
   return `${family[manner]} haywire_${lease}`
 }
 
@@ -43,7 +43,7 @@ export function ruleset(cut: Cut): string {
   const chains = cardsOf(plan).flatMap((card, index) =>
     ways(direction).map(way => (manner === 'drop' ? droppingChain : rejectingChains)(cut, way, card, index)),
   )
-  return `table ${table(lease, manner)} {\n${chains.join('')}}\n`
+  return `table ${nftTable(lease, manner)} {\n${chains.join('')}}\n`
 }
 
 function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {

@@ -52,9 +52,9 @@ async function passes(
     .run(`ping -n -q -c1 -W1 ${quote(address)}`, { signal: context.signal, timeoutMs: askLimitMs })
   if (code === 0)
     return { satisfied: true, observed: message('fault.node-answers', '{node} answers', { node: address }) }
-  const excuse = (await cutStill(node, context)) ?? (await cutStill(peer, context))
-  return excuse
-    ? { satisfied: true, observed: `${address} does not answer: ${excuse}` }
+  const explanation = (await cutStill(node, context)) ?? (await cutStill(peer, context))
+  return explanation
+    ? { satisfied: true, observed: `${address} does not answer: ${explanation}` }
     : { satisfied: false, observed: `${address} does not answer` }
 }
 

@@ -2,7 +2,7 @@
 // directions, and whoever heals needs nothing of the node.
 import type { FaultContext, FaultKind } from '../../fault.ts'
 import type { Target } from '../../target.ts'
-import { eventually, type Look } from '../../time/eventually.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
 
 /** How long an address must not answer to count as silent, in ms: a hundred times what a LAN needs. */
@@ -92,14 +92,14 @@ const byPorts: Pick<FaultKind<Required<ByPorts>>, 'inject' | 'prove' | 'inForce'
 
   prove: ({ ports }, node, context) =>
     proofOf(
-      eventually(`${node} is cut off and silent`, () => lookAt(ports, { cut: true }, node, context), {
+      eventually(`${node} is cut off and silent`, () => inspect(ports, { cut: true }, node, context), {
         within: silentWithin,
         signal: context.signal,
       }),
     ),
 
   async inForce({ ports }, node, context) {
-    const { satisfied, observed } = await lookAt(ports, { cut: true }, node, context)
+    const { satisfied, observed } = await inspect(ports, { cut: true }, node, context)
     return satisfied ? { proven: true, evidence: observed } : { proven: false, why: observed }
   },
 
@@ -113,7 +113,7 @@ const byPorts: Pick<FaultKind<Required<ByPorts>>, 'inject' | 'prove' | 'inForce'
     return proofOf(
       eventually(
         `${node} is connected again`,
-        () => lookAt(off ? ports.map(port => ({ ...port, answered: false })) : ports, { cut: false }, node, context),
+        () => inspect(off ? ports.map(port => ({ ...port, answered: false })) : ports, { cut: false }, node, context),
         { within: answersWithin, every: '200ms', signal },
       ),
     )
@@ -132,13 +132,13 @@ async function onEach(ports: Port[], order: (port: Port) => Promise<void>): Prom
 }
 
 /** What the ports say of themselves, and whether the node answers on them. */
-async function lookAt(
+async function inspect(
   ports: Port[],
   { cut }: { cut: boolean },
   node: string,
   context: FaultContext,
-): Promise<Look<undefined>> {
-  const looks = await Promise.all(
+): Promise<PollResult<undefined>> {
+  const samples = await Promise.all(
     ports.map(async ({ network, address, answered }) => {
       const [isCut, speaks] = await Promise.all([
         context.access.ports(node).isCut(network, context.signal),
@@ -152,8 +152,8 @@ async function lookAt(
   )
   return {
     value: undefined,
-    satisfied: looks.every(({ satisfied }) => satisfied),
-    observed: looks.map(({ observed }) => observed).join('; '),
+    satisfied: samples.every(({ satisfied }) => satisfied),
+    observed: samples.map(({ observed }) => observed).join('; '),
   }
 }
 

@@ -3,7 +3,7 @@ import { isIPv6, SocketAddress } from 'node:net'
 import { quote, type Access } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
 import type { TargetNode } from '../../target.ts'
-import { asRoot, type Reach } from '../on-node.ts'
+import { asRoot, type NodeAccess } from '../on-node.ts'
 import { showTopology, Topology } from './topology.ts'
 
 /**
@@ -17,7 +17,7 @@ const peerLimitMs = 2000
 export type Direction = 'both' | 'in' | 'out'
 
 /** What is to be cut off: networks by name (all unless given), from these nodes (everybody unless given). */
-export interface Scope {
+export interface PartitionScope {
   from?: string[]
   peers?: string[]
 }
@@ -49,7 +49,7 @@ export interface Link {
  * Looks at the node: its links, by which of them we reach it, and who is there. The pings also make everybody learn
  * everybody's hardware address.
  */
-export async function survey({ from, peers }: Scope, node: string, context: FaultContext): Promise<Plan> {
+export async function survey({ from, peers }: PartitionScope, node: string, context: FaultContext): Promise<Plan> {
   const { access, signal } = context
   const [{ facts, topology, sessionDevices, tunnel }, macs] = await Promise.all([
     networkOf(node, context),
@@ -126,7 +126,7 @@ export function requireSessionSurvives({ tunnelAtRisk }: Plan, node: string): vo
 }
 
 /** Why the node cannot safely be cut off from everything; undefined if it can. */
-export async function whyNotIsolate(node: string, context: Reach): Promise<string | undefined> {
+export async function whyNotIsolate(node: string, context: NodeAccess): Promise<string | undefined> {
   const { tunnel } = await networkOf(node, context)
   return tunnel === undefined ? undefined : describeTunnel(tunnel, node)
 }
@@ -137,7 +137,7 @@ function describeTunnel(tunnel: string, node: string): string {
 
 async function networkOf(
   node: string,
-  context: Reach,
+  context: NodeAccess,
 ): Promise<{ facts: Survey; topology: Topology; sessionDevices: string[]; tunnel: string | undefined }> {
   const seen = await asRoot(
     node,

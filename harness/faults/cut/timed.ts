@@ -1,7 +1,7 @@
 // Short cuts one after the other, timed and measured on the node itself: no command that has to come over SSH is exact
 // to the millisecond.
 import { undoFile } from '../armed-undo.ts'
-import { nft, ruleset, table } from './nft.ts'
+import { nft, ruleset, nftTable } from './nft.ts'
 import { packets, type Plan } from './survey.ts'
 
 /**
@@ -54,7 +54,7 @@ for width in ${widthsMs.join(' ')}; do
   ${packets(outgoing)}
   pause $((width * 1000 - (\${EPOCHREALTIME/./} - begun) - removal))
   ending=\${EPOCHREALTIME/./}
-  tell 'list counters table ${table(lease, 'drop')}' 'delete table ${table(lease, 'drop')}'
+  tell 'list counters table ${nftTable(lease, 'drop')}' 'delete table ${nftTable(lease, 'drop')}'
   removal=$(((done - ending) / 2))
   [ -e ${undoFile(lease)} ] || exit 0
   echo "blip $width $((ending - begun)) $((done - before)) $told" >> ${resultFile(lease)}

@@ -1,7 +1,7 @@
 // What the target file of any cluster may leave out, and how an owner adds it.
 import type { Capability, Remedy } from '../capability.ts'
 import { byOwnCommands } from '../own-upgrades.ts'
-import { ownPromises, statusCommandKeys, type DescribedTarget, type OwnPromise } from './target.ts'
+import { guaranteeNames, statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
 
 type Described = Capability<DescribedTarget>
 
@@ -59,7 +59,7 @@ export const capabilities: Record<string, Described> = {
     },
   },
   answerer: {
-    has: ({ doors }) => Object.values(doors).some(({ answeredBy }) => answeredBy !== undefined),
+    has: ({ doors: endpoints }) => Object.values(endpoints).some(({ answeredBy }) => answeredBy !== undefined),
     called: 'door whose answers tell who gave them (`instancePattern`)',
     remedy: {
       name: 'a pattern for who gave an answer (`instancePattern`, of a door by HTTP)',
@@ -102,15 +102,15 @@ function onThisHost(key: 'readContent' | 'logIn', what: string): Described {
 }
 
 /** Not every cluster is meant to. */
-function promising(promise: OwnPromise, says: string): Described {
+function promising(guarantee: Guarantee, says: string): Described {
   return {
-    has: ({ promises }) => promises.includes(promise),
+    has: ({ promises: guarantees }) => guarantees.includes(guarantee),
     called: `word of its owner that ${says} (\`guarantees\`)`,
     remedy: {
-      name: `your word that ${says} (\`guarantees: [${promise}]\`)`,
+      name: `your word that ${says} (\`guarantees: [${guarantee}]\`)`,
       apply: target => ({
         ...target,
-        promises: ownPromises.filter(each => each === promise || target.promises.includes(each)),
+        promises: guaranteeNames.filter(each => each === guarantee || target.promises.includes(each)),
       }),
     },
   }

@@ -1,7 +1,15 @@
 // Endpoints that are a command: the user's own client runs on this host once a second.
 import { runHere, sayEnded } from '../../host/commands.ts'
-import { answerMs, lookBy, replied, wrongReply, type Look, type Outcome, type Recording } from '../../probes/client.ts'
-import { shortly } from '../../probes/looks.ts'
+import {
+  answerMs,
+  samplerFor,
+  replied,
+  wrongReply,
+  type Sampler,
+  type RequestOutcome,
+  type Recording,
+} from '../../probes/client.ts'
+import { shortly } from '../../probes/sampling.ts'
 import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf } from '../../target.ts'
 import type { SlowProbe } from '../system.ts'
@@ -18,8 +26,8 @@ export interface EndpointCommand extends CommandEndpoint {
 }
 
 /** A command that names HAYWIRE_NODE or HAYWIRE_ADDRESS is one endpoint for each node. */
-export function commandsOf({ doors, nodes }: Pick<DescribedTarget, 'doors' | 'nodes'>): EndpointCommand[] {
-  return Object.entries(doors).flatMap(([name, endpoint]): EndpointCommand[] => {
+export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'doors' | 'nodes'>): EndpointCommand[] {
+  return Object.entries(endpoints).flatMap(([name, endpoint]): EndpointCommand[] => {
     if ('url' in endpoint) return []
     if (!/\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(endpoint.command)) return [{ ...endpoint, name, env: {} }]
     return nodes.map(node => ({
@@ -37,20 +45,20 @@ export function commandProbes(target: DescribedTarget): SlowProbe<DescribedTarge
     probe: `${endpoint.name}-command`,
     ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
     awaited: true,
-    start: ({ looking }) => everyPeriod(everyMs, commandLook(endpoint, target, looking), looking),
+    start: ({ looking: sampling }) => everyPeriod(everyMs, commandSampler(endpoint, target, sampling), sampling),
   }))
 }
 
-export function commandLook(
+export function commandSampler(
   { name, node, command, expect = '', env }: EndpointCommand,
   { onThisHost: { folder } }: Pick<DescribedTarget, 'onThisHost'>,
   { signal, ...recording }: Recording & { signal?: AbortSignal },
-): Look {
-  const run = async (): Promise<Outcome | undefined> => {
+): Sampler {
+  const run = async (): Promise<RequestOutcome | undefined> => {
     const ended = await runHere(command, { env, folder, limitMs: answerMs, ...(signal ? { signal } : {}) })
     if (signal?.aborted) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
     return ended.stdout.includes(expect) ? replied : wrongReply('without the expected text')
   }
-  return lookBy(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
+  return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
 }

@@ -1,19 +1,19 @@
 // What `target check` runs to test a generic cluster's log files, and its commands that read records and log in.
 import { quote, type Access } from '../../access.ts'
-import { messageOf } from '../../error-text.ts'
+import { messageOf } from '../../text/error-text.ts'
 import { shellOn } from '../../own-commands.ts'
-import type { CommandLook } from '../setup.ts'
+import type { CommandInspection } from '../setup.ts'
 import { heldLogins } from './login.ts'
-import { contentsOn, Records } from './records.ts'
+import { contentsOn, CommandWriter } from './records.ts'
 import type { DescribedTarget } from './target.ts'
 
-type Test = CommandLook<DescribedTarget>['see']
+type Test = CommandInspection<DescribedTarget>['see']
 
 /** No record needs to have this prefix: a command that lists none must still exit 0. */
 const prefix = 'haywire-check-'
 
 /** One test for each of these keys that the target has. None of them writes a record. */
-export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandLook<DescribedTarget>[] {
+export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandInspection<DescribedTarget>[] {
   const tests: [key: `${string}.${string}`, configured: string | undefined, see: Test][] = [
     ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
     ['onThisHost.read', onThisHost.read, afterSetup(listRecords)],
@@ -53,12 +53,12 @@ function afterSetup(test: Test): Test {
 }
 
 async function listRecords({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new Records(target).names(prefix, signal)
+  await new CommandWriter(target).names(prefix, signal)
   return 'it exits 0'
 }
 
 async function readContent({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new Records(target).printedContents(prefix, signal)
+  await new CommandWriter(target).printedContents(prefix, signal)
   return 'it exits 0'
 }
 

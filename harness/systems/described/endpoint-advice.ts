@@ -1,5 +1,5 @@
 // What to write in the target file if an endpoint fails in a way that its description may cause.
-import { closedAtOnce, type Door } from '../../door.ts'
+import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
 
 /** By the codes of Node and OpenSSL; the first that matches applies. */
 const byError: [code: RegExp, advice: string][] = [
@@ -27,12 +27,12 @@ const byError: [code: RegExp, advice: string][] = [
   [/^ERR_INVALID_CHAR$/, 'A value in `headers` has a line break or a character that is not ASCII'],
 ]
 
-export function adviceOnError(error: string, { mustStayOpen }: Door): string | undefined {
+export function adviceOnError(error: string, { mustStayOpen }: Endpoint): string | undefined {
   if (error === closedAtOnce && mustStayOpen) return 'A load balancer does that when it has no healthy backend'
   return byError.find(([code]) => code.test(error))?.[1]
 }
 
-export function adviceOnStatus(status: number, { http }: Door): string | undefined {
+export function adviceOnStatus(status: number, { http }: Endpoint): string | undefined {
   if (status === 401 || status === 403)
     return `Add or correct \`login: { user: NAME, password: env:VARIABLE }\` or \`headers\` (a password in the URL is not sent), or accept it with \`acceptStatus: [${status}]\``
   // nginx completes the handshake and says "No required SSL certificate was sent".

@@ -2,7 +2,7 @@
 import { isIP } from 'node:net'
 import { z } from 'zod'
 import { secretRef } from '../../access/secrets.ts'
-import { longestMs, tooLong } from '../../duration.ts'
+import { longestMs, tooLong } from '../../time/duration.ts'
 import { eachNode, type DescribedEndpoint } from './endpoint.ts'
 import { command, pattern } from './field-schemas.ts'
 

@@ -1,13 +1,13 @@
 // Asks each endpoint once, as its probe does, and says why an answer is not a good one.
-import { readReply } from '../../checks/reading/answers.ts'
-import type { Door } from '../../door.ts'
-import type { Look, Recording } from '../../probes/client.ts'
-import { requestAt } from '../../probes/endpoint-looks.ts'
+import { readReply } from '../../checks/analysis/answers.ts'
+import type { Endpoint } from '../../endpoints/endpoint.ts'
+import type { Sampler, Recording } from '../../probes/client.ts'
+import { requestAt } from '../../probes/endpoint-samplers.ts'
 import type { Sample } from '../../probes/samples.ts'
 import { tcp } from '../../probes/tcp.ts'
 import { startClock } from '../../time/clock.ts'
-import { commandLook, commandsOf } from './command-endpoints.ts'
-import { doorsOf } from './doors.ts'
+import { commandSampler, commandsOf } from './command-endpoints.ts'
+import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -20,15 +20,17 @@ export interface EndpointTrial {
 
 export function endpointTrials(target: DescribedTarget): EndpointTrial[] {
   return [
-    ...doorsOf(target).map(door => trial(door, to => requestAt(door, to)?.look ?? tcp(door, to), door)),
-    ...commandsOf(target).map(command => trial(command, to => commandLook(command, target, to))),
+    ...probedEndpointsOf(target).map(endpoint =>
+      trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint),
+    ),
+    ...commandsOf(target).map(command => trial(command, to => commandSampler(command, target, to))),
   ]
 }
 
 function trial(
-  { name, node }: Pick<Door, 'name' | 'node'>,
-  lookTo: (to: Recording) => Look,
-  door?: Door,
+  { name, node }: Pick<Endpoint, 'name' | 'node'>,
+  samplerTo: (to: Recording) => Sampler,
+  endpoint?: Endpoint,
 ): EndpointTrial {
   const say = (what: string, advice: string | undefined): string =>
     `the endpoint ${name}${node === undefined ? '' : ` of ${node}`} ${what}${advice ? `. ${advice}` : ''}`
@@ -37,11 +39,11 @@ function trial(
     node,
     async whyClosed() {
       const { value, error } = await new Promise<Sample>(emit =>
-        lookTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }),
+        samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }),
       )
-      if (error !== undefined) return say(`gives no answer: ${error}`, door && adviceOnError(error, door))
+      if (error !== undefined) return say(`gives no answer: ${error}`, endpoint && adviceOnError(error, endpoint))
       const { ok = true, status = 0, wrong } = readReply(value) ?? {}
-      return ok ? undefined : say(`answers ${wrong ?? status}`, door && adviceOnStatus(status, door))
+      return ok ? undefined : say(`answers ${wrong ?? status}`, endpoint && adviceOnStatus(status, endpoint))
     },
   }
 }

@@ -4,14 +4,14 @@ import type { Fault } from '../../fault.ts'
 import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
 import { message } from '../../message.ts'
-import type { Story } from '../../story.ts'
+import type { Story } from '../../steps/story.ts'
 import { eventually } from '../../time/eventually.ts'
 import { othersThan } from '../any-cluster.ts'
 import { expectWritten } from '../expectations.ts'
 import { OwnUpgrades } from '../own-upgrades.ts'
 import type { ClusterDriver, ServiceFaults } from '../scenario-context.ts'
 import type { Load } from '../system.ts'
-import { patienceWith } from './bounds.ts'
+import { timeoutsFor } from './limits.ts'
 import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode } from './faults/stop-node.ts'
@@ -21,7 +21,7 @@ import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
 /** A busy node may be late with its word. */
-const holderWithin = '10s'
+const primaryWithin = '10s'
 
 interface Parts {
   cluster: Cluster<DescribedTarget>
@@ -35,14 +35,14 @@ export class Described implements ClusterDriver, ServiceFaults {
   readonly workload: Load
   readonly detectionTime: ClusterDriver['detectionTime']
   readonly upgrades = new OwnUpgrades(this)
-  readonly #patience: ReturnType<typeof patienceWith>
+  readonly #timeouts: ReturnType<typeof timeoutsFor>
 
   constructor({ cluster, story, workload }: Parts) {
     this.cluster = cluster
     this.story = story
     this.workload = workload
-    this.#patience = patienceWith(cluster.target)
-    this.detectionTime = this.#patience.noticed
+    this.#timeouts = timeoutsFor(cluster.target)
+    this.detectionTime = this.#timeouts.noticed
   }
 
   async primary(): Promise<ClusterNode> {
@@ -53,7 +53,7 @@ export class Described implements ClusterDriver, ServiceFaults {
         const { holding, explained } = await this.#holding(this.cluster.nodes, signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
       },
-      { within: holderWithin, every: '500ms', signal: this.story.signal },
+      { within: primaryWithin, every: '500ms', signal: this.story.signal },
     )
     return value as ClusterNode
   }
@@ -64,7 +64,7 @@ export class Described implements ClusterDriver, ServiceFaults {
       await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
         check: 'service-is-held',
         expected: by.join(' or '),
-        within: this.#patience.held,
+        within: this.#timeouts.held,
         every: '500ms',
         look: async signal => {
           const { holding, explained } = await this.#holding(by, signal)
@@ -74,7 +74,7 @@ export class Described implements ClusterDriver, ServiceFaults {
     await this.story.expect(message('step.clients-answered', 'clients are answered'), {
       check: 'outage-shorter-than-bound',
       expected: message('reason.answer-at-every-endpoint', 'an answer at every door'),
-      within: this.#patience.held,
+      within: this.#timeouts.held,
       every: '500ms',
       look: async () => {
         const closed = await closedEverywhere(access.target, by)
@@ -86,22 +86,22 @@ export class Described implements ClusterDriver, ServiceFaults {
       await expectWritten(this, {
         title: message('step.records-acknowledged', 'records are acknowledged'),
         thing: 'record',
-        within: this.#patience.writing,
+        within: this.#timeouts.writing,
       })
   }
 
-  async expectPrimaryStays(holder: ClusterNode): Promise<void> {
+  async expectPrimaryStays(primary: ClusterNode): Promise<void> {
     await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
       check: 'service-stays',
-      expected: holder.name,
-      for: this.#patience.noticed,
+      expected: primary.name,
+      for: this.#timeouts.noticed,
       every: '1s',
       look: async signal => {
-        const { holding, explained } = await this.#holding([holder], signal)
+        const { holding, explained } = await this.#holding([primary], signal)
         return {
           value: holding,
           satisfied: holding.length === 1,
-          observed: holding.length === 1 ? `${holder}` : explained(`not ${holder}`),
+          observed: holding.length === 1 ? `${primary}` : explained(`not ${primary}`),
         }
       },
     })
@@ -114,7 +114,7 @@ export class Described implements ClusterDriver, ServiceFaults {
         'reason.no-node-finds-anything-missing-one',
         'no node finds anything missing, one holds the service, and every door answers',
       ),
-      within: this.#patience.whole,
+      within: this.#timeouts.whole,
       every: '1s',
       look: signal => health(this.cluster.access, signal),
     })

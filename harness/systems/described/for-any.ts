@@ -3,7 +3,7 @@ import type { Scenario } from '../../scenario.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum } from '../../disruption.ts'
 import { primaryStays, standardChecks } from '../standard-checks.ts'
-import { bounds, readGap, writeGap } from './bounds.ts'
+import { limits, readGap, writeGap } from './limits.ts'
 import { describedChecks } from './checks/index.ts'
 
 export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): Scenario {
@@ -13,7 +13,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     title,
     covers: [],
     promises: [...standardChecks(facts, describedChecks), ...checks],
-    bounds: { ...bounds, ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }) },
+    bounds: { ...limits, ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }) },
     limit: '30min',
     // A fault on every node does not have to know which one is the primary.
     needs: losesQuorum(facts) ? needs : [...needs, 'holder'],

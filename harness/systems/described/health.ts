@@ -1,33 +1,38 @@
 // A healthy cluster by its owner's own commands: no node finds anything missing, one holds the service, every door answers.
 import type { Access } from '../../access.ts'
-import { unlike } from '../../matching.ts'
-import type { Look } from '../../time/eventually.ts'
-import { lacking } from './checks/wholeness.ts'
+import { unlike } from '../../steps/matching.ts'
+import type { PollResult } from '../../time/eventually.ts'
+import { lacking } from './checks/health.ts'
 import { endpointTrials } from './endpoint-trials.ts'
 import { askNodes, withFailures } from './on-nodes.ts'
 import type { DescribedTarget } from './target.ts'
 
-export async function health(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Look<string | undefined>> {
+export async function health(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+): Promise<PollResult<string | undefined>> {
   const { nodes, onNodes } = access.target
   const asked = onNodes.holds !== undefined || onNodes.whole !== undefined
-  const [words, closed] = await Promise.all([asked ? askNodes(access, signal) : [], closedDoors(access.target)])
+  const [words, closed] = await Promise.all([asked ? askNodes(access, signal) : [], closedEndpoints(access.target)])
   const why = (asked ? lacking(words) : undefined) ?? closed[0]
   if (why !== undefined) return unlike(undefined, withFailures(why, words))
-  const holder = words.find(([, word]) => word.holds)?.[0]
-  const held = holder === undefined ? '' : `${holder} holds the service, `
-  return { value: holder, satisfied: true, observed: `${held}${nodes.length} nodes, and every door answers` }
+  const primary = words.find(([, word]) => word.holds)?.[0]
+  const held = primary === undefined ? '' : `${primary} holds the service, `
+  return { value: primary, satisfied: true, observed: `${held}${nodes.length} nodes, and every door answers` }
 }
 
 /** Why each door gives no good answer that gives none. */
-export async function closedDoors(target: DescribedTarget): Promise<string[]> {
+export async function closedEndpoints(target: DescribedTarget): Promise<string[]> {
   return (await Promise.all(endpointTrials(target).map(one => one.whyClosed()))).flatMap(why => why ?? [])
 }
 
 /** Where clients get no good answer by any of these nodes: a node without the others may close its own door. */
 export async function closedEverywhere(target: DescribedTarget, of: readonly { name: string }[]): Promise<string[]> {
-  const doors = endpointTrials(target).filter(({ node }) => node === undefined || of.some(({ name }) => name === node))
-  const whys = await Promise.all(doors.map(one => one.whyClosed()))
-  return Object.values(Object.groupBy(whys.entries(), ([index]) => doors[index]?.name ?? '')).flatMap((all = []) =>
+  const endpoints = endpointTrials(target).filter(
+    ({ node }) => node === undefined || of.some(({ name }) => name === node),
+  )
+  const whys = await Promise.all(endpoints.map(one => one.whyClosed()))
+  return Object.values(Object.groupBy(whys.entries(), ([index]) => endpoints[index]?.name ?? '')).flatMap((all = []) =>
     all.every(([, why]) => why !== undefined) ? all.flatMap(([, why]) => why ?? []) : [],
   )
 }

@@ -1,7 +1,7 @@
 // A client's login, by the commands of the target file.
-import type { Held } from '../../held.ts'
-import { heldLogin } from '../../held-login.ts'
-import { runHere, sayEnded, type Ended } from '../../host/commands.ts'
+import type { Held } from '../../workload/held.ts'
+import { heldLogin } from '../../workload/held-login.ts'
+import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { required } from './records.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -12,10 +12,10 @@ export function heldLogins({ onThisHost }: Pick<DescribedTarget, 'onThisHost'>):
   const { logIn, useLogin = '', loginEnded, logOut, folder } = onThisHost
   if (logIn === undefined) return []
   let token: string | undefined
-  const run = (command: string, signal?: AbortSignal): Promise<Ended> =>
+  const run = (command: string, signal?: AbortSignal): Promise<CommandExit> =>
     runHere(command, { env: { HAYWIRE_LOGIN: token ?? '' }, folder, limitMs, ...(signal && { signal }) })
   // What the commands print may hold the token, which must stay out of the history.
-  const said = (ended: Ended): string =>
+  const said = (ended: CommandExit): string =>
     sayEnded({ ...ended, printed: token ? ended.printed.replaceAll(token, '$HAYWIRE_LOGIN') : ended.printed })
   return [
     heldLogin({

@@ -1,13 +1,13 @@
 // What a run's history and a plan say about each endpoint: how it is asked, and what counts as service. No secrets.
-import type { Door, EndpointEvidence, NotedEndpoint } from '../../door.ts'
+import type { Endpoint, EndpointEvidence, NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { commandsOf } from './command-endpoints.ts'
-import { doorsOf, inUrl } from './doors.ts'
+import { probedEndpointsOf, inUrl } from './probed-endpoints.ts'
 import type { DescribedEndpoint } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
 
 export function notedEndpoints(target: DescribedTarget): NotedEndpoint[] {
   return [
-    ...doorsOf(target).map(noted),
+    ...probedEndpointsOf(target).map(noted),
     ...commandsOf(target).map(({ name, node }): NotedEndpoint => ({
       name,
       ...(node === undefined ? {} : { node }),
@@ -27,8 +27,8 @@ export function sayEndpoint(endpoint: DescribedEndpoint): string {
   return `${method ? `${method} ` : ''}${lookup ? `${lookup} at ` : ''}${url}${expects}`
 }
 
-function noted(door: Door): NotedEndpoint {
-  const { name, host, port, node, http, exchange, kept } = door
+function noted(endpoint: Endpoint): NotedEndpoint {
+  const { name, host, port, node, http, exchange, kept } = endpoint
   return {
     name,
     address: `${inUrl(host)}:${port}`,
@@ -37,11 +37,11 @@ function noted(door: Door): NotedEndpoint {
     ...(exchange ? { request: exchange.over === 'udp' ? 'udp' : 'reply' } : {}),
     ...(kept ? { kept: true } : {}),
     ...(exchange || http?.confidential ? { harnessOnly: true } : {}),
-    evidence: evidenceAt(door),
+    evidence: evidenceAt(endpoint),
   }
 }
 
-function evidenceAt({ http, exchange }: Door): EndpointEvidence {
+function evidenceAt({ http, exchange }: Endpoint): EndpointEvidence {
   if (http) return (http.expect ?? http.server) === undefined ? 'status' : 'content'
   if (exchange) return (exchange.expectHex ?? exchange.lookup) === undefined ? 'reply' : 'content'
   return 'connection'

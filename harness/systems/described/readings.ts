@@ -1,7 +1,7 @@
 // The user's own commands as readings: they must also answer on the surviving nodes while another node is lost.
 import { quote } from '../../access.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
-import type { Read, Reader, Reading } from '../reading.ts'
+import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
 /** Much longer than the probes wait: status commands often run into a timeout of their own for the lost node. */
@@ -31,7 +31,11 @@ const noAnswer: Record<number, string> = {
 }
 
 /** Any other exit code is an answer. */
-async function run(command: string, node: string, { target, access, signal }: Reader<DescribedTarget>): Promise<Read> {
+async function run(
+  command: string,
+  node: string,
+  { target, access, signal }: Reader<DescribedTarget>,
+): Promise<ReadingResult> {
   const limited = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
   const { code } = await shellOn(access, node).run(
     `${introduced(nodeOf(target, node))}\n${limited} </dev/null >/dev/null 2>&1`,

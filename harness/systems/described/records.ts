@@ -1,10 +1,16 @@
 // Clients that write records by the owner's own commands, read them and remove them.
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../../access.ts'
-import { caughtUp } from '../../caught-up.ts'
-import type { ContentField } from '../../content.ts'
-import { readerOf, type CreateAnswer, type Reader, type StoredRecord, type Writer } from '../../workload.ts'
-import { runHere, sayEnded, type Ended } from '../../host/commands.ts'
+import { caughtUp } from '../../workload/caught-up.ts'
+import type { ContentField } from '../../workload/content.ts'
+import {
+  readerOf,
+  type CreateAnswer,
+  type RecordReader,
+  type StoredRecord,
+  type Writer,
+} from '../../workload/workload.ts'
+import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
@@ -21,7 +27,7 @@ const listCharacters = 64 * 1024 * 1024
 
 const usualLongestContent = 2000
 
-export class Records implements Writer {
+export class CommandWriter implements Writer {
   readonly writes = records
   readonly field: ContentField | undefined
   readonly #commands: DescribedTarget['onThisHost']
@@ -53,10 +59,10 @@ export class Records implements Writer {
     return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
   }
 
-  readers(access?: Access): Reader[] {
+  readers(access?: Access): RecordReader[] {
     const { read, readContent } = this.#commands
     if (read === undefined) return []
-    const clients: Reader = {
+    const clients: RecordReader = {
       node: readBackBy,
       forClients: true,
       read: (prefix, signal) => askAgain(() => this.#list(prefix, signal), signal),
@@ -88,7 +94,7 @@ export class Records implements Writer {
   ): Promise<{ removed: number; left: number; why?: string }> {
     const { remove = ':', read } = this.#commands
     // The name is never empty: `rm -r "/records/$HAYWIRE_NAME"` in a script would remove all that there is.
-    const runRemove = (name = prefix): Promise<Ended> =>
+    const runRemove = (name = prefix): Promise<CommandExit> =>
       this.#run(remove, { HAYWIRE_PREFIX: prefix, HAYWIRE_NAME: name }, { limitMs: readMs, signal })
     if (read === undefined) {
       // Nobody can see what is left: the command's own word has to do.
@@ -98,7 +104,7 @@ export class Records implements Writer {
     // Some lists may tell a name twice.
     const there = [...new Set(await this.#list(prefix, signal))]
     const oneByOne = removesOne(remove)
-    let trouble: Ended | undefined
+    let trouble: CommandExit | undefined
     for (const name of oneByOne ? there : [prefix]) {
       const ended = await runRemove(name)
       signal.throwIfAborted()
@@ -154,7 +160,7 @@ export class Records implements Writer {
     command: string,
     env: NodeJS.ProcessEnv,
     limits: { limitMs: number; characters?: number; signal?: AbortSignal },
-  ): Promise<Ended> {
+  ): Promise<CommandExit> {
     return runHere(command, { env, folder: this.#commands.folder, ...limits })
   }
 }
@@ -192,7 +198,7 @@ function recordsIn(printed: string, prefix: string): StoredRecord[] {
   })
 }
 
-export function required(what: string, ended: Ended): Ended {
+export function required(what: string, ended: CommandExit): CommandExit {
   if (ended.code === 0) return ended
   throw new Error(`\`${what}\` failed: ${sayEnded(ended)}`)
 }

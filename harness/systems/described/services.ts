@@ -13,7 +13,7 @@ export function onService<Result>(
   service: string,
   node: NodeLike,
   {
-    whole,
+    whole: healthy,
     alone,
   }: {
     whole: (node: NodeLike, ...names: string[]) => Result
@@ -21,5 +21,5 @@ export function onService<Result>(
   },
 ): Result {
   const { names, argument } = serviceCalled(service)
-  return argument === undefined ? whole(node, ...names) : alone(node, argument, ...names)
+  return argument === undefined ? healthy(node, ...names) : alone(node, argument, ...names)
 }

@@ -1,20 +1,20 @@
 // The questions of `haywire target new` for a generic cluster, and the tests that `haywire target check` runs on it.
 import type { Access } from '../../access.ts'
-import { caveatsOf } from '../../endpoint-caveats.ts'
-import type { Question, Setup } from '../setup.ts'
+import { endpointCaveatsOf } from '../../endpoints/caveats.ts'
+import type { SetupQuestion, Setup } from '../setup.ts'
 import { commandTests } from './command-tests.ts'
-import { closedDoors } from './health.ts'
+import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
 import { askNode, askNodes, withFailures, type NodeWord } from './on-nodes.ts'
-import { Records } from './records.ts'
-import { lookAtServices } from './services-look.ts'
+import { CommandWriter } from './records.ts'
+import { inspectServices } from './inspect-services.ts'
 import type { DescribedTarget } from './target.ts'
 
 const nothing = (): string => ''
 /** The test record that `target new` writes and removes. Its name is unique: an earlier one may still exist. */
 const triedName = `haywire-tried-${Date.now().toString(36)}`
 
-const asks: Question<DescribedTarget>[] = [
+const asks: SetupQuestion<DescribedTarget>[] = [
   {
     key: 'endpoints.service.url',
     asks: 'Endpoint that clients connect to: an http or https URL, tcp://HOST:PORT, or udp://HOST:53',
@@ -46,7 +46,7 @@ const asks: Question<DescribedTarget>[] = [
     key: 'onNodes.services',
     asks: 'Systemd units or process names that Haywire may kill or freeze (optional)',
     usual: nothing,
-    tried: lookAtServices,
+    tried: inspectServices,
   },
   {
     key: 'onNodes.stop',
@@ -59,7 +59,7 @@ const asks: Question<DescribedTarget>[] = [
     asks: 'Client command to run before the first write, for example to create a table (optional)',
     usual: nothing,
     async tried({ target }, signal) {
-      await new Records(target).logIn(signal)
+      await new CommandWriter(target).logIn(signal)
       return 'it exited 0'
     },
   },
@@ -68,7 +68,7 @@ const asks: Question<DescribedTarget>[] = [
     asks: 'Client command that writes a record named $HAYWIRE_NAME (optional; one is written now)',
     usual: nothing,
     async tried({ target }) {
-      const answer = await new Records(target).create(triedName)
+      const answer = await new CommandWriter(target).create(triedName)
       if (answer.phase !== 'ok') throw new Error(`it was not acknowledged: ${answer.error}`)
       return `${triedName} was acknowledged`
     },
@@ -85,7 +85,7 @@ const asks: Question<DescribedTarget>[] = [
     asks: 'Client command that prints the names of all records that start with $HAYWIRE_PREFIX (optional)',
     usual: nothing,
     async tried({ target }, signal) {
-      const names = await new Records(target).names(triedName, signal)
+      const names = await new CommandWriter(target).names(triedName, signal)
       if (!names.includes(triedName)) throw new Error(`it did not print ${triedName}`)
       return `it printed ${names.join(', ')}`
     },
@@ -96,7 +96,7 @@ const asks: Question<DescribedTarget>[] = [
     asks: 'Client command that removes the records that start with $HAYWIRE_PREFIX, or just $HAYWIRE_NAME (optional)',
     usual: nothing,
     async tried({ target }, signal) {
-      const { left, why } = await new Records(target).remove(triedName, signal)
+      const { left, why } = await new CommandWriter(target).remove(triedName, signal)
       if (left > 0) throw new Error(`${triedName} is still there${why === undefined ? '' : `: ${why}`}`)
       return `${triedName} is gone`
     },
@@ -113,31 +113,31 @@ export const setup: Setup<DescribedTarget> = {
       key: `endpoints.${name}` as const,
       see: ({ target }: Access<DescribedTarget>) => served({ ...target, doors: { [name]: endpoint } }),
     })),
-    ...(described.onNodes.services ? [{ key: 'onNodes.services', see: lookAtServices } as const] : []),
+    ...(described.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
     ...commandTests(described),
   ],
   async introduce(access, node, signal) {
     const { stdout } = await access.console(node).run('uname -n', { signal })
     const name = stdout.trim().split('.')[0]
     // While `target new` discovers the nodes, the rest of the target does not exist yet.
-    const { holds, whole } = access.target.onNodes ?? {}
-    const word = (holds ?? whole) === undefined ? {} : await askNode(access, node, signal)
+    const { holds, whole: healthCheck } = access.target.onNodes ?? {}
+    const word = (holds ?? healthCheck) === undefined ? {} : await askNode(access, node, signal)
     return { role: sayWord(word), ...(name ? { name } : {}), others: [] }
   },
 }
 
 /** Rejects if an endpoint gives no good answer; otherwise says what its probes will not notice. */
 async function served(target: DescribedTarget): Promise<string> {
-  const closed = await closedDoors(target)
+  const closed = await closedEndpoints(target)
   if (closed.length > 0) throw new Error(closed.join('; '))
-  const caveats = caveatsOf(notedEndpoints(target)).map(({ says, remedy }) => `${says} (${remedy})`)
+  const caveats = endpointCaveatsOf(notedEndpoints(target)).map(({ says, remedy }) => `${says} (${remedy})`)
   return ['it answers', ...caveats].join('; ')
 }
 
-function sayWord({ holds, whole }: NodeWord): string {
+function sayWord({ holds, whole: healthCheck }: NodeWord): string {
   const says = [
     ...(holds === undefined ? [] : [holds ? 'primary' : 'not primary']),
-    ...(whole === false ? ['unhealthy'] : []),
+    ...(healthCheck === false ? ['unhealthy'] : []),
   ]
   return says.join(', ') || 'login works'
 }

@@ -5,7 +5,7 @@ import { rehearsedLoad, systemWith } from '../system.ts'
 import { capabilities } from './capabilities.ts'
 import { describedChecks } from './checks/index.ts'
 import { commandProbes } from './command-endpoints.ts'
-import { doorsOf } from './doors.ts'
+import { probedEndpointsOf } from './probed-endpoints.ts'
 import { Described, RehearsedDescribed } from './expectations.ts'
 import { killServiceKind } from './faults/kill-service.ts'
 import { stopNodeKind } from './faults/stop-node.ts'
@@ -18,7 +18,7 @@ import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
 import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
 import { readings } from './readings.ts'
-import { Records } from './records.ts'
+import { CommandWriter } from './records.ts'
 import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
 import type { DescribedTarget } from './target.ts'
@@ -30,10 +30,11 @@ export const described = systemWith<Described, DescribedTarget>({
   targetSchema: describedTargetSchema,
   setup,
   consoleLook: ':',
-  doors: doorsOf,
+  doors: probedEndpointsOf,
   watch: target => [...slowProbes(target), ...commandProbes(target)],
   noted: target => ({ doors: notedEndpoints(target) }),
-  described: ({ nodes, doors }) => `${nodes.length} nodes, ${Object.values(doors).map(sayEndpoint).join(', ')}`,
+  described: ({ nodes, doors: endpoints }) =>
+    `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
   record: {
     script: join(import.meta.dirname, 'on-node/flight-look.py'),
     options: ({ nodes, onNodes: { holds = 'exit 125' } }) => ({
@@ -46,7 +47,7 @@ export const described = systemWith<Described, DescribedTarget>({
   capabilities,
   services: ({ onNodes }) => onNodes.services ?? [],
   faults: [stopNodeKind, killServiceKind, unheardNodeKind],
-  writer: target => new Records(target),
+  writer: target => new CommandWriter(target),
   held: heldLogins,
   async open({ cluster, story, workload }) {
     return {

@@ -4,7 +4,7 @@ import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, nodes, targetSchema } from '../target-schema.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { command, pattern } from './field-schemas.ts'
-import { ownPromises, removesOne, type DescribedTarget } from './target.ts'
+import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 
 const services = z
   .array(
@@ -70,7 +70,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
       folder,
     })
     .prefault({}),
-  promises: z.array(z.enum(ownPromises)).default([]),
+  promises: z.array(z.enum(guaranteeNames)).default([]),
 }).superRefine(({ workload, onThisHost, onNodes }, context) => {
   const { write, read, remove } = onThisHost
   const wrong = (path: string[], message: string): void => context.addIssue({ code: 'custom', path, message })

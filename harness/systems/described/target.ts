@@ -46,13 +46,13 @@ export interface DescribedTarget extends Target {
     folder: string
   }
   /** `guarantees`: the ids of the optional checks that this cluster should pass */
-  promises: OwnPromise[]
+  promises: Guarantee[]
 }
 
 /** What a target file calls the two status commands of `onNodes`. */
 export const statusCommandKeys = { holds: 'isPrimary', whole: 'healthCheck' } as const
 
-export type DescribedDoor = NetworkEndpoint
+export type DescribedNetworkEndpoint = NetworkEndpoint
 
 export interface DescribedLogs {
   units: string[]
@@ -61,7 +61,7 @@ export interface DescribedLogs {
   badNews: string
 }
 
-export const ownPromises = [
+export const guaranteeNames = [
   'no-automatic-failback',
   'minority-holds-nothing',
   'lost-nodes-are-told',
@@ -69,7 +69,7 @@ export const ownPromises = [
   'records-keep-their-order',
   'login-survives',
 ] as const
-export type OwnPromise = (typeof ownPromises)[number]
+export type Guarantee = (typeof guaranteeNames)[number]
 
 /** Whether the command removes one record at a time. */
 export function removesOne(remove: string): boolean {

@@ -1,9 +1,15 @@
 // Administrators who change the primary's configuration all the time; what they changed is read back on every peer.
 import type { Access } from '../../access.ts'
-import { caughtUp } from '../../caught-up.ts'
-import { wireWord } from '../../wire-error.ts'
-import { readerOf, type CreateAnswer, type Writer, type Reader, type StoredRecord } from '../../workload.ts'
-import { patienceWith } from './bounds.ts'
+import { caughtUp } from '../../workload/caught-up.ts'
+import { wireWord } from '../../endpoints/wire-error.ts'
+import {
+  readerOf,
+  type CreateAnswer,
+  type Writer,
+  type RecordReader,
+  type StoredRecord,
+} from '../../workload/workload.ts'
+import { timeoutsFor } from './limits.ts'
 import { ExpresswayConsole, mayHaveArrived } from './console.ts'
 import { allow, deniedOn, deny, descriptionField, longestName, mostDenied, primaryOf } from './settings.ts'
 import type { ExpresswayTarget } from './target.ts'
@@ -51,7 +57,7 @@ export class Administrators implements Writer {
     }
   }
 
-  readers(): Reader[] {
+  readers(): RecordReader[] {
     return this.#target.nodes.map(({ name: node }) => ({
       ...readerOf(node, (prefix, signal) => this.#readOn(node, prefix, signal)),
       ...(node === this.#primary ? { forClients: true as const } : {}),
@@ -72,6 +78,6 @@ export class Administrators implements Writer {
       )
     const wanted = await listed(this.#primary, signal)
     if (node === this.#primary) return wanted
-    return caughtUp(until => listed(node, until), { node, wanted, within: patienceWith(this.#target).copy, signal })
+    return caughtUp(until => listed(node, until), { node, wanted, within: timeoutsFor(this.#target).copy, signal })
   }
 }

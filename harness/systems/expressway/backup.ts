@@ -2,7 +2,7 @@
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { addressFields, restart, save } from './clustering.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import type { FileToSend } from './pages.ts'
 
@@ -26,7 +26,7 @@ export function backUp(expressway: Expressway, node: ClusterNode): Promise<FileT
 }
 
 /** A star marks what has to be filled in: a backup without a password is not made. */
-export async function expectStars(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
+export async function expectStars(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { cluster, story } = expressway
   const pages = expressway.pagesOf(node)
   const starred = await story.step(
@@ -42,7 +42,7 @@ export async function expectStars(expressway: Expressway, node: ClusterNode, pro
     check: 'gui-as-documented',
     expected: 'the fields for the password have a star, and there is no backup',
     acts: true,
-    ...promised,
+    ...options,
     look: async signal => {
       const isMade = await pages.givesFile(page, createBackup, signal)
       return {

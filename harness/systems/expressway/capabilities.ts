@@ -1,7 +1,7 @@
 // What an Expressway cluster may have besides what every cluster may have, and how its owner adds it.
 import { withAddress, withNodes, type Capability } from '../capability.ts'
-import { copy } from './bounds.ts'
-import type { ExpresswayTarget, ServerCertificate, Unfit } from './target.ts'
+import { copy } from './limits.ts'
+import type { ExpresswayTarget, ServerCertificate, UnfitReason } from './target.ts'
 
 export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   alone: byKey({
@@ -83,7 +83,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   },
   /** What is there within seconds did not come by itself. */
   'slow-copies': {
-    has: ({ bounds }) => (bounds.copyMs ?? copy.limit) >= 60_000,
+    has: ({ bounds: limits }) => (limits.copyMs ?? copy.limit) >= 60_000,
     called: 'configuration that is copied once in a minute or less often (`limits.replicationLag`)',
   },
   'second-peer': peers(2, 'second'),
@@ -107,7 +107,7 @@ function byKey({
   return { has, called, remedy: { name: called, apply } }
 }
 
-function unfitAre(target: ExpresswayTarget, nodes: ExpresswayTarget['nodes'], why: Unfit): ExpresswayTarget {
+function unfitAre(target: ExpresswayTarget, nodes: ExpresswayTarget['nodes'], why: UnfitReason): ExpresswayTarget {
   return { ...target, unfit: Object.fromEntries(nodes.map(({ name }) => [name, why])) }
 }
 

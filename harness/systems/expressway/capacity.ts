@@ -3,9 +3,9 @@
 import type { ClusterNode } from '../../cluster.ts'
 import { randomBytes } from 'node:crypto'
 import { message, nested } from '../../message.ts'
-import { limited } from '../../time/limit.ts'
+import { limited } from '../../time/deadline.ts'
 import { capacityTold } from './capacity-told.ts'
-import { agentAt, expiresS } from './endpoints.ts'
+import { agentAt, expiresS } from './sip-endpoints.ts'
 import type { Expressway } from './expectations.ts'
 import type { RunningCall, UserAgent } from './sip/user-agent.ts'
 
@@ -58,11 +58,11 @@ export async function expectCapacity(
         rows,
         look: async signal => {
           const { platform, registrations, calls } = await capacityTold(console, node, signal)
-          const promised = capacityOf(platform, peers.length)
+          const expected = capacityOf(platform, peers.length)
           return {
             value: registrations,
-            satisfied: registrations === promised.registrations && calls === promised['audio calls'],
-            observed: `${registrations} registrations and ${calls} calls; by the table ${promised.registrations} and ${promised['audio calls']}`,
+            satisfied: registrations === expected.registrations && calls === expected['audio calls'],
+            observed: `${registrations} registrations and ${calls} calls; by the table ${expected.registrations} and ${expected['audio calls']}`,
           }
         },
       },

@@ -2,8 +2,8 @@
 // not save.
 import type { ClusterNode } from '../../cluster.ts'
 import { listed, message, nested } from '../../message.ts'
-import type { Promised } from '../expectations.ts'
-import { chosen, type BySome, type Expressway, type Nodes, type Surface } from './expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
+import { chosen, type BySome, type Expressway, type Nodes, type ExpectedSurface } from './expectations.ts'
 import { documentedFields, modeField, primaryField } from './clustering-fields.ts'
 import type { ClusteringFields } from './faults/clustered.ts'
 import { inTouchBy, nodeAt } from './peers.ts'
@@ -17,9 +17,9 @@ export async function expectPrimary(
   expressway: Expressway,
   nodes: Nodes,
   primary: ClusterNode,
-  promised: Promised,
+  options: ExpectOptions,
 ): Promise<void> {
-  const { cluster, console, patience } = expressway
+  const { cluster, console, timeouts } = expressway
   const wanted = await expressway.numberOf(primary)
   await expressway.bySurface(nodes, {
     title: node =>
@@ -29,8 +29,8 @@ export async function expectPrimary(
       }),
     check: 'configuration-follows-the-primary',
     expected: `peer ${wanted}`,
-    within: patience.copy,
-    ...promised,
+    within: timeouts.copy,
+    ...options,
     surfaces: {
       console: [
         'cluster-settings',
@@ -57,17 +57,17 @@ export async function expectPrimary(
 export async function expectGreen(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
-  promised: Promised = {},
+  options: ExpectOptions = {},
 ): Promise<void> {
-  const { cluster, console, patience } = expressway
+  const { cluster, console, timeouts } = expressway
   await expressway.bySurface(nodes, {
     title: node => message('step.in-touch-with-every-peer', '{node} is in touch with every peer', { node }),
     check: 'configuration-follows-the-primary',
     expected: message('reason.peers-all-of-them-active', '{number} peers, all of them active', {
       number: nodes.length,
     }),
-    within: patience.whole,
-    ...promised,
+    within: timeouts.whole,
+    ...options,
     surfaces: {
       console: [
         'peers-by-console',
@@ -100,9 +100,9 @@ export async function expectOutOfTouch(
   expressway: Expressway,
   nodes: Nodes,
   lost: readonly ClusterNode[],
-  { by, ...promised }: Promised & BySome,
+  { by, ...options }: ExpectOptions & BySome,
 ): Promise<void> {
-  const { cluster, console, patience } = expressway
+  const { cluster, console, timeouts } = expressway
   await expressway.bySurface(nodes, {
     title: node =>
       message('step.out-of-touch', '{node} is out of touch with {others}', {
@@ -111,8 +111,8 @@ export async function expectOutOfTouch(
       }),
     check: 'configuration-follows-the-primary',
     expected: 'none of them is called active',
-    within: patience.silence,
-    ...promised,
+    within: timeouts.silence,
+    ...options,
     surfaces: chosen(
       {
         console: [
@@ -124,7 +124,7 @@ export async function expectOutOfTouch(
           async (node, signal) =>
             inTouchBy((await expressway.pagesOf(node).clustering(signal)).peers, node.name, cluster.target),
         ],
-      } satisfies Record<string, Surface<Record<string, boolean>>>,
+      } satisfies Record<string, ExpectedSurface<Record<string, boolean>>>,
       by,
     ),
     judge: peers => {
@@ -143,15 +143,15 @@ export async function expectOutOfTouch(
 export async function expectModeEverywhere(
   expressway: Expressway,
   mode: 'Permissive' | 'Enforce',
-  promised: Promised,
+  options: ExpectOptions,
 ): Promise<void> {
   await expressway.bySurface(expressway.cluster.nodes, {
     title: node =>
       message('step.has-tls-verification-mode', '{node} has the TLS verification mode {mode}', { node, mode }),
     check: 'configuration-follows-the-primary',
     expected: mode,
-    within: expressway.patience.copy,
-    ...promised,
+    within: expressway.timeouts.copy,
+    ...options,
     surfaces: {
       page: [
         'clustering-page',
@@ -168,14 +168,14 @@ export async function expectState(
   node: ClusterNode,
   address: string,
   state: RegExp,
-  promised: Promised,
+  options: ExpectOptions,
 ): Promise<void> {
   await expressway.story.expect(message('step.what-says', 'what {node} says of {other}', { node, other: address }), {
     check: 'gui-as-documented',
     needs: ['clustering-page'],
     expected: state.source,
-    within: expressway.patience.whole,
-    ...promised,
+    within: expressway.timeouts.whole,
+    ...options,
     every: '500ms',
     look: async signal => {
       const { peers } = await expressway.pagesOf(node).clustering(signal)
@@ -190,17 +190,17 @@ export async function expectCertificate(
   node: ClusterNode,
   other: ClusterNode,
   judgement: RegExp,
-  promised: Promised,
+  options: ExpectOptions,
 ): Promise<void> {
-  const { cluster, patience, story } = expressway
+  const { cluster, timeouts, story } = expressway
   await story.expect(
     message('step.what-says-of-certificate', 'what {node} says of the certificate of {other}', { node, other }),
     {
       check: 'gui-as-documented',
       needs: ['clustering-page'],
       expected: judgement.source,
-      within: patience.whole,
-      ...promised,
+      within: timeouts.whole,
+      ...options,
       every: '500ms',
       look: async signal => {
         const { certificates } = await expressway.pagesOf(node).clustering(signal)
@@ -245,9 +245,9 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
 export async function expectSameFields(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
-  promised: Promised = {},
+  options: ExpectOptions = {},
 ): Promise<void> {
-  const { story, patience } = expressway
+  const { story, timeouts } = expressway
   await story.expect(
     message('step.fields-of-system-clustering', 'the fields of System > Clustering on {nodes}', {
       nodes: listed(nodes),
@@ -256,9 +256,9 @@ export async function expectSameFields(
       check: 'configuration-follows-the-primary',
       needs: ['clustering-page'],
       expected: 'the same in each of them',
-      within: patience.copy,
+      within: timeouts.copy,
       rows: ['EXP-26'],
-      ...promised,
+      ...options,
       every: '500ms',
       look: async signal => {
         const pages = await Promise.all(

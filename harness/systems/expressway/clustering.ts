@@ -1,12 +1,12 @@
 // What an administrator does to a cluster on System > Clustering: who is primary, which peers there are, and in which
 // order they are restarted.
 import type { ClusterNode } from '../../cluster.ts'
-import type { Duration } from '../../duration.ts'
+import type { Duration } from '../../time/duration.ts'
 import type { Lease } from '../../leases/lease.ts'
 import { message } from '../../message.ts'
 import { expectGreen } from './clustering-shown.ts'
-import { lookWhetherAway } from './console.ts'
-import type { Promised } from '../expectations.ts'
+import { observeWhetherAway } from './console.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { clustered, type ClusteringFields } from './faults/clustered.ts'
 import { restarted } from './faults/restarted.ts'
@@ -112,9 +112,9 @@ export async function restartByPage(
   expressway: Expressway,
   node: ClusterNode,
   way: 'Restart' | 'Reboot',
-  promised: Promised = {},
+  options: ExpectOptions = {},
 ): Promise<void> {
-  const { patience, story } = expressway
+  const { timeouts, story } = expressway
   const pages = expressway.pagesOf(node)
   await story.step(
     message('step.maintenance-restart-options-ok', 'Maintenance > Restart options of {node}: {way}, OK', { node, way }),
@@ -123,10 +123,10 @@ export async function restartByPage(
   await story.expect(message('step.after-on-its-page', '{node} after {way} on its page', { node, way }), {
     check: 'gui-as-documented',
     expected: 'it is away for a while',
-    within: patience.whole,
+    within: timeouts.whole,
     every: '100ms',
-    ...promised,
-    look: signal => lookWhetherAway(expressway.console, node, signal),
+    ...options,
+    look: signal => observeWhetherAway(expressway.console, node, signal),
   })
   await expressway.answers(node)
   // What its page shows leads nowhere any more. Not before: a peer may be away for a moment alone.
@@ -134,21 +134,25 @@ export async function restartByPage(
 }
 
 /** The primary first. */
-export function restartInOrder(expressway: Expressway, primary: ClusterNode, promised: Promised = {}): Promise<void> {
+export function restartInOrder(
+  expressway: Expressway,
+  primary: ClusterNode,
+  options: ExpectOptions = {},
+): Promise<void> {
   const others = expressway.cluster.nodes.filter(other => other !== primary)
-  return restartEach(expressway, [primary, ...others], promised)
+  return restartEach(expressway, [primary, ...others], options)
 }
 
 /** In this order: the next one once all are in touch again, and `pause` later. */
 export async function restartEach(
   expressway: Expressway,
   nodes: ClusterNode[],
-  { pause, ...promised }: Promised & { pause?: Duration } = {},
+  { pause, ...options }: ExpectOptions & { pause?: Duration } = {},
 ): Promise<void> {
   const { cluster, story } = expressway
   for (const node of nodes) {
     await restart(expressway, node)
-    await expectGreen(expressway, cluster.nodes, promised)
+    await expectGreen(expressway, cluster.nodes, options)
     if (pause)
       await story.step(message('step.leave-cluster-alone', 'leave the cluster alone for {time}', { time: pause }), () =>
         expressway.wait(pause),

@@ -1,7 +1,7 @@
 // The product's console over SSH: what it shows as typed data, and commands that change something.
 import { AccessError, type Access } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
-import type { Look } from '../../time/eventually.ts'
+import type { PollResult } from '../../time/eventually.ts'
 import { parseXConfiguration, type Setting } from './parse/xconfiguration.ts'
 import { parseXStatus, type XStatus } from './parse/xstatus.ts'
 import { alarmsIn, peersIn } from './peers.ts'
@@ -19,11 +19,11 @@ export class Refused extends Error {
 }
 
 /** Whether a node's console gives no answer, which may also say why. */
-export async function lookWhetherAway(
+export async function observeWhetherAway(
   console: ExpresswayConsole,
   node: NodeLike,
   signal: AbortSignal,
-): Promise<Look<boolean>> {
+): Promise<PollResult<boolean>> {
   const why = await console.enter(node, 'xStatus SystemUnit', signal).then(
     () => undefined,
     (error: unknown) => {

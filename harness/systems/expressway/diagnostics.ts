@@ -2,7 +2,7 @@
 import { gunzipSync } from 'node:zlib'
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { loggingPage } from './faults/diagnostic-logging.ts'
 import type { FileToSend } from './pages.ts'
@@ -15,8 +15,8 @@ const firstLengthAt = 32
 const logLine = /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/m
 
 /** The peer's own archive of the last logging has lines and packets. */
-export async function expectLogsOf(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
-  const { story, patience } = expressway
+export async function expectLogsOf(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
+  const { story, timeouts } = expressway
   const pages = expressway.pagesOf(node)
   await story.step(message('step.collect-diagnostic-log', 'collect the diagnostic log of {node}', { node }), () =>
     pages.administer(loggingPage, [{ press: 'Collect log' }], story.signal),
@@ -24,9 +24,9 @@ export async function expectLogsOf(expressway: Expressway, node: ClusterNode, pr
   await story.expect(message('step.diagnostic-log', 'the diagnostic log of {node}', { node }), {
     check: 'gui-as-documented',
     expected: 'lines of a log, and packets',
-    within: patience.whole,
+    within: timeouts.whole,
     every: '1s',
-    ...promised,
+    ...options,
     look: async signal => {
       const { name, content } = await downloaded(expressway, node, loggingPage, 'Download log', signal)
       const archive = unpacked(content)
@@ -40,17 +40,17 @@ export async function expectLogsOf(expressway: Expressway, node: ClusterNode, pr
 }
 
 /** What the vendor wants to see first. */
-export async function expectSnapshot(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
-  const { story, patience } = expressway
+export async function expectSnapshot(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
+  const { story, timeouts } = expressway
   await story.step(message('step.create-status-snapshot', 'create a status snapshot of {node}', { node }), () =>
     expressway.pagesOf(node).administer(snapshotPage, [{ press: 'Create status snapshot' }], story.signal),
   )
   await story.expect(message('step.snapshot', 'the snapshot of {node}', { node }), {
     check: 'gui-as-documented',
     expected: 'a file with something in it',
-    within: patience.whole,
+    within: timeouts.whole,
     every: '1s',
-    ...promised,
+    ...options,
     look: async signal => {
       const { name, content } = await downloaded(expressway, node, snapshotPage, 'Download snapshot', signal)
       return { value: name, satisfied: content.length > 0, observed: `${content.length} bytes` }

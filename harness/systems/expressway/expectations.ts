@@ -2,13 +2,13 @@
 // down. Each of the three is asked by itself.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
-import { milliseconds, type Duration } from '../../duration.ts'
+import { milliseconds, type Duration } from '../../time/duration.ts'
 import { message, nested } from '../../message.ts'
-import type { Story } from '../../story.ts'
+import type { Story } from '../../steps/story.ts'
 import { eventually } from '../../time/eventually.ts'
-import type { Promised } from '../expectations.ts'
-import { patienceWith, type Patience } from './bounds.ts'
-import { lookWhetherAway, type ExpresswayConsole } from './console.ts'
+import type { ExpectOptions } from '../expectations.ts'
+import { timeoutsFor, type Timeouts } from './limits.ts'
+import { observeWhetherAway, type ExpresswayConsole } from './console.ts'
 import type { PeerPages } from './pages.ts'
 import type { ReadingName } from './readings.ts'
 import { clusterAlarms, nodeAt } from './peers.ts'
@@ -17,7 +17,7 @@ import type { ExpresswayTarget } from './target.ts'
 import { alarmsInXml, certificateOf, xmlAt } from './wire.ts'
 
 /** Pages cost a browser's work: they are not asked more often. */
-const lookEvery: Duration = '500ms'
+const pollInterval: Duration = '500ms'
 
 /** A person waits that long for a page which shows what has become true, in ms. */
 const pageMs = 5000
@@ -45,7 +45,7 @@ interface Parts {
 
 type ReadSurface<T> = (node: ClusterNode, signal: AbortSignal) => Promise<T>
 /** With the reading that shows whether it can be read there at all; without one it is taken for granted. */
-export type Surface<T> = ReadSurface<T> | [reading: ReadingName, read: ReadSurface<T>]
+export type ExpectedSurface<T> = ReadSurface<T> | [reading: ReadingName, read: ReadSurface<T>]
 
 /** What each of some nodes shows, on each surface that shows it. */
 interface Shown<T> {
@@ -55,7 +55,7 @@ interface Shown<T> {
   rows?: string[]
   needs?: string[]
   within: Duration
-  surfaces: Record<string, Surface<T>>
+  surfaces: Record<string, ExpectedSurface<T>>
   judge(seen: T): { satisfied: boolean; observed: string }
 }
 
@@ -65,15 +65,20 @@ export class Expressway {
   readonly story: Story
   readonly console: ExpresswayConsole
   /** how long to wait for what */
-  readonly patience: Patience
+  readonly timeouts: Timeouts
   readonly #parts: Parts
 
   constructor(parts: Parts) {
     this.cluster = parts.cluster
     this.story = parts.story
     this.console = parts.console
-    this.patience = patienceWith(parts.cluster.target)
+    this.timeouts = timeoutsFor(parts.cluster.target)
     this.#parts = parts
+  }
+
+  /** @deprecated Use `timeouts`. */
+  get patience(): Timeouts {
+    return this.timeouts
   }
 
   /** The peer from which the others copy, as they say themselves. */
@@ -136,8 +141,8 @@ export class Expressway {
   /** Waits for a peer that was told to reboot: until it is away, and then until it is back. */
   async comesBack(node: ClusterNode): Promise<void> {
     await this.story.step(message('fault.node-away', '{node} is away', { node }), () =>
-      eventually(`${node} is away`, signal => lookWhetherAway(this.console, node, signal), {
-        within: this.patience.whole,
+      eventually(`${node} is away`, signal => observeWhetherAway(this.console, node, signal), {
+        within: this.timeouts.whole,
         signal: this.story.signal,
       }),
     )
@@ -149,13 +154,13 @@ export class Expressway {
     await all(
       [nodes].flat().map(node => {
         const title = message('fault.node-answers', '{node} answers', { node })
-        const look = async (signal: AbortSignal) => ({
+        const observe = async (signal: AbortSignal) => ({
           value: await this.console.enter(node, 'xStatus SystemUnit', signal),
           satisfied: true,
           observed: '',
         })
         return this.story.step(title, () =>
-          eventually(title, look, { within: this.patience.whole, every: lookEvery, signal: this.story.signal }),
+          eventually(title, observe, { within: this.timeouts.whole, every: pollInterval, signal: this.story.signal }),
         )
       }),
     )
@@ -207,7 +212,7 @@ export class Expressway {
   async expectAlarms(
     nodes: Nodes,
     alarms: string[],
-    { besides = [], by, ...promised }: Promised & BySome & { besides?: string[] } = {},
+    { besides = [], by, ...options }: ExpectOptions & BySome & { besides?: string[] } = {},
   ): Promise<void> {
     const wanted = alarms.toSorted().join(' and ')
     const surfaces: Shown<string[]>['surfaces'] = {
@@ -225,8 +230,8 @@ export class Expressway {
           : message('step.has-alarms', '{node} has the alarms {alarms}', { node, alarms: wanted }),
       check: 'alarms-as-documented',
       expected: wanted || message('state.none', 'none'),
-      within: this.patience.whole,
-      ...promised,
+      within: this.timeouts.whole,
+      ...options,
       surfaces: chosen(surfaces, by),
       judge: seen => {
         // One that is asked for counts, whatever it is about.
@@ -241,19 +246,19 @@ export class Expressway {
   }
 
   /** Each has all of these changes, by their names. */
-  expectToHave(nodes: Nodes, changes: string | string[], promised: Promised = {}): Promise<void> {
-    return this.#expectChanges(nodes, [changes].flat(), { isThere: true, ...promised })
+  expectToHave(nodes: Nodes, changes: string | string[], options: ExpectOptions = {}): Promise<void> {
+    return this.#expectChanges(nodes, [changes].flat(), { isThere: true, ...options })
   }
 
   /** Each has none of these changes, by all surfaces or by those that are named. */
-  expectToLack(nodes: Nodes, changes: string | string[], promised: Promised & BySome = {}): Promise<void> {
-    return this.#expectChanges(nodes, [changes].flat(), { isThere: false, ...promised })
+  expectToLack(nodes: Nodes, changes: string | string[], options: ExpectOptions & BySome = {}): Promise<void> {
+    return this.#expectChanges(nodes, [changes].flat(), { isThere: false, ...options })
   }
 
   async #expectChanges(
     nodes: Nodes,
     names: string[],
-    { isThere, by, ...promised }: Promised & BySome & { isThere: boolean },
+    { isThere, by, ...options }: ExpectOptions & BySome & { isThere: boolean },
   ): Promise<void> {
     const said = names.join(' and ')
     const surfaces: Shown<string[]>['surfaces'] = {
@@ -294,8 +299,8 @@ export class Expressway {
       expected: isThere
         ? message('reason.all-of-it-there', 'all of it is there')
         : message('reason.nothing-of-it-there', 'nothing of it is there'),
-      within: this.patience.copy,
-      ...promised,
+      within: this.timeouts.copy,
+      ...options,
       surfaces: chosen(surfaces, by),
       judge: there => ({
         satisfied: there.length === (isThere ? names.length : 0),
@@ -317,7 +322,7 @@ export class Expressway {
             ...expectation,
             needs: [...needs, ...(expectation.needs ?? [])],
             within: surface === 'page' ? `${milliseconds(within) + pageMs}ms` : within,
-            every: lookEvery,
+            every: pollInterval,
             look: async signal => {
               const value = await read(node, signal)
               return { value, ...judge(value) }

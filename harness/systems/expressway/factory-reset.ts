@@ -7,7 +7,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import { commandOn } from '../titles.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from './parse/xstatus.ts'
@@ -58,7 +58,7 @@ export function keepsCertificates(version = ''): boolean {
 export async function expectAnnounced(
   expressway: Expressway,
   node: ClusterNode,
-  { isThere, ...promised }: Promised & { isThere: boolean },
+  { isThere, ...options }: ExpectOptions & { isThere: boolean },
 ): Promise<void> {
   // The document has the banner without its words.
   const words = /factory[ -](?:reset|setting|default)/i
@@ -66,7 +66,7 @@ export async function expectAnnounced(
     check: 'gui-as-documented',
     expected: `${isThere ? 'a' : 'no'} factory reset`,
     within: '10s',
-    ...promised,
+    ...options,
     every: '500ms',
     look: async signal => {
       const overview = await expressway.pagesOf(node).overview(signal)
@@ -82,7 +82,7 @@ const imageFolder = '/mnt/harddisk/factory-reset'
 const pieceBytes = 3_000_000
 
 /** The package of the target is in that folder, as somebody puts it there who has root's shell. */
-export async function putImage(expressway: Expressway, node: ClusterNode, promised: Promised): Promise<void> {
+export async function putImage(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { cluster, story } = expressway
   const { file = '' } = cluster.target.upgrade ?? {}
   const there = quote(`${imageFolder}/${basename(file)}`)
@@ -92,7 +92,7 @@ export async function putImage(expressway: Expressway, node: ClusterNode, promis
       check: 'console-as-documented',
       expected: 'the whole file is there',
       acts: true,
-      ...promised,
+      ...options,
       look: async signal => {
         await expressway.enterAsRoot(node, `mkdir -p ${imageFolder} && : > ${there}`, signal)
         for await (const piece of createReadStream(file, { highWaterMark: pieceBytes }))
@@ -129,13 +129,13 @@ export async function expectReset(
     rows = [],
   }: { before: Before; change: string; set?: { path: string; value: string }; rows?: string[] },
 ): Promise<void> {
-  const { cluster, console, patience, story } = expressway
+  const { cluster, console, timeouts, story } = expressway
   await story.expect(message('step.what-has-after-reset', 'what {node} has after the reset', { node }), {
     check: 'console-as-documented',
     expected:
       'its logins, the address of LAN 1 and its option keys, and no LAN 2, no name, no peer, no setting of the cluster',
     rows: ['EXP-50', ...rows],
-    within: patience.whole,
+    within: timeouts.whole,
     every: '500ms',
     look: async signal => {
       if (hasRoot(cluster.target)) await expressway.enterAsRoot(node, 'true', signal)
@@ -163,7 +163,7 @@ export async function expectReset(
       ? 'pages over HTTPS, with the same certificate as before, and all authorities that it trusted'
       : 'pages over HTTPS, with another certificate than before, and none of the authorities that it trusted',
     rows: ['EXP-50', 'EXP-51'],
-    within: patience.whole,
+    within: timeouts.whole,
     every: '500ms',
     look: async signal => {
       const isSame = (await expressway.certificate(node, signal)) === before.certificate

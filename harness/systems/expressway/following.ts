@@ -1,6 +1,6 @@
 // After whatever was done to a cluster its peers follow the primary again.
 import type { ClusterNode } from '../../cluster.ts'
-import { milliseconds } from '../../duration.ts'
+import { milliseconds } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import type { Expressway } from './expectations.ts'
 import { deniedOn } from './settings.ts'
@@ -18,7 +18,7 @@ export async function expectFollowing(
   primary: ClusterNode,
   { changes = [], own = [] }: { changes?: string[]; own?: string[] } = {},
 ): Promise<void> {
-  const { cluster, console, patience, story } = expressway
+  const { cluster, console, timeouts, story } = expressway
   const { nodes } = cluster
   await expressway.expectAlarms(nodes, [], { rows: ['EXP-58'] })
   if (changes.length > 0) await expressway.expectToHave(nodes, changes, { rows: ['EXP-33'] })
@@ -30,7 +30,7 @@ export async function expectFollowing(
       check: 'configuration-follows-the-primary',
       expected: message('reason.none-of-others', 'none of the others has it at any time'),
       rows: ['EXP-32'],
-      for: `${milliseconds(patience.copy) + unseenMs}ms`,
+      for: `${milliseconds(timeouts.copy) + unseenMs}ms`,
       every: '1s',
       look: async signal => {
         const others = nodes.filter(node => node !== last)

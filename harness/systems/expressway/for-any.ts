@@ -4,9 +4,9 @@ import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, losesThePrimary, mixesVersions } from '../../disruption.ts'
 import type { ClusterDriver } from '../scenario-context.ts'
 import { primaryStays, standardChecks, survivorsOfNodeLossOnly, type Rules } from '../standard-checks.ts'
-import { endpointsAfterAll } from './bounds.ts'
+import { sipReregistrationAfterAll } from './limits.ts'
 import { expresswayChecks } from './checks/index.ts'
-import { expectToServe } from './endpoints-expected.ts'
+import { expectToServe } from './sip-endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 import { PeerUpgrades } from './upgrades.ts'
@@ -33,14 +33,14 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
       title,
       ...(mixesVersions(facts) && upgraded),
       checks: [...standardChecks(facts, expresswayChecks, differences), ...checks],
-      limits: losesQuorum(facts) || facts.failure === 'overlapping' ? { endpointsMs: endpointsAfterAll } : {},
+      limits: losesQuorum(facts) || facts.failure === 'overlapping' ? { endpointsMs: sipReregistrationAfterAll } : {},
       covers: [],
       limit: '30min',
       needs: ['second-peer', ...needs],
       uses: ['sip'],
     },
     async expressway => {
-      const { cluster, story, patience } = expressway
+      const { cluster, story, timeouts } = expressway
       const primary = await expressway.primary()
       const changes: string[] = []
       const upgrades = new PeerUpgrades(expressway)
@@ -48,7 +48,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
         upgrades,
         cluster,
         story,
-        detectionTime: patience.notice,
+        detectionTime: timeouts.notice,
         primary: async () => primary,
         async expectServed(by) {
           await expectToServe(expressway, by)
@@ -60,7 +60,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
         // The role is set by hand, and goes to no other peer.
         expectPrimaryStays: () =>
           story.step(message('step.others-have-time-to-notice', 'the others have time to notice'), () =>
-            expressway.wait(patience.notice),
+            expressway.wait(timeouts.notice),
           ),
         async expectHealthy() {
           await expressway.answers(cluster.nodes)

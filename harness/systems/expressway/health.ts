@@ -1,12 +1,12 @@
 // A healthy Expressway cluster: every peer is in touch with all others and has no alarm of the cluster's, by the consoles
 // of all and the pages of one.
 import type { Cluster } from '../../cluster.ts'
-import type { Look } from '../../time/eventually.ts'
+import type { PollResult } from '../../time/eventually.ts'
 import type { ExpresswayConsole } from './console.ts'
 import type { PeerPages } from './pages.ts'
 import { troubleIn } from './peers.ts'
-import { lookAt as lookAtConsole, type ConsoleLook } from './probes/console.ts'
-import { lookAt as lookAtPages } from './probes/page.ts'
+import { sampleConsole, type ConsoleSample } from './probes/console.ts'
+import { samplePage } from './probes/page.ts'
 import { primaryOf } from './settings.ts'
 import type { ExpresswayTarget } from './target.ts'
 
@@ -16,23 +16,23 @@ export async function health(
   console: ExpresswayConsole,
   pagesOf: (node: string) => PeerPages,
   signal: AbortSignal,
-): Promise<Look<string | undefined>> {
+): Promise<PollResult<string | undefined>> {
   // Machines that are not clustered yet know nobody; others need not list themselves.
   const expected = target.alone ? 0 : nodes.length - 1
-  const complaint = (who: string, node: string, look: ConsoleLook): string | undefined => {
-    const trouble = troubleIn(look)
+  const complaint = (who: string, node: string, sample: ConsoleSample): string | undefined => {
+    const trouble = troubleIn(sample)
     if (trouble !== undefined) return `${who}: ${trouble}`
-    const known = Object.keys(look.peers).filter(peer => peer !== node).length
+    const known = Object.keys(sample.peers).filter(peer => peer !== node).length
     return known < expected ? `${who} knows ${known} other peers; the target has ${expected}` : undefined
   }
   const consoles = await Promise.all(
     nodes.map(async ({ name }) =>
-      complaint(`the console of ${name}`, name, await lookAtConsole(console, name, target, signal)),
+      complaint(`the console of ${name}`, name, await sampleConsole(console, name, target, signal)),
     ),
   )
   const complaintOfPage = async (node: string): Promise<string | undefined> => {
-    const { database, ...look } = await lookAtPages(pagesOf(node), node, target, signal)
-    const own = complaint(`the page of ${node}`, node, look)
+    const { database, ...sample } = await samplePage(pagesOf(node), node, target, signal)
+    const own = complaint(`the page of ${node}`, node, sample)
     return own ?? (database ? undefined : `the page of ${node} does not call the cluster database active`)
   }
   // One page tells of all peers. A browser needs a second of the processor for each, and the probes look at all of them.

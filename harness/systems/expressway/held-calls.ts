@@ -1,7 +1,7 @@
 // A call through each peer that is held across the faults, and whether the peer gives up its licence when it has ended.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../../access.ts'
-import type { Held } from '../../held.ts'
+import type { Held } from '../../workload/held.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'
 import { callName, callsGoOnOrAreReleased, type CallFate } from './checks/calls-go-on-or-are-released.ts'
 import { ExpresswayConsole, Refused } from './console.ts'
@@ -9,7 +9,7 @@ import { LongCall } from './long-call.ts'
 import type { ExpresswayTarget } from './target.ts'
 
 /** Often enough to renew the caller's registration. */
-const lookEveryMs = 10_000
+const pollEveryMs = 10_000
 /** A SIP proxy may keep an ended transaction for 64 × T1, which is 32 s (RFC 3261, 17.2.2). */
 const releasedWithin = '40s'
 
@@ -44,7 +44,7 @@ class HeldCall implements Held {
   async revisit(signal: AbortSignal): Promise<CallFate> {
     this.#letGo.abort()
     if (!this.#ended) throw new Error('no call had begun')
-    const wentOn = !(await this.#ended) && (await this.#look()) === 'goes on'
+    const wentOn = !(await this.#ended) && (await this.#sample()) === 'goes on'
     await this.#call.leave()
     const confirmed = this.#call.endConfirmed
     const listed = confirmed ? await this.#staysListed(signal) : await this.#isListed(signal)
@@ -59,15 +59,15 @@ class HeldCall implements Held {
 
   async #keepUp(): Promise<boolean> {
     const { signal } = this.#letGo
-    while (await pause(lookEveryMs, true, { signal }).catch(() => false))
-      if ((await this.#look()) === 'over') return true
+    while (await pause(pollEveryMs, true, { signal }).catch(() => false))
+      if ((await this.#sample()) === 'over') return true
     return false
   }
 
   /** A look has a time limit of its own. One that was broken off would read as a call that goes on. */
-  async #look(): Promise<string | undefined> {
-    const look = await this.#call.look(new AbortController().signal).catch(() => undefined)
-    return look?.state
+  async #sample(): Promise<string | undefined> {
+    const sample = await this.#call.look(new AbortController().signal).catch(() => undefined)
+    return sample?.state
   }
 
   async #staysListed(signal: AbortSignal): Promise<boolean> {

@@ -1,7 +1,7 @@
 // What a peer's logs say since a moment: lines that the documents print, in their order.
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 
 /**
@@ -32,7 +32,7 @@ export async function expectLogged(
   expressway: Expressway,
   { node, log, after }: Logged,
   lines: RegExp[],
-  { what, ...promised }: Promised & { what: string },
+  { what, ...options }: ExpectOptions & { what: string },
 ): Promise<void> {
   let seen: string[] = []
   await expressway.story.expect(
@@ -41,7 +41,7 @@ export async function expectLogged(
       check: 'console-as-documented',
       ...(log === 'event' ? { needs: ['event-log'] } : {}),
       expected: lines.map(({ source }) => source).join(' … '),
-      ...promised,
+      ...options,
       every: '500ms',
       look: async signal => {
         const all = await linesOf(expressway, node, log, signal)

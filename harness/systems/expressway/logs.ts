@@ -1,5 +1,5 @@
 // What a peer logs and where, how a line of it is read, what is bad news, and which errors are expected in any scenario.
-import type { BadNews, Continuation, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
+import type { FatalLogPattern, Continuation, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 
 /** `2020-08-12T14:57:43.353-05:00 expc01 replication: NAME="VALUE" …`: time, host, and a process where there is one. */
 const record = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}(?:Z|[+-]\d\d:\d\d)) \S+ (?:([^"=]*?):? )?(\w[\w.-]*=".*)$/
@@ -22,7 +22,7 @@ function understand({ text }: RawLine): LogLine | Continuation {
   }
 }
 
-const badNews: BadNews[] = [
+const badNews: FatalLogPattern[] = [
   {
     program: 'alarm|management',
     pattern: 'Event="Alarm Raised".*Severity="(?:emergency|alert|critical)"',

@@ -1,12 +1,12 @@
 // A call that goes on through one peer all the time. Nothing that becomes of the other peers may end it.
 import { randomBytes } from 'node:crypto'
-import { limited } from '../../time/limit.ts'
-import { wireWord } from '../../wire-error.ts'
-import { agentAt, expiresS } from './endpoints.ts'
+import { limited } from '../../time/deadline.ts'
+import { wireWord } from '../../endpoints/wire-error.ts'
+import { agentAt, expiresS } from './sip-endpoints.ts'
 import type { RunningCall, UserAgent } from './sip/user-agent.ts'
 import type { ExpresswayTarget, SipAccess } from './target.ts'
 
-export interface LongCallLook {
+export interface LongCallSample {
   state: 'begun' | 'goes on' | 'over'
   /** how it was seen to be over */
   by?: string
@@ -55,7 +55,7 @@ export class LongCall {
   }
 
   /** Whether it goes on; one that does not is begun anew with the next look. Rejects while the peer serves nobody. */
-  async look(signal: AbortSignal): Promise<LongCallLook> {
+  async look(signal: AbortSignal): Promise<LongCallSample> {
     if (this.#line && performance.now() - this.#line.begun > longestMs) await this.leave()
     const line = this.#line
     using limit = limited(limitMs, signal)

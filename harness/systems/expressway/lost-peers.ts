@@ -1,14 +1,14 @@
 // Some peers and the others lose each other: all that run serve on and say what is wrong. When they meet again the
 // primary has the last word.
 import type { ClusterNode } from '../../cluster.ts'
-import { milliseconds, type Duration } from '../../duration.ts'
+import { milliseconds, type Duration } from '../../time/duration.ts'
 import type { Fault } from '../../fault.ts'
 import { hasRoot } from '../../faults/cut/ports.ts'
 import { listed, message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import { expectOutOfTouch } from './clustering-shown.ts'
-import { expectEndpointsElsewhere, expectToServe } from './endpoints-expected.ts'
+import { expectSipEndpointsElsewhere, expectToServe } from './sip-endpoints-expected.ts'
 import { expectFollowing } from './following.ts'
 import { expectLogged, logsFrom } from './logged.ts'
 import { followingAlarms, lostPeerAlarms } from './peers.ts'
@@ -80,7 +80,7 @@ export function lostPeers(
       needs: ['second-peer', ...needs],
     },
     async expressway => {
-      const { cluster, story, patience } = expressway
+      const { cluster, story, timeouts } = expressway
       const { primary, others } = await expressway.roles()
       const lost = choose(primary, others)
       const running = cluster.nodes.filter(node => runOn || !lost.includes(node))
@@ -116,7 +116,7 @@ export function lostPeers(
       await expressway.expectAlarms(running, lostPeerAlarms, {
         besides: followingAlarms,
         rows,
-        within: patience.alarms,
+        within: timeouts.alarms,
       })
       await Promise.all(
         logs.flatMap(log =>
@@ -124,7 +124,7 @@ export function lostPeers(
             expectLogged(expressway, log, [line], {
               what: message('step.that-peer-was-lost', 'that a peer was lost'),
               rows,
-              within: patience.alarms,
+              within: timeouts.alarms,
             }),
           ),
         ),
@@ -133,7 +133,7 @@ export function lostPeers(
         await expectLogged(expressway, log, lostDatabaseLines, {
           what: message('step.what-became-of-lost-peer', 'what became of the lost peer'),
           rows,
-          within: patience.whole,
+          within: timeouts.whole,
         })
       const isLed = running.includes(primary)
       const changes = [before, isLed ? await expressway.change(primary, 'meanwhile') : removed]
@@ -145,7 +145,7 @@ export function lostPeers(
         ...(isLed ? [removed] : []),
         ...(alone ? [await expressway.change(alone, 'on-a-subordinate')] : []),
       ]
-      if (!runOn) await expectEndpointsElsewhere(expressway, lost, running)
+      if (!runOn) await expectSipEndpointsElsewhere(expressway, lost, running)
       // Gatekeepers may still hear each other: a console goes by them.
       const left = running.filter(node => !lost.includes(node))
       await expectOutOfTouch(expressway, left, lost, { rows, ...(runOn ? { by: ['page'] } : {}) })
@@ -169,7 +169,7 @@ export function lostPeers(
             {
               what: message('step.that-lost-gatekeeper-timed-out', 'that the lost gatekeeper timed out'),
               rows: ['EXP-57'],
-              within: patience.silence,
+              within: timeouts.silence,
             },
           )
         for (const log of networkLogs)
@@ -180,7 +180,7 @@ export function lostPeers(
             {
               what: message('step.that-it-was-asked-again-before', 'that it was asked again before'),
               rows: ['EXP-81'],
-              within: patience.silence,
+              within: timeouts.silence,
             },
           )
       }
@@ -191,7 +191,7 @@ export function lostPeers(
         await expressway.answers(first)
         await story.step(
           message('step.return-has-time-to-be-noticed', 'the return of {node} has time to be noticed', { node: first }),
-          () => expressway.wait(patience.notice),
+          () => expressway.wait(timeouts.notice),
         )
         story.stage('observe')
         // Another one is still away.
@@ -204,7 +204,7 @@ export function lostPeers(
       await expressway.answers(lost)
       // Before the next copy could bring it.
       if (!runOn) {
-        await expressway.expectToHave(lost, before, { within: `${milliseconds(patience.copy) / 3}ms` })
+        await expressway.expectToHave(lost, before, { within: `${milliseconds(timeouts.copy) / 3}ms` })
         await expectToServe(expressway, lost)
       }
       await expectFollowing(expressway, primary, { changes, own })

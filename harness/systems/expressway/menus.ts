@@ -52,8 +52,8 @@ async function opens(reader: PageReader, name: RegExp, before: Seen, signal: Abo
   try {
     await eventually(
       `the menu with ${name.source}`,
-      async look => {
-        const entry = entryIn(await reader.look(look), name, before)
+      async signal => {
+        const entry = entryIn(await reader.look(signal), name, before)
         return { value: entry, satisfied: entry !== undefined, observed: 'it is closed' }
       },
       { within: opensWithin, every: '50ms', signal },

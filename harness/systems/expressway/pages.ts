@@ -6,9 +6,9 @@ import { PageReader } from '../../access/page-reader.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { fields } from '../../access/phrases.ts'
 import type { Seen } from '../../access/seen.ts'
-import { milliseconds, type Duration } from '../../duration.ts'
-import { giveUpPage } from '../../notes.ts'
-import { limited } from '../../time/limit.ts'
+import { milliseconds, type Duration } from '../../time/duration.ts'
+import { giveUpPage } from '../../steps/notes.ts'
+import { limited } from '../../time/deadline.ts'
 import { choose } from './menus.ts'
 import { webAddress, type ExpresswayTarget } from './target.ts'
 import { clusterDigest } from './wire.ts'
@@ -62,7 +62,7 @@ export class PeerPages {
   readonly url: string
   readonly #browser: KeptBrowser
   readonly #words: ExpresswayWording
-  readonly #patience: number
+  readonly #timeoutFactor: number
   #opened: Opened | undefined
   /** what the browser asked in a box of its own, since the last thing that was pressed to change something */
   #asked: string | undefined
@@ -75,14 +75,14 @@ export class PeerPages {
   #entered: Promise<void> | undefined
 
   /** `patience`: by how many times longer it waits for each page, where a late one says nothing of the product */
-  constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, patience = 1) {
+  constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, timeoutFactor = 1) {
     const address = webAddress(node, target)
     this.#target = target
     this.#node = node
     this.url = `https://${address.includes(':') ? `[${address}]` : address}:${target.web.port}/`
     this.#browser = browser
     this.#words = wordingFor(target)
-    this.#patience = patience
+    this.#timeoutFactor = timeoutFactor
   }
 
   async clustering(signal: AbortSignal): Promise<Clustering> {
@@ -156,11 +156,11 @@ export class PeerPages {
   /** Fills these fields of System > Clustering in and saves; what the page says of that. */
   async saveClustering(fields: Record<string, string>, signal: AbortSignal): Promise<string> {
     await this.clusteringFields(Object.keys(fields), signal)
-    using limit = limited(saveLimitMs * this.#patience, signal)
+    using limit = limited(saveLimitMs * this.#timeoutFactor, signal)
     const { reader } = this.#opened ?? (await this.#open(limit.signal))
     for (const [label, value] of Object.entries(fields))
       await reader.fill(labelled(label, this.#words), value, limit.signal)
-    return this.#send(reader, 'Save', `${savedWithinMs * this.#patience}ms`, limit.signal)
+    return this.#send(reader, 'Save', `${savedWithinMs * this.#timeoutFactor}ms`, limit.signal)
   }
 
   /** Does that on a page, step by step; what it says in the end. */
@@ -328,7 +328,7 @@ export class PeerPages {
     const isNew = this.#opened === undefined
     try {
       const { page, reader } = this.#opened ?? (await this.#open(signal))
-      using limit = limited(pageLimitMs * this.#patience, signal)
+      using limit = limited(pageLimitMs * this.#timeoutFactor, signal)
       await choose(
         page,
         reader,
@@ -375,11 +375,11 @@ export class PeerPages {
       this.#asked = dialog.message()
       void (this.#confirms ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
     })
-    const reader = new PageReader(page, { within: `${pageWithinMs * this.#patience}ms` })
+    const reader = new PageReader(page, { within: `${pageWithinMs * this.#timeoutFactor}ms` })
     const opened = { context, page, reader }
     this.#opened = opened
     await context.addCookies(this.#session)
-    await page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout: pageLimitMs * this.#patience })
+    await page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout: pageLimitMs * this.#timeoutFactor })
     const isOut = await reader.until(
       'its menus, or who wants to log in',
       seen => (seen.field(anyOf(this.#words.password)) ? true : this.#isIn(seen) ? false : undefined),

@@ -1,18 +1,18 @@
 // How an Expressway cluster reads in reports and in the live view.
-import type { SampleEvent } from '../../history.ts'
+import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { settings } from './writes.ts'
-import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
-import type { CallLook } from './endpoints.ts'
-import type { LongCallLook } from './long-call.ts'
-import type { ConsoleLook } from './probes/console.ts'
+import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
+import type { CallSample } from './sip-endpoints.ts'
+import type { LongCallSample } from './long-call.ts'
+import type { ConsoleSample } from './probes/console.ts'
 import { clusterAlarms } from './peers.ts'
-import type { RegistrationLook } from './probes/endpoints.ts'
-import type { PageLook } from './probes/page.ts'
+import type { RegistrationSample } from './probes/endpoints.ts'
+import type { PageSample } from './probes/page.ts'
 
 export const presentation: Presentation = {
   product: 'Expressway',
-  present: sample => presentDoor(sample, { web: 'web of' }) ?? presenters[sample.probe]?.(sample),
+  present: sample => presentEndpoint(sample, { web: 'web of' }) ?? presenters[sample.probe]?.(sample),
   legend: {
     good: 'answers, or in touch with all peers',
     warning: 'with an alarm, or without a peer',
@@ -49,14 +49,14 @@ function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by console' } as const
   if (error !== undefined)
     return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
-  const { alarms, peers } = value as ConsoleLook
+  const { alarms, peers } = value as ConsoleSample
   return { ...lane, ...said(alarms, peers) }
 }
 
 function page({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by page' } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-page', 'no page'), more: error }
-  const { alarms, peers } = value as PageLook
+  const { alarms, peers } = value as PageSample
   return { ...lane, ...said(alarms, peers) }
 }
 
@@ -67,7 +67,7 @@ function registration({ node = '', value, error }: SampleEvent): Lane {
     ? {
         ...lane,
         style: 'good',
-        text: message('state.registered', 'registered with {node}', { node: (value as RegistrationLook).at }),
+        text: message('state.registered', 'registered with {node}', { node: (value as RegistrationSample).at }),
       }
     : { ...lane, style: 'bad', text: message('state.not-registered', 'not registered'), more: error }
 }
@@ -75,7 +75,7 @@ function registration({ node = '', value, error }: SampleEvent): Lane {
 function call({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by a call' } as const
   if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-call', 'no call'), more: error }
-  const { status, through, to } = value as CallLook
+  const { status, through, to } = value as CallSample
   return {
     ...lane,
     style: status === 200 ? 'good' : 'bad',
@@ -90,7 +90,7 @@ function call({ node = '', value, error }: SampleEvent): Lane {
 function longCall({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by a long call' } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-call', 'no call'), more: error }
-  const { state, by } = value as LongCallLook
+  const { state, by } = value as LongCallSample
   return state === 'over'
     ? { ...lane, style: 'bad', text: message('state.call-over', 'the call is over'), more: by ?? '' }
     : { ...lane, style: 'good', text: message('state.call-goes', 'the call goes on') }

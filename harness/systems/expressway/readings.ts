@@ -1,11 +1,11 @@
 // All that scenarios read of an Expressway cluster, as it is read of a healthy one: each peer's console, pages, XML and REST.
 import type { KeptBrowser } from '../../access/browser.ts'
-import type { MayDiffer } from '../../history.ts'
-import type { Read, Reader, Reading } from '../reading.ts'
+import type { MayDiffer } from '../../history/history.ts'
+import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { capacityTold } from './capacity-told.ts'
 import { documentedFields } from './clustering-fields.ts'
 import { ExpresswayConsole } from './console.ts'
-import { lonerAt } from './endpoints.ts'
+import { lonerAt } from './sip-endpoints.ts'
 import { expectOwnCertificate } from './faults/certified.ts'
 import { PeerPages } from './pages.ts'
 import { inTouchBy, nodeAt } from './peers.ts'
@@ -23,7 +23,7 @@ interface Kind {
   where?(target: ExpresswayTarget): boolean
   factless?: true
   sameDuringLoss?: true
-  read(parts: Parts): Promise<Read>
+  read(parts: Parts): Promise<ReadingResult>
 }
 
 const console = 'Administrator Guide X15.0, Reference Material, Command Reference'
@@ -250,7 +250,7 @@ export const mayDiffer: MayDiffer[] = [
 ]
 
 /** Pages of all peers are read at the same time, and nobody waits for a person. */
-const patience = 5
+const timeoutFactor = 5
 /** One login for all pages of a peer. */
 const opened = new WeakMap<KeptBrowser, Map<string, PeerPages>>()
 
@@ -259,7 +259,7 @@ function pagesFor(browser: KeptBrowser, node: string, target: ExpresswayTarget):
   opened.set(browser, all)
   // Other words are other readers.
   const key = `${node} ${JSON.stringify(target.words ?? {})}`
-  const pages = all.get(key) ?? new PeerPages(target, node, browser, patience)
+  const pages = all.get(key) ?? new PeerPages(target, node, browser, timeoutFactor)
   all.set(key, pages)
   return pages
 }
@@ -269,15 +269,15 @@ export async function closeReadings(browser: KeptBrowser): Promise<void> {
   await Promise.all(Array.from(opened.get(browser)?.values() ?? [], pages => pages.close()))
 }
 
-function alarmsTold(alarms: string[]): Read {
+function alarmsTold(alarms: string[]): ReadingResult {
   return { told: alarms.join(', ') || 'none', facts: { alarms: alarms.join('\n') } }
 }
 
-function listTold(names: string[]): Read {
+function listTold(names: string[]): ReadingResult {
   return { told: `${names.length} entries`, facts: { entries: names.join('\n') } }
 }
 
-function peersTold(peers: Record<string, boolean>, own: string, { alone, nodes }: ExpresswayTarget): Read {
+function peersTold(peers: Record<string, boolean>, own: string, { alone, nodes }: ExpresswayTarget): ReadingResult {
   const others = Object.keys(peers).filter(peer => peer !== own)
   const unknown = alone ? [] : nodes.flatMap(({ name }) => (name === own || name in peers ? [] : [name]))
   const told = others.map(peer => `${peer} ${peers[peer] ? 'in touch' : 'out of touch'}`).join(', ') || 'nobody'

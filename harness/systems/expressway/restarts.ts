@@ -1,6 +1,6 @@
 // A cluster is restarted one peer after the other: whichever comes first, copying goes on from the primary.
 import type { ClusterNode } from '../../cluster.ts'
-import { milliseconds } from '../../duration.ts'
+import { milliseconds } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import { restartEach } from './clustering.ts'
 import { expectFollowing } from './following.ts'
@@ -26,7 +26,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
       needs: ['second-peer', 'root-shell'],
     },
     async expressway => {
-      const { cluster, story, patience } = expressway
+      const { cluster, story, timeouts } = expressway
       const { primary, others } = await expressway.roles()
 
       story.stage('fault')
@@ -51,7 +51,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
           {
             what: message('step.each-copy', 'each copy'),
             rows: [isPrimary ? 'EXP-54' : 'EXP-55'],
-            within: `${2 * milliseconds(patience.copy)}ms`,
+            within: `${2 * milliseconds(timeouts.copy)}ms`,
           },
         )
       }

@@ -2,7 +2,17 @@
 import type { Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
-import { alarms, convergence, copy, endpoints, hostLate, outage, readGap, recoveryGap, viewsAgree } from './bounds.ts'
+import {
+  alarms,
+  convergence,
+  copy,
+  sipReregistration,
+  hostLate,
+  outage,
+  readGap,
+  recoveryGap,
+  viewsAgree,
+} from './limits.ts'
 import type { Expressway } from './expectations.ts'
 
 export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<void>>
@@ -42,7 +52,7 @@ export function administeredScenario(
   options: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const { cutsCalls, promises, bounds, ...definition } = fieldsOf(options)
+  const { cutsCalls, promises: checks, bounds: limits, ...definition } = fieldsOf(options)
   return plainScenario(
     id,
     {
@@ -59,18 +69,18 @@ export function administeredScenario(
         'one-cluster-configuration',
         'cluster-converges',
         'every-fault-proven-and-healed',
-        ...promises,
+        ...checks,
       ],
       limits: {
         alarmsMs: alarms,
         copyMs: copy,
-        endpointsMs: endpoints,
+        endpointsMs: sipReregistration,
         outageMs: outage,
         recoveryGapMs: recoveryGap,
         readGapMs: readGap,
         viewsAgreeMs: viewsAgree,
         convergenceMs: convergence,
-        ...bounds,
+        ...limits,
       },
     },
     body,
@@ -83,7 +93,7 @@ export function expresswayScenario(
   options: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const { promises, ...definition } = fieldsOf(options)
+  const { promises: checks, ...definition } = fieldsOf(options)
   return administeredScenario(
     id,
     {
@@ -93,7 +103,7 @@ export function expresswayScenario(
         'joined-peers-keep-up',
         'no-acknowledged-setting-lost',
         ...checksOnRecords(definition, ['calls-go-on-or-are-released']),
-        ...promises,
+        ...checks,
       ],
       needs: ['workload', ...definition.needs],
     },

@@ -1,6 +1,6 @@
 // A setting that all peers share and that harms nobody: a name that nobody has, on the list of those that may not register.
 import type { NodeLike } from '../../cluster.ts'
-import type { ContentField } from '../../content.ts'
+import type { ContentField } from '../../workload/content.ts'
 import { Refused, type ExpresswayConsole } from './console.ts'
 import type { Setting } from './parse/xconfiguration.ts'
 import { nodeAt } from './peers.ts'

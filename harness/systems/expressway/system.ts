@@ -1,14 +1,14 @@
 // Cisco Expressway as the harness knows it.
 import { join } from 'node:path'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
-import type { Story } from '../../story.ts'
+import type { Story } from '../../steps/story.ts'
 import { systemWith } from '../system.ts'
-import { recoveryWatch } from './bounds.ts'
+import { recoveryWatch } from './limits.ts'
 import { expresswayChecks } from './checks/index.ts'
 import { configuration } from './configuration.ts'
 import { capabilities } from './capabilities.ts'
 import { answersEnd, ExpresswayConsole } from './console.ts'
-import { doorsOf } from './doors.ts'
+import { peerEndpointsOf } from './peer-endpoints.ts'
 import { Expressway } from './expectations.ts'
 import { certifiedKind } from './faults/certified.ts'
 import { clusteredKind } from './faults/clustered.ts'
@@ -34,7 +34,7 @@ import { presentation } from './presentation.ts'
 import { words } from './words.ts'
 
 /** Each assertion has a limit of its own: a page that is late on a busy machine is worth the wait. */
-const patience = 3
+const timeoutFactor = 3
 /** Where peers talk to each other, from X8.8 on. */
 const clusterPort = 4372
 
@@ -46,7 +46,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   setup,
   consoleLook: 'xStatus SystemUnit',
   answersEnd,
-  doors: doorsOf,
+  doors: peerEndpointsOf,
   watch: slowProbes,
   described: ({ nodes }) => `${nodes.length} ${nodes.length === 1 ? 'peer' : 'peers'}`,
   record: {
@@ -76,7 +76,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   async open({ cluster, story, browser, unique, willMake }) {
     const opened = new Map<string, PeerPages>()
     const pagesOf = (node: string): PeerPages => {
-      const pages = opened.get(node) ?? new PeerPages(cluster.target, node, browser, patience)
+      const pages = opened.get(node) ?? new PeerPages(cluster.target, node, browser, timeoutFactor)
       opened.set(node, pages)
       return pages
     }

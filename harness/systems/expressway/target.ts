@@ -21,7 +21,7 @@ export interface ExpresswayTarget extends Target {
   /** machines of the smallest size, which carry no more together than one */
   small?: true
   /** by node, why it can be in no cluster with the others, or cannot be reset */
-  unfit?: Readonly<Record<string, Unfit>>
+  unfit?: Readonly<Record<string, UnfitReason>>
   /** a software package that the peers take, and the version that they have then */
   upgrade?: SoftwarePackage
   /** by node, server certificates that scenarios may install there */
@@ -30,7 +30,7 @@ export interface ExpresswayTarget extends Target {
 
 export const unfitReasons = ['version', 'platform', 'role', 'name server', 'time server', 'never upgraded'] as const
 /** A reason why a certificate is not valid for a peer. */
-export type Unfit = (typeof unfitReasons)[number]
+export type UnfitReason = (typeof unfitReasons)[number]
 
 export interface SipAccess {
   /** of the endpoints' addresses: ALIAS@DOMAIN */

@@ -2,16 +2,16 @@
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import type { SoftwarePackage } from '../../target.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 import { haveOptionKey } from './factory-reset.ts'
 import { installByPage, newSoftware } from './faults/new-software.ts'
 import { systemUnit } from './system-unit.ts'
 
 /** With the package of the target; it may be there already. Its pages answer again in the end. */
-export function upgrade(expressway: Expressway, node: ClusterNode, promised: Promised = {}): Promise<void> {
+export function upgrade(expressway: Expressway, node: ClusterNode, options: ExpectOptions = {}): Promise<void> {
   const { story } = expressway
-  return expectUpgraded(expressway, node, promised, async ({ file, version }) => {
+  return expectUpgraded(expressway, node, options, async ({ file, version }) => {
     await story.step(message('fault.upgrade-node-to-version', 'upgrade {node} to {version}', { node, version }), () =>
       installByPage(expressway.pagesOf(node), file, story.signal),
     )
@@ -32,10 +32,10 @@ export function upgradeAsFault(expressway: Expressway, node: ClusterNode): Promi
 async function expectUpgraded(
   expressway: Expressway,
   node: ClusterNode,
-  promised: Promised,
+  options: ExpectOptions,
   install: (software: SoftwarePackage) => Promise<void>,
 ): Promise<void> {
-  const { cluster, story, patience } = expressway
+  const { cluster, story, timeouts } = expressway
   const { file = '', version = '' } = cluster.target.upgrade ?? {}
   await haveOptionKey(expressway, node)
   const before = await ownSettings(expressway, node, story.signal)
@@ -45,8 +45,8 @@ async function expectUpgraded(
   await story.expect(message('step.version', 'the version of {node}', { node }), {
     check: 'console-as-documented',
     expected: version,
-    within: patience.whole,
-    ...promised,
+    within: timeouts.whole,
+    ...options,
     every: '500ms',
     look: async signal => {
       const found = await systemUnit(expressway, node, 'Version', signal)
@@ -56,7 +56,7 @@ async function expectUpgraded(
   await story.expect(message('step.own-settings', 'the own settings of {node}', { node }), {
     check: 'console-as-documented',
     expected: `those of before: ${pathsOf(before)}`,
-    ...promised,
+    ...options,
     look: async signal => {
       const found = await ownSettings(expressway, node, signal)
       const missing = before.filter(({ path, value }) => !found.some(now => now.path === path && now.value === value))

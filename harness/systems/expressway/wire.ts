@@ -6,8 +6,8 @@ import { asEvidence } from '../../access/secrets-in-text.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
-import { note } from '../../notes.ts'
-import { limited } from '../../time/limit.ts'
+import { note } from '../../steps/notes.ts'
+import { limited } from '../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from './target.ts'
 
 /** An answer takes some 10 ms, and up to a second while another peer has just fallen silent. In ms. */

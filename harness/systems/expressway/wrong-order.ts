@@ -2,7 +2,7 @@
 // the document's remedies is applied.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
-import { repaired } from './bounds.ts'
+import { repaired } from './limits.ts'
 import { expectGreen } from './clustering-shown.ts'
 import { ownAlarms, type Expressway } from './expectations.ts'
 import { plainScenario, type ExpresswayScenario } from './scenario.ts'
@@ -29,7 +29,7 @@ export function wrongOrder(id: `expressway/${string}`, { title, row, remedy }: W
       needs: ['second-peer', 'upgrade'],
     },
     async expressway => {
-      const { cluster, console, story, patience } = expressway
+      const { cluster, console, story, timeouts } = expressway
       const { primary, lastPeer: peer } = await expressway.roles()
 
       const before = await expressway.change(primary, 'before-the-upgrade')
@@ -56,7 +56,7 @@ export function wrongOrder(id: `expressway/${string}`, { title, row, remedy }: W
       story.stage('heal')
       await remedy(expressway, primary)
       story.stage('settle')
-      await expressway.expectToHave(cluster.nodes, [before, change], { rows: [row], within: patience.repaired })
+      await expressway.expectToHave(cluster.nodes, [before, change], { rows: [row], within: timeouts.repaired })
       await expressway.expectAlarms(cluster.nodes, [], { rows: [row] })
       await expectGreen(expressway, cluster.nodes, { rows: [row] })
     },

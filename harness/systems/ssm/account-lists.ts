@@ -1,5 +1,5 @@
 // Virtual accounts and their descriptions, as REST lists them and as a dump of the database has them.
-import type { StoredRecord } from '../../workload.ts'
+import type { StoredRecord } from '../../workload/workload.ts'
 
 export interface AccountList {
   records: StoredRecord[]

@@ -1,17 +1,23 @@
 // What the workload makes: local virtual accounts, by REST, and reads back by REST and from the servers' databases.
 import { quote, type Access } from '../../access.ts'
-import { brisk, patient } from '../../access/exchange.ts'
-import { contentOf, type ContentField } from '../../content.ts'
-import type { Held } from '../../held.ts'
-import { heldLogin } from '../../held-login.ts'
-import { readerOf, type CreateAnswer, type Writer, type Reader, type StoredRecord } from '../../workload.ts'
+import { brisk, longTimeouts } from '../../access/exchange.ts'
+import { contentOf, type ContentField } from '../../workload/content.ts'
+import type { Held } from '../../workload/held.ts'
+import { heldLogin } from '../../workload/held-login.ts'
+import {
+  readerOf,
+  type CreateAnswer,
+  type Writer,
+  type RecordReader,
+  type StoredRecord,
+} from '../../workload/workload.ts'
 import { accountsInDump, accountsInList, type AccountList } from './account-lists.ts'
 import { LocalAccounts } from './local-accounts.ts'
-import { bodyOf, Rest } from './rest.ts'
+import { bodyOf, SsmRest } from './rest.ts'
 import { replayed } from './sql.ts'
 import type { SsmTarget } from './target.ts'
 import { accounts } from './writes.ts'
-import type { Exchange } from './web.ts'
+import type { WebExchange } from './web.ts'
 
 /** So many accounts are removed, or asked for one by one, at the same time. */
 const atATime = 4
@@ -23,14 +29,14 @@ const descriptionField: ContentField = { longest: 128 }
 
 /** No public document says whether a token is valid on the other server. */
 export function heldToken(target: SsmTarget): Held {
-  return heldLogin(new Rest(target).login(`${accountsPath(target)}/Default/tokens`))
+  return heldLogin(new SsmRest(target).login(`${accountsPath(target)}/Default/tokens`))
 }
 
 export class SsmAccounts implements Writer {
   readonly writes = accounts
   field: ContentField | undefined
   readonly #target: SsmTarget
-  readonly #rest: Rest
+  readonly #rest: SsmRest
   readonly #path: string
   /** by this process, whatever became of them: each name with its description */
   readonly #tried = new Map<string, string>()
@@ -40,12 +46,16 @@ export class SsmAccounts implements Writer {
 
   constructor(target: SsmTarget) {
     this.#target = target
-    this.#rest = new Rest(target)
+    this.#rest = new SsmRest(target)
     this.#path = accountsPath(target)
   }
 
   async logIn(signal: AbortSignal): Promise<void> {
-    const outcome = await this.#rest.asUser({ method: 'GET', path: `${this.#path}/Default/tokens` }, patient, signal)
+    const outcome = await this.#rest.asUser(
+      { method: 'GET', path: `${this.#path}/Default/tokens` },
+      longTimeouts,
+      signal,
+    )
     signal.throwIfAborted()
     bodyOf(this.#path, outcome)
     const { twin, workload } = this.#target
@@ -91,7 +101,7 @@ export class SsmAccounts implements Writer {
     }
   }
 
-  readers(access: Access): Reader[] {
+  readers(access: Access): RecordReader[] {
     const databases = this.#target.capabilities.sql
       ? this.#target.nodes.map(({ name }) =>
           readerOf(name, async (prefix, signal) =>
@@ -122,7 +132,7 @@ export class SsmAccounts implements Writer {
     const path = `${this.#path}/${encodeURIComponent(name)}`
     const ways = [{ method: 'DELETE', path } as const, { method: 'POST', path: `${path}/delete` } as const]
     for (const way of this.#deletion === undefined ? ways : ways.filter(({ method }) => method === this.#deletion)) {
-      const outcome = await this.#rest.asUser(way, patient, signal)
+      const outcome = await this.#rest.asUser(way, longTimeouts, signal)
       signal.throwIfAborted()
       if ('error' in outcome) throw new Error(`${way.path}: ${outcome.error}`)
       if (outcome.answer.status < 300) {
@@ -152,7 +162,7 @@ export class SsmAccounts implements Writer {
   }
 
   async #page(query: string, signal: AbortSignal): Promise<AccountList> {
-    const outcome = await this.#rest.asUser({ method: 'GET', path: `${this.#path}${query}` }, patient, signal)
+    const outcome = await this.#rest.asUser({ method: 'GET', path: `${this.#path}${query}` }, longTimeouts, signal)
     signal.throwIfAborted()
     const hasNone = 'answer' in outcome && [404, 405].includes(outcome.answer.status)
     return hasNone ? { records: [], total: 0 } : accountsInList(bodyOf(this.#path, outcome))
@@ -165,7 +175,7 @@ export class SsmAccounts implements Writer {
       [...this.#tried.keys()].filter(name => name.startsWith(prefix) && !but.has(name)),
       async name => {
         const path = `${this.#path}/${encodeURIComponent(name)}/tokens`
-        const outcome = await this.#rest.asUser({ method: 'GET', path }, patient, signal)
+        const outcome = await this.#rest.asUser({ method: 'GET', path }, longTimeouts, signal)
         signal.throwIfAborted()
         if ('answer' in outcome && outcome.answer.status === 404) return
         bodyOf(path, outcome)
@@ -189,7 +199,7 @@ async function each(names: string[], act: (name: string) => Promise<void>): Prom
 }
 
 /** What the answer says of the account. */
-export function judgeCreate(outcome: Exchange): CreateAnswer {
+export function judgeCreate(outcome: WebExchange): CreateAnswer {
   if ('error' in outcome) return { phase: outcome.sent ? 'info' : 'fail', error: outcome.error }
   const { status, server } = outcome.answer
   if (status === 200 || status === 201) return { phase: 'ok', ...(server === undefined ? {} : { node: server }) }

@@ -1,13 +1,13 @@
 // A part of the active server dies, hangs or fails. The documents are silent on that (SSM-55): an operator demands that
 // one server serves again within the bound, and that nothing acknowledged is lost.
 import type { ClusterNode } from '../../cluster.ts'
-import type { Duration } from '../../duration.ts'
+import type { Duration } from '../../time/duration.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
-import type { Bound } from '../../scenario.ts'
-import { atLeast, convergence, writeOutage } from './bounds.ts'
+import type { ScenarioLimit } from '../../scenario.ts'
+import { atLeast, convergence, writeOutage } from './limits.ts'
 import { masterOf, normalPage } from './shown.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 import { takesOver } from './takes-over.ts'
@@ -17,13 +17,13 @@ export interface ComponentFailure {
   fault: (active: ClusterNode) => Fault
   /** how long it is left alone: whatever the cluster does about it, it has done by then */
   lasts: Duration
-  outage: Bound
+  outage: ScenarioLimit
   /** how long writes may stand still, where that is not as long as after any outage */
-  stall?: Bound
+  stall?: ScenarioLimit
   /** what the fault takes beside a root shell */
   needs?: Need[]
   /** how long the cluster may take to be whole after the heal, where that is not as long as after a boot */
-  converges?: Bound
+  converges?: ScenarioLimit
   /** the cluster is whole again by then, before anybody heals: what died is started by the product itself */
   mends?: true
   /** what failed is forgotten once it runs again: else one failure more, however long after, bans the server */
@@ -95,7 +95,7 @@ export function componentFailure(
       async function failAndHeal(): Promise<void> {
         story.stage('steady')
         await ssm.expectStatus(first, masterOf(second))
-        await ssm.expectPage(normalPage(cluster, first), { within: ssm.patience.view })
+        await ssm.expectPage(normalPage(cluster, first), { within: ssm.timeouts.view })
         await ssm.expectVipServedBy(first, { for: '3s' })
 
         story.stage('fault')
@@ -107,18 +107,18 @@ export function componentFailure(
           () => loss.hold(left, story.signal),
         )
         // Whether it is mended in place or moved is the product's affair.
-        await ssm.expectVipServedByOneOf([first, second], { within: ssm.patience.atOnce })
+        await ssm.expectVipServedByOneOf([first, second], { within: ssm.timeouts.atOnce })
         await ssm.expectAcknowledged(
           message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
-          { within: ssm.patience.service },
+          { within: ssm.timeouts.service },
         )
 
-        if (mends) await ssm.expectSteady({ within: ssm.patience.rejoin })
+        if (mends) await ssm.expectSteady({ within: ssm.timeouts.rejoin })
 
         story.stage('heal')
         await loss.heal()
         story.stage('settle')
-        await ssm.expectSteady({ within: converges === convergence ? ssm.patience.rejoin : ssm.patience.mended })
+        await ssm.expectSteady({ within: converges === convergence ? ssm.timeouts.rejoin : ssm.timeouts.mended })
         const active = await ssm.active()
         const standby = cluster.otherThan(active)
         // What hung has to find the others again, and those may start anew what they had.
@@ -127,7 +127,7 @@ export function componentFailure(
         if (!forgets) return
         // The twin promises it (containers/ssm/README.md, failures forgotten); a real cluster may be set to keep them.
         if (cluster.target.twin || (await ssm.forgetsFailures(active)))
-          await ssm.expectStatus(active, { failedActions: [] }, { within: ssm.patience.mended })
+          await ssm.expectStatus(active, { failedActions: [] }, { within: ssm.timeouts.mended })
         else
           await story.step(
             'whether failures are forgotten is not judged: this cluster is set to keep them',

@@ -1,6 +1,6 @@
 // Pacemaker's configuration, as far as it does not change by itself: a root shell shows it.
 import { firstAnswer, type Configuration } from '../configuration.ts'
-import { residue } from './residue.ts'
+import { nodeState } from './node-state.ts'
 import type { SsmTarget } from './target.ts'
 
 const limitMs = 15_000
@@ -11,13 +11,13 @@ export const configuration: Configuration<SsmTarget> = {
     if (target.nodes.some(({ root }) => root === undefined)) return undefined
     // Replication slots come and go with the roles.
     const withoutSlots = { ...target, capabilities: { ...target.capabilities, sql: false } }
-    const { cib = '' } = residue.sections(withoutSlots)
+    const { cib = '' } = nodeState.sections(withoutSlots)
     return firstAnswer(
       target,
       async node => {
         const { code, stdout, stderr } = await access.root(node).run(cib, { signal, timeoutMs: limitMs })
         if (code !== 0) throw new Error(`${node} does not show its cluster's configuration: ${stderr.trim()}`)
-        const { constraints, configuration, maintenance } = residue.read(() => stdout.split('\n'), withoutSlots)
+        const { constraints, configuration, maintenance } = nodeState.read(() => stdout.split('\n'), withoutSlots)
         return [
           ...(constraints as string[]),
           ...(configuration as string[]).map(withoutSecret),

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Entered } from './console.ts'
 import type { Ssm } from './expectations.ts'
 import { masterOf, notEnabled, slaveOf } from './shown.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 
 /** The keys are made on the first one, whichever server is active. */
 export function deployedFromTo({ cluster }: Ssm): { first: ClusterNode; second: ClusterNode } {
@@ -17,10 +17,10 @@ export function provision(key: string): Entered {
 }
 
 /** A newly installed server in the place of the second: one that was torn down cannot be used in a cluster again. */
-export async function installSecondAnew(ssm: Ssm): Promise<void> {
+export async function reinstallSecond(ssm: Ssm): Promise<void> {
   const { second } = deployedFromTo(ssm)
   await ssm.reinstall(second)
-  await ssm.expectStatus(second, notEnabled, { within: ssm.patience.rejoin })
+  await ssm.expectStatus(second, notEnabled, { within: ssm.timeouts.rejoin })
 }
 
 /** Makes the keys; the public one. */
@@ -46,8 +46,8 @@ export async function deploy(ssm: Ssm, key: string, rows: string[]): Promise<voi
     /Deploying HA cluster\.\.\.[^]*Starting Cluster \(corosync\)\.\.\.[^]*Starting Cluster \(pacemaker\)\.\.\.[^]*HA cluster has been deployed\.[^]*$/
   await ssm.expectSaid(first, 'ha_deploy', await ssm.enter(first, { command: 'ha_deploy' }), deployed, rows)
   ssm.story.stage('settle')
-  const rejoined: Promised = { within: ssm.patience.rejoin, rows }
-  await ssm.expectVipServedBy(first, { within: ssm.patience.takeover, rows })
+  const rejoined: ExpectOptions = { within: ssm.timeouts.rejoin, rows }
+  await ssm.expectVipServedBy(first, { within: ssm.timeouts.takeover, rows })
   await ssm.expectStatus(first, masterOf(second), rejoined)
   await ssm.expectStatus(second, { ...slaveOf(first), daemons: masterOf(second).daemons }, rejoined)
 }

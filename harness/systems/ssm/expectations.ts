@@ -5,13 +5,13 @@ import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import { commandOn, pageTitle } from '../titles.ts'
 import type { SsmCluster } from './cluster.ts'
-import type { Duration } from '../../duration.ts'
-import { say, shows, type Partially } from '../../matching.ts'
-import type { Story } from '../../story.ts'
+import type { Duration } from '../../time/duration.ts'
+import { say, shows, type Partially } from '../../steps/matching.ts'
+import type { Story } from '../../steps/story.ts'
 import { expectAcknowledged } from '../expectations.ts'
 import type { Load } from '../system.ts'
 import type { Account } from './pages/accounts.ts'
-import { patienceWith, type Patience } from './bounds.ts'
+import { timeoutsFor, type Timeouts } from './limits.ts'
 import type { Entered, SsmConsole } from './console.ts'
 import { brokenByLinkDown } from './corosync.ts'
 import { eventLogs, lostEvents, readEvents } from './pages/event-log.ts'
@@ -22,7 +22,7 @@ import { parseHaTeardown } from './parse/ha-teardown.ts'
 import { health } from './health.ts'
 import type { Licensing } from './licensing.ts'
 import type { NetworkPage } from './pages/network.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import { masterOf, normalPage, pcsdOf, slaveOf } from './shown.ts'
 import { query } from './sql.ts'
 import { mayMakeAccounts } from './target.ts'
@@ -51,7 +51,7 @@ const readingOf: Record<string, string | undefined> = {
 const rounds = 3
 
 /** Of a page: on that server's own address; at the VIP unless said. */
-export interface PromisedPage extends Promised {
+export interface ExpectPageOptions extends ExpectOptions {
   on?: ClusterNode
 }
 
@@ -70,7 +70,7 @@ export class Ssm {
   /** tells this run's names from every other's */
   readonly unique: string
   /** how long to wait for what */
-  readonly patience: Patience
+  readonly timeouts: Timeouts
   readonly #guiOf: (node: ClusterNode) => SsmGui
   readonly #wasActive: () => string | undefined
   readonly #willMake: (account: string) => void
@@ -107,7 +107,7 @@ export class Ssm {
     destroyed: (node: string) => void
   }) {
     this.cluster = cluster
-    this.patience = patienceWith(cluster.target)
+    this.timeouts = timeoutsFor(cluster.target)
     this.story = story
     this.console = console
     this.gui = gui
@@ -119,6 +119,16 @@ export class Ssm {
     this.#willMake = willMake
     this.#willDestroy = willDestroy
     this.#destroyed = destroyed
+  }
+
+  /** @deprecated Use `timeouts`. */
+  get patience(): Timeouts {
+    return this.timeouts
+  }
+
+  /** @deprecated Use `expectHealthy`. */
+  expectWhole(active: ClusterNode): Promise<void> {
+    return this.expectHealthy(active)
   }
 
   /** The active server, as the servers' consoles say themselves; rejects when not exactly one says so. */
@@ -265,16 +275,21 @@ export class Ssm {
   }
 
   /** What TAB offers on the console after that text: just that, in any order. */
-  async expectCompletions(node: ClusterNode, text: string, promised: string[], wait: Promised = {}): Promise<void> {
+  async expectCompletions(
+    node: ClusterNode,
+    text: string,
+    expected: string[],
+    wait: ExpectOptions = {},
+  ): Promise<void> {
     await this.story.expect(message('step.tab-after', 'TAB after {text} on {node}', { text, node }), {
       check: 'console-as-documented',
-      expected: promised.toSorted().join(' '),
+      expected: expected.toSorted().join(' '),
       ...wait,
       look: async signal => {
         const offered = (await this.console.completions(node, text, signal)).toSorted()
         return {
           value: offered,
-          satisfied: offered.join(' ') === promised.toSorted().join(' '),
+          satisfied: offered.join(' ') === expected.toSorted().join(' '),
           observed: offered.join(' '),
         }
       },
@@ -284,27 +299,27 @@ export class Ssm {
   /** `ha_status` on that node says so. */
   async expectStatus(
     node: ClusterNode,
-    promised: Partially<HaStatus>,
-    wait: Promised = {},
+    expected: Partially<HaStatus>,
+    wait: ExpectOptions = {},
   ): Promise<HaStatus | undefined> {
     return this.story.expect(commandOn('ha_status', node), {
       check: 'console-as-documented',
-      expected: say(promised),
+      expected: say(expected),
       every: '500ms',
       ...wait,
       look: async signal => {
         const { status } = await this.console.haStatus(node, signal)
-        return shows(withPlainLags(status), promised)
+        return shows(withPlainLags(status), expected)
       },
     })
   }
 
   /** Console, page and wire all show a healthy cluster, whoever is active. */
-  async expectSteady(wait: Promised): Promise<void> {
+  async expectSteady(wait: ExpectOptions): Promise<void> {
     await this.#expectHealth('cluster-converges', wait)
   }
 
-  async #expectHealth(check: 'cluster-converges' | 'console-as-documented', wait: Promised): Promise<void> {
+  async #expectHealth(check: 'cluster-converges' | 'console-as-documented', wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
       check,
       expected: message(
@@ -324,18 +339,18 @@ export class Ssm {
   async expectFollows(standby: ClusterNode, active: ClusterNode, { rows }: { rows?: string[] } = {}): Promise<void> {
     const proves = rows ? { rows } : {}
     const pcsd = pcsdOf(this.cluster)
-    await this.expectStatus(standby, { ...slaveOf(active), pcsd }, { within: this.patience.rejoin, ...proves })
-    await this.expectStatus(active, { ...masterOf(standby), pcsd }, { within: this.patience.rejoin, ...proves })
-    await this.expectPage(normalPage(this.cluster, active), { within: this.patience.view, ...proves })
-    await this.#expectHealth('console-as-documented', { within: this.patience.rejoin })
+    await this.expectStatus(standby, { ...slaveOf(active), pcsd }, { within: this.timeouts.rejoin, ...proves })
+    await this.expectStatus(active, { ...masterOf(standby), pcsd }, { within: this.timeouts.rejoin, ...proves })
+    await this.expectPage(normalPage(this.cluster, active), { within: this.timeouts.view, ...proves })
+    await this.#expectHealth('console-as-documented', { within: this.timeouts.rejoin })
   }
 
   /**
    * Whole again, and for as long as a person takes to see that: a standby may take over a second after it streams
    * (containers/ssm/README.md, promotable again).
    */
-  async expectWhole(active: ClusterNode): Promise<void> {
-    await this.expectSteady({ within: this.patience.rejoin })
+  async expectHealthy(active: ClusterNode): Promise<void> {
+    await this.expectSteady({ within: this.timeouts.rejoin })
     await this.expectVipServedBy(active, { for: '4s' })
   }
 
@@ -416,7 +431,7 @@ export class Ssm {
     await this.story.expect(message('step.log-in-by-name-that-nobody', 'a log-in by a name that nobody has'), {
       check: 'gui-as-documented',
       expected: 'the log-in again',
-      within: this.patience.view,
+      within: this.timeouts.view,
       look: async signal => {
         const isIn = await this.gui.letsStrangersIn(signal)
         return { value: isIn, satisfied: !isIn, observed: isIn ? 'the workspace' : 'the log-in' }
@@ -438,7 +453,7 @@ export class Ssm {
       check: 'gui-as-documented',
       needs: ['event-log'],
       expected: `the ${before.length} latest events of before, the last of them: ${before[0] ?? 'there was none'}`,
-      within: this.patience.view,
+      within: this.timeouts.view,
       look: async signal => {
         const events = await this.gui.read(eventLogs, readEvents, signal)
         const timesIn = (list: string[], event: string): number => list.filter(each => each === event).length
@@ -513,18 +528,18 @@ export class Ssm {
     node: ClusterNode,
     command: string,
     transcript: string,
-    promised: RegExp,
+    expected: RegExp,
     rows: string[],
   ): Promise<void> {
     await this.story.expect(
       message('step.prints-what-expected', '{command} on {node} prints what is expected', { command, node }),
       {
         check: 'console-as-documented',
-        expected: String(promised),
+        expected: String(expected),
         rows,
         look: async () => ({
           value: transcript,
-          satisfied: promised.test(transcript),
+          satisfied: expected.test(transcript),
           observed: JSON.stringify(transcript),
         }),
         evidence: async () => [this.story.keepText(`${command} on ${node}`, transcript)],
@@ -533,24 +548,24 @@ export class Ssm {
   }
 
   /** The High Availability Status page at the VIP shows that. */
-  async expectPage(whole: Partially<HaPage>, wait: Promised = {}): Promise<HaPage | undefined> {
+  async expectPage(whole: Partially<HaPage>, wait: ExpectOptions = {}): Promise<HaPage | undefined> {
     // What the healthy cluster did not show as documented is not asked for.
     const { unwatched = {} } = this.cluster.target
     const parts = Object.entries(whole).map(([part, value]) => ({ part, value, reading: readingOf[part] ?? 'ha-page' }))
     const watched = parts.filter(({ reading }) => unwatched[reading] === undefined)
-    const promised: Partially<HaPage> = Object.fromEntries(watched.map(({ part, value }) => [part, value]))
+    const expected: Partially<HaPage> = Object.fromEntries(watched.map(({ part, value }) => [part, value]))
     return this.story.expect(message('step.high-availability-status-at-vip', 'High Availability Status at the VIP'), {
       check: 'gui-as-documented',
       needs: (watched.length > 0 ? watched : parts).map(({ reading }) => reading),
-      expected: say(promised),
+      expected: say(expected),
       every: '500ms',
       ...wait,
-      look: async signal => shows(await this.gui.haPage(signal), promised),
+      look: async signal => shows(await this.gui.haPage(signal), expected),
     })
   }
 
   /** Somebody whom the product does not know is let in: a session from before a failover says nothing of that. */
-  async expectLogIn(wait: Promised = {}): Promise<void> {
+  async expectLogIn(wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(message('step.person-logs-in-at-vip', 'a person logs in at the VIP'), {
       check: 'gui-as-documented',
       expected: message(
@@ -572,8 +587,8 @@ export class Ssm {
 
   /** The admin workspace with its title and tiles. */
   async expectWorkspace(
-    promised: { title: string; tiles: string[] },
-    { on, ...wait }: PromisedPage = {},
+    expected: { title: string; tiles: string[] },
+    { on, ...wait }: ExpectPageOptions = {},
   ): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
     await this.story.expect(
@@ -585,26 +600,26 @@ export class Ssm {
       {
         check: 'gui-as-documented',
         needs: ['workspace-tiles'],
-        expected: say(promised),
+        expected: say(expected),
         ...wait,
-        look: async signal => shows(await gui.workspace(signal), promised),
+        look: async signal => shows(await gui.workspace(signal), expected),
       },
     )
   }
 
   /** The panel System Health of the admin workspace. */
-  async expectSystemHealth(promised: Partially<SystemHealth>, wait: Promised = {}): Promise<void> {
+  async expectSystemHealth(expected: Partially<SystemHealth>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(pageTitle('System Health'), {
       check: 'gui-as-documented',
-      expected: say(promised),
+      expected: say(expected),
       every: '500ms',
       ...wait,
-      look: async signal => shows(await this.gui.read([], readSystemHealth, signal), promised),
+      look: async signal => shows(await this.gui.read([], readSystemHealth, signal), expected),
     })
   }
 
   /** The page Network, tab Network Interface. */
-  async expectNetwork(promised: Partially<NetworkPage>, { on, ...wait }: PromisedPage = {}): Promise<void> {
+  async expectNetwork(expected: Partially<NetworkPage>, { on, ...wait }: ExpectPageOptions = {}): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
     await this.story.expect(
       on
@@ -613,20 +628,20 @@ export class Ssm {
       {
         check: 'gui-as-documented',
         needs: ['network-page'],
-        expected: say(promised),
+        expected: say(expected),
         ...wait,
-        look: async signal => shows(await gui.network(signal), promised),
+        look: async signal => shows(await gui.network(signal), expected),
       },
     )
   }
 
   /** The web application answers at the VIP, and it is that server's. */
-  async expectVipServedBy(node: ClusterNode, wait: Promised): Promise<void> {
+  async expectVipServedBy(node: ClusterNode, wait: ExpectOptions): Promise<void> {
     await this.expectVipServedByOneOf([node], wait)
   }
 
   /** The web application answers at the VIP, and it is one of those servers'. */
-  async expectVipServedByOneOf(nodes: ClusterNode[], wait: Promised): Promise<void> {
+  async expectVipServedByOneOf(nodes: ClusterNode[], wait: ExpectOptions): Promise<void> {
     const names = nodes.map(({ name }) => name).join(' or ')
     await this.story.expect(message('step.vip-served', 'the VIP is served by {nodes}', { nodes: nested(names) }), {
       check: 'gui-as-documented',
@@ -643,12 +658,12 @@ export class Ssm {
   }
 
   /** Nobody answers at the VIP, and that is what the check promises. */
-  async expectVipUnserved(check: 'nothing-stale-promoted' | 'gui-as-documented', wait: Promised): Promise<void> {
+  async expectVipUnserved(check: 'nothing-stale-promoted' | 'gui-as-documented', wait: ExpectOptions): Promise<void> {
     await this.#expectSilence(message('step.nobody-serves-vip', 'nobody serves the VIP'), this.cluster.vip, check, wait)
   }
 
   /** No web application on the node's own address: a standby serves none, healthy or not. */
-  async expectNoGui(node: ClusterNode, wait: Promised = {}): Promise<void> {
+  async expectNoGui(node: ClusterNode, wait: ExpectOptions = {}): Promise<void> {
     await this.#expectSilence(
       message('step.serves-no-gui-on-its-own', '{node} serves no GUI on its own address', { node }),
       node.address('public'),
@@ -658,7 +673,7 @@ export class Ssm {
   }
 
   /** The Accounts page lists that account with that status and what it was made with, or does not list it. */
-  async expectAccount(name: string, status: Status, { on, ...wait }: PromisedPage = {}): Promise<void> {
+  async expectAccount(name: string, status: Status, { on, ...wait }: ExpectPageOptions = {}): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
     const virtualAccount = this.#virtualAccounts.get(name)
     const asMade = (seen: string, account: Pick<Account, 'requestedBy' | 'virtualAccount'>): string =>
@@ -681,7 +696,7 @@ export class Ssm {
     })
   }
 
-  async #expectSilence(title: string, address: string, check: string, wait: Promised): Promise<void> {
+  async #expectSilence(title: string, address: string, check: string, wait: ExpectOptions): Promise<void> {
     await this.story.expect(title, {
       check,
       expected: `no answer at https://${address}`,

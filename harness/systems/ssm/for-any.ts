@@ -26,7 +26,7 @@ import {
   unplannedOutage,
   writeOutage,
   writeStall,
-} from './bounds.ts'
+} from './limits.ts'
 import { ssmChecks } from './checks/index.ts'
 import { cardTaken, diskIsFull, guardGivesUp } from './expected-lines.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
@@ -93,22 +93,22 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
       uses: ['workload', 'recorder'],
     },
     ssm => {
-      const { cluster, story, patience } = ssm
+      const { cluster, story, timeouts } = ssm
       return body(
         withOwnUpgrades({
           cluster,
           story,
-          detectionTime: patience.alone,
+          detectionTime: timeouts.alone,
           primary: () => ssm.active(),
           async expectServed(by) {
-            await ssm.expectVipServedByOneOf([...by], { within: patience.takeover })
+            await ssm.expectVipServedByOneOf([...by], { within: timeouts.takeover })
             await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {
-              within: patience.service,
+              within: timeouts.service,
             })
           },
-          expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: patience.alone }),
+          expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: timeouts.alone }),
           async expectHealthy() {
-            await ssm.expectSteady({ within: patience.mended })
+            await ssm.expectSteady({ within: timeouts.mended })
             const active = await ssm.active()
             await ssm.expectFollows(cluster.otherThan(active), active)
           },

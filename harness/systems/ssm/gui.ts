@@ -3,10 +3,10 @@ import type { Page, Request } from 'playwright-core'
 import type { KeptBrowser } from '../../access/browser.ts'
 import { PageReader } from '../../access/page-reader.ts'
 import { readSecret } from '../../access/secrets.ts'
-import type { Seen, Words } from '../../access/seen.ts'
+import type { Seen, TextPattern } from '../../access/seen.ts'
 import { NoPage, pageLimitMs, Tab, type Cookies } from '../../access/tab.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'
-import { limited } from '../../time/limit.ts'
+import { limited } from '../../time/deadline.ts'
 import type { SsmTarget } from './target.ts'
 import { AccountsPage, type Account } from './pages/accounts.ts'
 import { highAvailability, readHaPage, type HaPage } from './pages/high-availability.ts'
@@ -15,7 +15,7 @@ import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } fro
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
 
 /** What is pressed one after the other, from the workspace on: a tile, then tabs. Windows have no addresses. */
-export type Way = readonly Words[]
+export type Way = readonly TextPattern[]
 
 /** Where the documents open it (Cisco, lic225306), for a target that names the server alone. */
 const workspaceUrl = '/admin/#/mainview'
@@ -42,11 +42,11 @@ export class SsmGui {
   /** of the answer to what was sent last */
   #sentStatus = 0
 
-  readonly #patience: number
+  readonly #timeoutFactor: number
 
   /** `patience`: how many times as long as a person its pages are waited for. */
-  constructor(target: SsmTarget, browser: KeptBrowser, patience = 1) {
-    this.#patience = patience
+  constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
+    this.#timeoutFactor = timeoutFactor
     this.#target = target
     this.#browser = browser
     this.#words = wordingFor(target)
@@ -93,7 +93,7 @@ export class SsmGui {
     return this.#tab.attempt(async () => {
       await this.#tab.forget()
       const reader = await this.#load(signal)
-      if ((await this.#atDoor(reader, signal)) === 'open')
+      if ((await this.#atEndpoint(reader, signal)) === 'open')
         throw new NoPage('the product shows its pages to somebody who has not logged in')
       await this.#logIn(reader, signal)
       return reader.until('the workspace', seen => readWorkspace(seen, this.#words), signal)
@@ -109,9 +109,9 @@ export class SsmGui {
       await reader.fill(this.#label('username'), 'haywire-nobody', signal)
       await reader.fill(this.#label('password'), 'haywire', signal)
       await reader.send(this.#label('logIn'), signal, { answeredWithin: logInWithin })
-      const door = await this.#atDoor(reader, signal)
+      const endpoint = await this.#atEndpoint(reader, signal)
       await this.#tab.forget()
-      return door === 'open'
+      return endpoint === 'open'
     }, signal)
   }
 
@@ -136,9 +136,9 @@ export class SsmGui {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
       await this.#tab.forget(cookies)
-      const door = await this.#atDoor(await this.#load(signal), signal)
+      const endpoint = await this.#atEndpoint(await this.#load(signal), signal)
       await this.#tab.forget()
-      return door === 'closed'
+      return endpoint === 'closed'
     }, signal)
   }
 
@@ -203,7 +203,7 @@ export class SsmGui {
     this.#shown = undefined
     return this.#tab.attempt(async () => {
       const reader = await this.#load(signal)
-      if ((await this.#atDoor(reader, signal)) === 'closed') {
+      if ((await this.#atEndpoint(reader, signal)) === 'closed') {
         await this.#logIn(reader, signal)
         await this.#tab.keepCookies()
       }
@@ -237,11 +237,11 @@ export class SsmGui {
     if (!this.#isIn) return
     this.#isIn = false
     this.#browser.farewells.delete(this.#farewell)
-    using limit = limited(pageLimitMs * 3 * this.#patience, signal)
+    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
     await this.#tab
       .attempt(async () => {
         const reader = await this.#load(limit.signal)
-        if ((await this.#atDoor(reader, limit.signal)) === 'open')
+        if ((await this.#atEndpoint(reader, limit.signal)) === 'open')
           await reader.press(this.#label('logOut'), limit.signal)
       }, limit.signal)
       .catch(() => undefined)
@@ -269,12 +269,12 @@ export class SsmGui {
     page.on('requestfailed', request => {
       if (this.#shown && asks(request)) this.#shown.waitingSince = undefined
     })
-    return new PageReader(page, { within: `${pageLimitMs * this.#patience}ms` })
+    return new PageReader(page, { within: `${pageLimitMs * this.#timeoutFactor}ms` })
   }
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
     if (this.#refused !== undefined) throw new NoPage(this.#refused)
-    using limit = limited(pageLimitMs * 3 * this.#patience, signal)
+    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
     const { gui } = this.#target
     await reader.fill(this.#label('username'), gui.username, limit.signal)
     await reader.fill(this.#label('password'), readSecret(gui.password), limit.signal)
@@ -292,8 +292,8 @@ export class SsmGui {
     } catch (error) {
       // On a busy host either limit may be the first.
       const isLate = error instanceof NotObserved || limit.expired
-      using looking = limited(pageLimitMs * this.#patience, signal)
-      const seen = isLate ? await reader.look(looking.signal).catch(() => undefined) : undefined
+      using deadline = limited(pageLimitMs * this.#timeoutFactor, signal)
+      const seen = isLate ? await reader.look(deadline.signal).catch(() => undefined) : undefined
       if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
       // A server that went away right then leaves the same page: only the second time is it the password.
       this.#unexplained += 1
@@ -306,7 +306,7 @@ export class SsmGui {
   }
 
   /** Whether it asks who we are. */
-  #atDoor(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
+  #atEndpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
     return reader.until(
       'the log-in, or the workspace behind it',
       seen => (seen.field(this.#label('password')) ? 'closed' : isWorkspace(seen, this.#words) ? 'open' : undefined),
@@ -314,7 +314,7 @@ export class SsmGui {
     )
   }
 
-  #label(word: SsmWord): Words {
+  #label(word: SsmWord): TextPattern {
     return anyOf(this.#words[word])
   }
 

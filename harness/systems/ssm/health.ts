@@ -1,8 +1,8 @@
 // A healthy SSM cluster, in every witness's eyes: consoles, page and wire agree on one master and its streaming
 // standby, and nothing is under way.
 import type { SsmCluster } from './cluster.ts'
-import { unlike } from '../../matching.ts'
-import type { Look } from '../../time/eventually.ts'
+import { unlike } from '../../steps/matching.ts'
+import type { PollResult } from '../../time/eventually.ts'
 import { unsettledIn } from './parse/cluster-top.ts'
 import type { SsmConsole } from './console.ts'
 import type { SsmGui } from './gui.ts'
@@ -14,7 +14,7 @@ export async function health(
   console: SsmConsole,
   gui: SsmGui,
   signal: AbortSignal,
-): Promise<Look<string | undefined>> {
+): Promise<PollResult<string | undefined>> {
   const statuses = await Promise.all(
     cluster.nodes.map(async node => ({ node, ...(await console.haStatus(node, signal)) })),
   )

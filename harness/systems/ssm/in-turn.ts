@@ -4,8 +4,8 @@ import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
-import type { Bound } from '../../scenario.ts'
-import { writeOutage } from './bounds.ts'
+import type { ScenarioLimit } from '../../scenario.ts'
+import { writeOutage } from './limits.ts'
 import { masterOf, normalPage } from './shown.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
@@ -13,7 +13,7 @@ export interface InTurn {
   title: string
   /** what happens to whoever is active, one after the other */
   faults: readonly ((active: ClusterNode) => Fault)[]
-  outage: Bound
+  outage: ScenarioLimit
   needs: Need[]
   expectedLines?: ExpectedLine[]
 }
@@ -47,16 +47,16 @@ export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expe
         const other = cluster.otherThan(active)
         story.stage('steady')
         await ssm.expectStatus(active, masterOf(other))
-        await ssm.expectPage(normalPage(cluster, active), { within: ssm.patience.view })
-        await ssm.expectWhole(active)
+        await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
+        await ssm.expectHealthy(active)
 
         story.stage('fault')
         await using loss = await cluster.inject(faultOf(active))
         story.stage('observe')
-        await ssm.expectVipServedBy(other, { within: ssm.patience.takeover })
+        await ssm.expectVipServedBy(other, { within: ssm.timeouts.takeover })
         await ssm.expectAcknowledged(
           message('step.accounts-acknowledged-by-alone', 'accounts are acknowledged by {node}, alone', { node: other }),
-          { within: ssm.patience.service },
+          { within: ssm.timeouts.service },
         )
 
         story.stage('heal')

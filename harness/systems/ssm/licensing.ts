@@ -1,8 +1,8 @@
 // What SSM On-Prem promises of accounts at Cisco Software Central, certificates, products and licences, as expectations
 // that a scenario can write down: here of licences, and of the others as it inherits them.
-import { say, shows, type Partially } from '../../matching.ts'
+import { say, shows, type Partially } from '../../steps/matching.ts'
 import { message } from '../../message.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import { pageTitle } from '../titles.ts'
 import type { SsmGui } from './gui.ts'
 import { Products } from './licensing/products.ts'
@@ -24,8 +24,8 @@ export class Licensing extends Products {
   /** Just these product instances. */
   async expectInstances(
     account: string,
-    promised: (Partially<Instance> & { name: string })[],
-    { tabs, ...wait }: Promised & { tabs?: string[] } = {},
+    expected: (Partially<Instance> & { name: string })[],
+    { tabs, ...wait }: ExpectOptions & { tabs?: string[] } = {},
   ): Promise<Instance[] | undefined> {
     return this.expectOnPage(
       pageTitle('Smart Licensing, Product Instances'),
@@ -33,12 +33,12 @@ export class Licensing extends Products {
         const instances = await this.instances(account, signal)
         const offered = tabs ? await this.parts.gui.read(smartLicensing, readTabs, signal) : []
         // In whatever order: one that came back keeps its old place.
-        const found = shows(byName(instances), byName(promised))
+        const found = shows(byName(instances), byName(expected))
         return tabs && offered.join() !== tabs.join()
           ? { ...found, satisfied: false, observed: `the tabs ${offered.join(', ')}` }
           : found
       },
-      say(promised),
+      say(expected),
       wait,
     )
   }
@@ -47,9 +47,9 @@ export class Licensing extends Products {
   async expectLicences(
     account: string,
     inUse: Record<string, number>,
-    { purchased = {}, ...wait }: Promised & { purchased?: Record<string, number> } = {},
+    { purchased = {}, ...wait }: ExpectOptions & { purchased?: Record<string, number> } = {},
   ): Promise<void> {
-    const promised = Object.entries(inUse)
+    const expected = Object.entries(inUse)
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([license, count]): Licence => {
         const bought = purchased[license] ?? 0
@@ -64,8 +64,8 @@ export class Licensing extends Products {
       })
     await this.expectOnPage(
       pageTitle('Smart Licensing, Licenses'),
-      async signal => shows(await this.licences(account, signal), promised),
-      say(promised),
+      async signal => shows(await this.licences(account, signal), expected),
+      say(expected),
       wait,
     )
   }
@@ -77,29 +77,29 @@ export class Licensing extends Products {
   async expectAddingUp(
     account: string,
     products: TargetProduct[],
-    { on = this.parts.target.nodes, ...wait }: Promised & { on?: { name: string }[] } = {},
+    { on = this.parts.target.nodes, ...wait }: ExpectOptions & { on?: { name: string }[] } = {},
   ): Promise<void> {
-    const promised = usageOf(products)
+    const expected = usageOf(products)
     await this.parts.story.expect(
       message('step.licences-add-up-and-same', 'licences add up, and are the same on page, REST and in the databases'),
       {
         check: 'licences-add-up',
-        expected: say(promised),
+        expected: say(expected),
         every: '500ms',
         ...wait,
         look: async signal => {
           const seen = await this.#everywhere(account, on, signal)
           const wrong = seen.filter(
             ({ inUse }) =>
-              !shows(sorted(inUse), sorted(promised)).satisfied ||
-              Object.keys(inUse).length !== Object.keys(promised).length,
+              !shows(sorted(inUse), sorted(expected)).satisfied ||
+              Object.keys(inUse).length !== Object.keys(expected).length,
           )
           return {
             value: seen,
             satisfied: wrong.length === 0,
             observed:
               wrong.length === 0
-                ? `${seen.map(({ by }) => by).join(', ')}: ${say(promised)}`
+                ? `${seen.map(({ by }) => by).join(', ')}: ${say(expected)}`
                 : wrong.map(({ by, inUse }) => `${by}: ${say(sorted(inUse))}`).join('; '),
           }
         },
@@ -107,7 +107,7 @@ export class Licensing extends Products {
     )
   }
 
-  async expectAlert(account: string, text: string, wait: Promised = {}): Promise<void> {
+  async expectAlert(account: string, text: string, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(message('step.rest-reports-alert', 'REST tells the alert {alert}', { alert: text }), {
       check,
       expected: `Major: ${text}`,

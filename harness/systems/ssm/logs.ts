@@ -1,6 +1,6 @@
 // What SSM On-Prem logs and where, how a line of it is read, what is bad news, and which errors are expected in any
 // scenario, each with its reason.
-import type { BadNews, Continuation, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
+import type { FatalLogPattern, Continuation, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 import { pacemakerDaemons } from './pacemaker-daemons.ts'
 import type { SsmTarget } from './target.ts'
 
@@ -59,7 +59,7 @@ function ofJournal({ text, wallMs, identifier, unit, pid, priority }: RawLine): 
   }
 }
 
-const badNews: BadNews[] = [
+const badNews: FatalLogPattern[] = [
   // A worker of pcsd that is told to stop does it so (pcs, daemon/async_tasks/worker/executor.py), now and then in the
   // middle of a finalizer, which tells of it. Chained exceptions have an empty line between them.
   {

@@ -1,13 +1,13 @@
 // How SSM On-Prem reads in reports and in the live view.
-import type { SampleEvent } from '../../history.ts'
+import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
-import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
-import { called } from './doors.ts'
+import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
+import { called } from './endpoints.ts'
 import { accounts, registrations } from './writes.ts'
 
 export const presentation: Presentation = {
   product: 'SSM On-Prem',
-  present: sample => presentDoor(sample, called) ?? presenters[sample.probe]?.(sample),
+  present: sample => presentEndpoint(sample, called) ?? presenters[sample.probe]?.(sample),
   legend: { active: 'primary', marked: 'holds the VIP', good: 'answers, or Normal', warning: 'anything but Normal' },
   allWrites: [accounts, registrations],
   addresses: ({ vip }) => (vip === undefined ? [] : [{ name: 'VIP', address: vip }]),

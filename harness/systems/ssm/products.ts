@@ -47,7 +47,7 @@ export interface CentralAccount {
   common_name: string | null
 }
 
-export class Surroundings {
+export class SsmEnvironment {
   readonly #access: Access
   readonly #tab: Tab
 

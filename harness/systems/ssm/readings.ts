@@ -2,8 +2,8 @@
 // at the VIP.
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { Seen } from '../../access/seen.ts'
-import type { MayDiffer } from '../../history.ts'
-import type { Read, Reader, Reading } from '../reading.ts'
+import type { MayDiffer } from '../../history/history.ts'
+import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { SsmConsole } from './console.ts'
 import { eventLogs, readEvents } from './pages/event-log.ts'
 import { SsmGui } from './gui.ts'
@@ -25,7 +25,7 @@ interface Kind {
   source: string
   factless?: true
   sameDuringLoss?: true
-  read(gui: SsmGui, signal: AbortSignal): Promise<Read>
+  read(gui: SsmGui, signal: AbortSignal): Promise<ReadingResult>
 }
 
 const pages = {
@@ -150,7 +150,7 @@ export const mayDiffer: MayDiffer[] = [
 ]
 
 /** Nobody waits for a person, and a page that is late is no other one. */
-const patience = 5
+const timeoutFactor = 5
 /** One session for all of them, which lasts as long as its browser. */
 const opened = new WeakMap<KeptBrowser, Map<string, SsmGui>>()
 
@@ -159,12 +159,12 @@ function guiIn(browser: KeptBrowser, target: SsmTarget): SsmGui {
   opened.set(browser, all)
   // Other words are other readers.
   const key = JSON.stringify(target.words ?? {})
-  const gui = all.get(key) ?? new SsmGui(target, browser, patience)
+  const gui = all.get(key) ?? new SsmGui(target, browser, timeoutFactor)
   all.set(key, gui)
   return gui
 }
 
-function lacking(expected: SsmWord[], shown: string[]): Pick<Read, 'differs'> {
+function lacking(expected: SsmWord[], shown: string[]): Pick<ReadingResult, 'differs'> {
   const missing = expected.map(key => usual[key][0]).filter(word => !shown.includes(word))
   return missing.length === 0 ? {} : { differs: `it has no ${missing.join(', no ')}` }
 }

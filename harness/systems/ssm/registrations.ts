@@ -2,10 +2,10 @@
 import type { Access } from '../../access.ts'
 import type { SsmTarget } from './target.ts'
 import { registrations } from './writes.ts'
-import type { CreateAnswer, Writer, Reader } from '../../workload.ts'
+import type { CreateAnswer, Writer, RecordReader } from '../../workload/workload.ts'
 import { literal, query, replayed } from './sql.ts'
 import { brisk } from '../../access/exchange.ts'
-import { exchange, placeAt, type Exchange, type Place } from './web.ts'
+import { exchange, placeAt, type WebExchange, type WebPlace } from './web.ts'
 
 /** As `surroundings` of a target have it: the products' door. */
 const port = 443
@@ -15,7 +15,7 @@ export const devicePaths = ['/Transportgateway/services/DeviceRequestHandler', '
 export const loadLicence = 'Load License'
 
 /** Where products come in at the VIP, and whose certificates they believe. Throws where none is let in. */
-export function productsDoor(target: SsmTarget): Place {
+export function productsEndpoint(target: SsmTarget): WebPlace {
   const { name, surroundings } = target
   if (!surroundings) throw new Error(`nothing stands around the target ${name}: no product would be let in`)
   return placeAt(target, port, surroundings.licensingCa)
@@ -24,7 +24,7 @@ export function productsDoor(target: SsmTarget): Place {
 export class Registrations implements Writer {
   readonly writes = registrations
   readonly #target: SsmTarget
-  readonly #place: Place
+  readonly #place: WebPlace
   readonly #token: string
   /** their names, from the page Product Instances of their account */
   readonly #listed: (prefix: string, signal: AbortSignal) => Promise<string[]>
@@ -39,7 +39,7 @@ export class Registrations implements Writer {
     listed: (prefix: string, signal: AbortSignal) => Promise<string[]>
   }) {
     this.#target = target
-    this.#place = productsDoor(target)
+    this.#place = productsEndpoint(target)
     this.#token = token
     this.#listed = listed
   }
@@ -64,7 +64,7 @@ export class Registrations implements Writer {
     )
   }
 
-  readers(access: Access): Reader[] {
+  readers(access: Access): RecordReader[] {
     const databases = this.#target.capabilities.sql
       ? this.#target.nodes.map(({ name: node }) => ({
           node,
@@ -93,7 +93,7 @@ export class Registrations implements Writer {
 }
 
 /** What the answer says of the registration. */
-export function judgeRegistration(outcome: Exchange): CreateAnswer {
+export function judgeRegistration(outcome: WebExchange): CreateAnswer {
   if ('error' in outcome) return { phase: outcome.sent ? 'info' : 'fail', error: outcome.error }
   const { status, server } = outcome.answer
   if (status === 200) return { phase: 'ok', ...(server === undefined ? {} : { node: server }) }

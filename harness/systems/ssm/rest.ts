@@ -1,13 +1,21 @@
 // REST, as programs ask the product: a token for a client or a user, then what an account has.
 // Paths, bodies and names of fields as public programs use them: centreon/centreon-plugins,
 // src/apps/cisco/ssms/restapi; anechai/ciscoSL_On-Prem_account.
-import { patient, type Patience } from '../../access/exchange.ts'
+import { longTimeouts, type HttpTimeouts } from '../../access/exchange.ts'
 import { readSecret } from '../../access/secrets.ts'
-import type { Login } from '../../held-login.ts'
-import { prefixes, readiness } from './doors.ts'
+import type { Login } from '../../workload/held-login.ts'
+import { prefixes, readiness } from './endpoints.ts'
 import type { SsmTarget } from './target.ts'
 import { LogInRefused, UserToken, type Token } from './user-token.ts'
-import { exchange, tokenPath, webAtVip, type Exchange, type Place, type WebAnswer, type WebRequest } from './web.ts'
+import {
+  exchange,
+  tokenPath,
+  webAtVip,
+  type WebExchange,
+  type WebPlace,
+  type WebAnswer,
+  type WebRequest,
+} from './web.ts'
 
 /** Made on the page API Toolkit. */
 export interface ApiClient {
@@ -23,8 +31,8 @@ export interface RestLicence {
   available: number
 }
 
-export class Rest {
-  readonly #place: Place
+export class SsmRest {
+  readonly #place: WebPlace
   readonly #target: SsmTarget
   readonly #userToken: UserToken
   /** below which its data are, once something there has answered */
@@ -56,16 +64,16 @@ export class Rest {
    */
   async asUser(
     wanted: Omit<WebRequest, 'bearer'>,
-    patience: Patience = patient,
+    timeouts: HttpTimeouts = longTimeouts,
     signal?: AbortSignal,
-  ): Promise<Exchange> {
+  ): Promise<WebExchange> {
     const bearer = await this.#userToken.bearer(signal)
-    const outcome = await this.#ask({ ...wanted, bearer }, patience, signal)
+    const outcome = await this.#ask({ ...wanted, bearer }, timeouts, signal)
     if (!('answer' in outcome)) return outcome
     const { status } = outcome.answer
     if (status < 400) this.#userToken.worked(bearer)
     if (!refusals.includes(status) || !(await this.#userToken.refused(bearer))) return outcome
-    return this.asUser(wanted, patience, signal)
+    return this.asUser(wanted, timeouts, signal)
   }
 
   /** A token of the target's user that is never replaced by itself, and is tried on that path. */
@@ -77,7 +85,7 @@ export class Rest {
         return {}
       },
       use: async signal => {
-        const outcome = await this.#ask({ method: 'GET', path, bearer }, patient, signal)
+        const outcome = await this.#ask({ method: 'GET', path, bearer }, longTimeouts, signal)
         if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
         const { status } = outcome.answer
         const state = status === 200 ? 'works' : refusals.includes(status) ? 'ended' : 'broken'
@@ -96,17 +104,17 @@ export class Rest {
     const form = { grant_type: 'client_credentials', client_id: id, client_secret: secret }
     const { bearer } = await this.#token(form, signal)
     const path = `/api/v1/accounts/${encodeURIComponent(account)}/${what}`
-    return JSON.parse(bodyOf(path, await this.#ask({ method: 'POST', path, bearer, json }, patient, signal)))
+    return JSON.parse(bodyOf(path, await this.#ask({ method: 'POST', path, bearer, json }, longTimeouts, signal)))
   }
 
   /** Nothing is asked for before the place is known where this release has its data. */
-  async #ask(wanted: WebRequest, patience: Patience, signal: AbortSignal | undefined): Promise<Exchange> {
+  async #ask(wanted: WebRequest, timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<WebExchange> {
     if (this.#prefix === undefined) {
-      const found = await this.#find('GET', readiness.path, undefined, patience, signal)
+      const found = await this.#find('GET', readiness.path, undefined, timeouts, signal)
       if ('error' in found) return { error: found.error, sent: false }
       this.#prefix = found.prefix
     }
-    return exchange(this.#place, { ...wanted, path: `${this.#prefix}${wanted.path}` }, patience, signal)
+    return exchange(this.#place, { ...wanted, path: `${this.#prefix}${wanted.path}` }, timeouts, signal)
   }
 
   #tokenOfUser(signal: AbortSignal | undefined): Promise<Token> {
@@ -123,7 +131,7 @@ export class Rest {
   }
 
   async #token(form: Record<string, string>, signal: AbortSignal | undefined): Promise<Token> {
-    const found = await this.#find('POST', tokenPath, form, patient, signal)
+    const found = await this.#find('POST', tokenPath, form, longTimeouts, signal)
     if ('error' in found) throw new Error(`${tokenPath}: ${found.error}`)
     const { status, body } = found.answer
     if ([400, ...refusals].includes(status))
@@ -137,13 +145,13 @@ export class Rest {
     method: 'GET' | 'POST',
     path: string,
     form: Record<string, string> | undefined,
-    patience: Patience,
+    timeouts: HttpTimeouts,
     signal: AbortSignal | undefined,
   ): Promise<{ prefix: string; answer: WebAnswer } | { error: string }> {
     const elsewhere: string[] = []
     for (const prefix of prefixes) {
       const wanted = { method, path: `${prefix}${path}`, ...(form ? { form } : {}) }
-      const outcome = await exchange(this.#place, wanted, patience, signal)
+      const outcome = await exchange(this.#place, wanted, timeouts, signal)
       if ('error' in outcome) return { error: outcome.error }
       const { answer } = outcome
       if (isOfApi(answer)) return { prefix, answer }
@@ -167,7 +175,7 @@ function isOfApi({ status, body }: WebAnswer): boolean {
 }
 
 /** Rejects for any answer but a good one. */
-export function bodyOf(path: string, outcome: Exchange): string {
+export function bodyOf(path: string, outcome: WebExchange): string {
   if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
   const { status, body } = outcome.answer
   if (status !== 200) throw new Error(`${path}: http ${status}: ${body.slice(0, 200)}`)

@@ -1,8 +1,8 @@
 // A scenario for SSM On-Prem: its body gets the cluster and what the product shows of it.
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
-import type { Bound, Scenario } from '../../scenario.ts'
-import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './bounds.ts'
+import type { ScenarioLimit, Scenario } from '../../scenario.ts'
+import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './limits.ts'
 import type { Ssm } from './expectations.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
@@ -22,7 +22,7 @@ export const underLoad = [
 ]
 
 /** The limits that go with a promise, where a scenario has no other ones. */
-const usual: Record<string, Record<string, Bound>> = {
+const usual: Record<string, Record<string, ScenarioLimit>> = {
   'views-agree': { viewsAgreeMs: viewsAgree },
   'cluster-converges': { convergenceMs: convergence },
   'load-high-enough': { loadPerSecond: load, hostLateMs: hostLate },
@@ -36,27 +36,25 @@ export function ssmScenario(
   body: SsmScenario['body'],
 ): SsmScenario {
   const definition = fieldsOf(options)
-  const { promises, bounds, onlyWith } = definition
+  const { promises: checks, bounds: limits, onlyWith } = definition
   // Where there may be no fault at all, nothing of that could be judged.
-  const interrupts = bounds.outageMs !== undefined && onlyWith === undefined
+  const interrupts = limits.outageMs !== undefined && onlyWith === undefined
   return {
     id,
     system: 'ssm',
     ...definition,
     promises: [
-      ...promises,
+      ...checks,
       ...(interrupts ? ['recovery-interrupts-nobody'] : []),
-      ...(interrupts || bounds.readGapMs !== undefined ? ['no-read-refused-in-service'] : []),
+      ...(interrupts || limits.readGapMs !== undefined ? ['no-read-refused-in-service'] : []),
       ...(definition.destroys ? [] : ['shows-the-same-as-before']),
       'logs-tell-no-bad-news',
-      ...(promises.includes('no-acknowledged-account-lost')
-        ? checksOnRecords(definition, ['login-works-or-ends'])
-        : []),
+      ...(checks.includes('no-acknowledged-account-lost') ? checksOnRecords(definition, ['login-works-or-ends']) : []),
     ],
     bounds: {
       ...(interrupts ? { recoveryGapMs: recoveryGap } : {}),
-      ...Object.assign({}, ...promises.map(check => usual[check])),
-      ...bounds,
+      ...Object.assign({}, ...checks.map(check => usual[check])),
+      ...limits,
     },
     body,
   }

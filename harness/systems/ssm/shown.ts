@@ -1,6 +1,6 @@
 // What console and page show of an SSM cluster in each of its states.
 import type { ClusterNode } from '../../cluster.ts'
-import type { Partially } from '../../matching.ts'
+import type { Partially } from '../../steps/matching.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { HaPage } from './pages/high-availability.ts'
 import type { HaStatus } from './parse/ha-status.ts'
@@ -24,11 +24,11 @@ export function masterOf(standby: ClusterNode): Partially<HaStatus> {
 
 /** The same once the standby has all that was written (SSM-08: lags of 0). */
 export function masterCaughtUp(standby: ClusterNode): Partially<HaStatus> {
-  const promised = masterOf(standby)
+  const expected = masterOf(standby)
   return {
-    ...promised,
+    ...expected,
     replication: {
-      ...promised.replication,
+      ...expected.replication,
       toStandby: [
         { clientAddr: standby.address('heartbeat'), state: 'streaming', writeLag: 0, flushLag: 0, replayLag: 0 },
       ],
@@ -107,7 +107,7 @@ export function degradedPage(cluster: SsmCluster, active: ClusterNode): Partiall
 }
 
 /** The page while the servers hear each other, but not over the heartbeat network. */
-export function cutOffPage(active: ClusterNode, standby: ClusterNode): Partially<HaPage> {
+export function isolatedPage(active: ClusterNode, standby: ClusterNode): Partially<HaPage> {
   return {
     cluster: 'Degraded',
     heartbeat: 'Disconnected',

@@ -3,8 +3,8 @@
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
-import { writeStall } from './bounds.ts'
-import { cutOffPage, masterAlone, masterOf, normalPage } from './shown.ts'
+import { writeStall } from './limits.ts'
+import { isolatedPage, masterAlone, masterOf, normalPage } from './shown.ts'
 import { cardTaken } from './expected-lines.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
@@ -54,8 +54,8 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
       story.stage('fault')
       await using cut = await cluster.inject(cutOff(standby))
       story.stage('observe')
-      await ssm.expectPage(cutOffPage(active, standby), { within: ssm.patience.view })
-      await ssm.expectStatus(active, masterAlone(standby), { within: ssm.patience.page })
+      await ssm.expectPage(isolatedPage(active, standby), { within: ssm.timeouts.view })
+      await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
       await ssm.expectVipServedBy(active, {})
       await ssm.expectAcknowledged(
         message(
@@ -63,7 +63,7 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
           'accounts are acknowledged again, without the standby',
         ),
         {
-          within: ssm.patience.writing,
+          within: ssm.timeouts.writing,
         },
       )
 
@@ -80,12 +80,12 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
 
       story.stage('heal')
       await loss.heal()
-      await ssm.expectVipServedBy(active, { within: ssm.patience.rejoin })
+      await ssm.expectVipServedBy(active, { within: ssm.timeouts.rejoin })
       if (!backAlone) await cut.heal()
       story.stage('settle')
       await ssm.expectAcknowledged(
         message('step.accounts-acknowledged-once-more', 'accounts are acknowledged once more'),
-        { within: ssm.patience.rejoin },
+        { within: ssm.timeouts.rejoin },
       )
       await ssm.expectFollows(standby, active)
       await ssm.expectNoGui(standby, { for: '5s' })

@@ -2,7 +2,7 @@
 // writing.
 import type { ClusterNode } from '../../cluster.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
-import { readGap, writeStall } from './bounds.ts'
+import { readGap, writeStall } from './limits.ts'
 import type { Ssm } from './expectations.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
@@ -15,14 +15,14 @@ export function standbyScenario(
   options: OptionsFor<Definition>,
   body: (ssm: Ssm, servers: { active: ClusterNode; standby: ClusterNode }) => Promise<void>,
 ): SsmScenario {
-  const { promises, bounds, ...definition } = fieldsOf(options)
+  const { promises: checks, bounds: limits, ...definition } = fieldsOf(options)
   return ssmScenario(
     id,
     {
       covers: [],
       ...definition,
-      checks: [...underLoad, 'reads-see-no-gap', 'no-automatic-failback', 'cluster-converges', ...promises],
-      limits: { readGapMs: readGap, writeStallMs: writeStall, ...bounds },
+      checks: [...underLoad, 'reads-see-no-gap', 'no-automatic-failback', 'cluster-converges', ...checks],
+      limits: { readGapMs: readGap, writeStallMs: writeStall, ...limits },
     },
     async ssm => {
       const active = await ssm.active()

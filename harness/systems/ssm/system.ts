@@ -4,7 +4,7 @@ import type { KeptBrowser } from '../../access/browser.ts'
 import type { Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
-import { recoveryWatch } from './bounds.ts'
+import { recoveryWatch } from './limits.ts'
 import { ssmTargetSchema } from './target-schema.ts'
 import { mayMakeAccounts, portOf, type SsmTarget } from './target.ts'
 import { byOwnCommands } from '../own-upgrades.ts'
@@ -15,7 +15,7 @@ import { configuration } from './configuration.ts'
 import { SsmCluster } from './cluster.ts'
 import { SsmConsole } from './console.ts'
 import { brokenByLinkDown } from './corosync.ts'
-import { doorsOf } from './doors.ts'
+import { endpointsOf } from './endpoints.ts'
 import { Ssm } from './expectations.ts'
 import { centralBehaviourKind, softwareCentral } from './faults/central-behaviour.ts'
 import { haStopKind } from './faults/ha-stop.ts'
@@ -25,11 +25,11 @@ import { Licensing } from './licensing.ts'
 import { productLog } from './logs.ts'
 import { slowProbes } from './probes/index.ts'
 import { mayDiffer, readings } from './readings.ts'
-import { residue } from './residue.ts'
+import { nodeState } from './node-state.ts'
 import { forAny } from './for-any.ts'
 import { setup } from './setup.ts'
-import { Surroundings } from './products.ts'
-import { Rest } from './rest.ts'
+import { SsmEnvironment } from './products.ts'
+import { SsmRest } from './rest.ts'
 import { presentation } from './presentation.ts'
 import { urlAt } from './wire.ts'
 import { words } from './words.ts'
@@ -42,7 +42,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
   setup,
   consoleLook: 'ha_status',
   commands: ['ha_cluster_stop', 'ha_cluster_start', 'ha_teardown', 'ha_deploy'],
-  doors: doorsOf,
+  doors: endpointsOf,
   watch: slowProbes,
   noted: ({ vip }) => ({ vip }),
   described: ({ vip }) => `VIP ${vip}`,
@@ -54,7 +54,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
   words,
   readings,
   mayDiffer,
-  residue,
+  residue: nodeState,
   configuration,
   capabilities: {
     accounts: {
@@ -87,14 +87,14 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     const console = new SsmConsole(cluster.access)
     const gui = new SsmGui(cluster.target, browser)
     const ownGuis = new OwnGuis(cluster.target, browser)
-    const around = new Surroundings(cluster.access, browser)
+    const around = new SsmEnvironment(cluster.access, browser)
     const licensing = new Licensing({
       target: cluster.target,
       access: cluster.access,
       story,
       gui,
       around,
-      rest: new Rest(cluster.target),
+      rest: new SsmRest(cluster.target),
       alsoWrite: (writer, perSecond) => alsoWrite(writer(), perSecond),
     })
     return {
@@ -168,7 +168,7 @@ class RehearsedSsm extends Ssm {
       enter: async () => '',
       central: async () => '',
       licensing: async () => ({ shown: {} }),
-    } as unknown as Surroundings
+    } as unknown as SsmEnvironment
     const licensing = new Licensing({
       target: cluster.target,
       access: cluster.access,

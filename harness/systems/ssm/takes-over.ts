@@ -9,18 +9,18 @@ import type { Ssm } from './expectations.ts'
 export async function takesOver(ssm: Ssm, standby: ClusterNode, stop: (node: ClusterNode) => Fault): Promise<void> {
   const { cluster, story } = ssm
   const active = cluster.otherThan(standby)
-  await ssm.expectWhole(active)
+  await ssm.expectHealthy(active)
   story.stage('fault')
   await using handover = await cluster.inject(stop(active))
   story.stage('observe')
-  await ssm.expectVipServedBy(standby, { within: ssm.patience.handover })
+  await ssm.expectVipServedBy(standby, { within: ssm.timeouts.handover })
   await ssm.expectAcknowledged(
     message(
       'step.accounts-acknowledged-by-server-come-back',
       'accounts are acknowledged by the server that had come back',
     ),
     {
-      within: ssm.patience.service,
+      within: ssm.timeouts.service,
     },
   )
   story.stage('heal')

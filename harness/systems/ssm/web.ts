@@ -1,5 +1,5 @@
 // One request to the product, as programs and products send it, and which server answered.
-import { exchangeHttp, noteAnswer, type HttpPlace, type Patience } from '../../access/exchange.ts'
+import { exchangeHttp, noteAnswer, type HttpPlace, type HttpTimeouts } from '../../access/exchange.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
 import { ownerOf } from '../../host/neighbours.ts'
@@ -28,15 +28,15 @@ export interface WebAnswer {
 }
 
 /** `sent`: some of the request may have reached the product. Without it, certainly nothing has. */
-export type Exchange = { answer: WebAnswer } | { error: string; sent: boolean }
+export type WebExchange = { answer: WebAnswer } | { error: string; sent: boolean }
 
-export interface Place extends HttpPlace {
+export interface WebPlace extends HttpPlace {
   /** by address, whose it is */
   servers: Record<string, string>
 }
 
 /** Pages and REST. */
-export function webAtVip(target: SsmTarget): Place {
+export function webAtVip(target: SsmTarget): WebPlace {
   const certifiedAs = certifiedName(target)
   return {
     ...placeAt(target, portOf(target), target.gui.ca),
@@ -44,7 +44,7 @@ export function webAtVip(target: SsmTarget): Place {
   }
 }
 
-export function placeAt(target: SsmTarget, port: number, ca: SecretRef | undefined): Place {
+export function placeAt(target: SsmTarget, port: number, ca: SecretRef | undefined): WebPlace {
   return {
     host: target.vip,
     port,
@@ -55,11 +55,11 @@ export function placeAt(target: SsmTarget, port: number, ca: SecretRef | undefin
 
 /** Never rejects for what network or product do. */
 export async function exchange(
-  place: Place,
+  place: WebPlace,
   { method, path, form, json, bearer }: WebRequest,
-  patience: Patience,
+  timeouts: HttpTimeouts,
   signal?: AbortSignal,
-): Promise<Exchange> {
+): Promise<WebExchange> {
   const body = json === undefined ? form && new URLSearchParams(form).toString() : JSON.stringify(json)
   const headers = {
     ...(bearer === undefined ? {} : { authorization: `Bearer ${bearer}` }),
@@ -70,7 +70,7 @@ export async function exchange(
   const outcome = await exchangeHttp(
     place,
     { method, path, headers, ...(body === undefined ? {} : { body }) },
-    patience,
+    timeouts,
     signal,
   )
   // Accounts of which nobody knows whether they were made are looked for one by one: that they are not there is no news.

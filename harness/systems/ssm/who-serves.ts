@@ -1,10 +1,10 @@
 // Who serves the VIP, by whatever sign there is: the network card that has the address, the words of its page, the
 // servers' consoles. Behind a router, and by IPv6, nobody sees the card.
-import { limited } from '../../time/limit.ts'
+import { limited } from '../../time/deadline.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { SsmConsole } from './console.ts'
 import type { SsmGui } from './gui.ts'
-import { serverAt, type Answer } from './wire.ts'
+import { serverAt, type SsmAnswer } from './wire.ts'
 
 interface Witnesses {
   cluster: SsmCluster
@@ -13,11 +13,11 @@ interface Witnesses {
 }
 
 /** The VIP is asked; `server` is null where nobody serves, or nobody can tell who. */
-export async function whoServes({ cluster, console, gui }: Witnesses, signal: AbortSignal): Promise<Answer> {
+export async function whoServes({ cluster, console, gui }: Witnesses, signal: AbortSignal): Promise<SsmAnswer> {
   const answer = await serverAt(cluster.vip, cluster.target, signal)
   if (!answer.serves) return answer
   if (answer.server !== null) return answer
-  const told = (server: string, how: string): Answer => ({
+  const told = (server: string, how: string): SsmAnswer => ({
     ...answer,
     server,
     observed: `${answer.observed}, by ${server} ${how}`,

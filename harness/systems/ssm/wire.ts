@@ -4,14 +4,14 @@ import { isIPv6 } from 'node:net'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
 import { ownerOf } from '../../host/neighbours.ts'
-import { note } from '../../notes.ts'
+import { note } from '../../steps/notes.ts'
 import { giveUpAfter } from '../../probes/schedule.ts'
-import { limited } from '../../time/limit.ts'
-import { isElsewhere } from '../../door.ts'
-import { prefixes, readiness } from './doors.ts'
+import { limited } from '../../time/deadline.ts'
+import { isElsewhere } from '../../endpoints/endpoint.ts'
+import { prefixes, readiness } from './endpoints.ts'
 import { certifiedName, ownAddresses, type SsmTarget } from './target.ts'
 
-export interface Answer {
+export interface SsmAnswer {
   /** the application answers, whoever it is */
   serves: boolean
   /** whose address it is, as far as this host can tell by itself: not from behind a router, nor by IPv6 */
@@ -37,7 +37,7 @@ export function urlAt(address: string, { gui }: Pick<SsmTarget, 'gui'>): string 
  * Asks the application at the address, where its release has it. Never rejects for what the network does; rejects when
  * told to stop.
  */
-export async function serverAt(address: string, target: SsmTarget, signal: AbortSignal): Promise<Answer> {
+export async function serverAt(address: string, target: SsmTarget, signal: AbortSignal): Promise<SsmAnswer> {
   const servers = ownAddresses(target)
   let seen: Asked = { error: 'nobody was asked', silent: false }
   for (const prefix of prefixes) {

@@ -1,5 +1,5 @@
 // What readers of SSM On-Prem look for on its pages.
-import type { Words as Phrase } from '../../access/seen.ts'
+import type { TextPattern } from '../../access/seen.ts'
 import { alternatives, wordingOf, type Wording, type Words } from '../words.ts'
 import type { SsmTarget } from './target.ts'
 
@@ -81,13 +81,13 @@ export function wordingFor(target: Pick<SsmTarget, 'words'>): SsmWording {
 export const usual: SsmWording = wordingFor({})
 
 /** What stands for that word of the documents, by which scenarios call tiles and tabs. */
-export function labelled(label: Phrase, wording: SsmWording): Phrase {
+export function labelled(label: TextPattern, wording: SsmWording): TextPattern {
   const key = (Object.keys(words) as SsmWord[]).find(key => usual[key][0] === label)
   return key === undefined ? label : anyOf(wording[key])
 }
 
 /** Any of them. */
-export function anyOf(all: readonly string[]): Extract<Phrase, RegExp> {
+export function anyOf(all: readonly string[]): Extract<TextPattern, RegExp> {
   return new RegExp(patternOf(all), 'i')
 }
 

@@ -6,14 +6,14 @@ import type { Access } from '../../access.ts'
 import {
   exchangeHttp,
   noteAnswer,
-  patient,
+  longTimeouts,
   type HttpExchange,
   type HttpPlace,
-  type Patience,
+  type HttpTimeouts,
 } from '../../access/exchange.ts'
 import { readSecret } from '../../access/secrets.ts'
-import type { LoginState } from '../../held-login.ts'
-import { placeOf } from './doors.ts'
+import type { LoginState } from '../../workload/held-login.ts'
+import { placeOf } from './endpoints.ts'
 import type { ZstackTarget } from './target.ts'
 import { words } from './words.ts'
 
@@ -30,12 +30,12 @@ export const movingMs = 600_000
 /** Of a long list so many are asked for at once: the platform holds up others while it writes them. */
 const pageSize = 200
 /** Nobody waits long for the end of a session. */
-const goodbye: Patience = { connectMs: 1000, answerMs: 3000 }
+const goodbye: HttpTimeouts = { connectMs: 1000, answerMs: 3000 }
 /** Between two looks whether a job is done, in ms. */
 const pollMs = 50
 
 /** What became of a change: `done` alone says that it was kept. */
-export type Outcome = { state: 'done'; answer: unknown } | { state: 'refused' | 'unknown'; why: string }
+export type ApiOutcome = { state: 'done'; answer: unknown } | { state: 'refused' | 'unknown'; why: string }
 
 /** Log-ins that the platform has refused, by address, account and password: no part of this process tries them again. */
 const refusals = new Map<string, ApiError>()
@@ -63,8 +63,8 @@ export class ZstackApi implements AsyncDisposable {
     this.#place = { ...placeOf(api), ...(api.startsWith('https:') ? { secureContext: createSecureContext() } : {}) }
   }
 
-  async logIn(patience: Patience, signal?: AbortSignal): Promise<void> {
-    await this.#loggedIn(patience, signal)
+  async logIn(timeouts: HttpTimeouts, signal?: AbortSignal): Promise<void> {
+    await this.#loggedIn(timeouts, signal)
   }
 
   /** Ends its session, if it has one. Where nobody answers, the platform ends it after two hours. */
@@ -89,7 +89,7 @@ export class ZstackApi implements AsyncDisposable {
 
   /** One query with the present session. Unlike other requests, it does not log in again if that has ended. */
   async trySession(signal: AbortSignal): Promise<LoginState> {
-    const asked = await this.#ask('GET', '/hosts?limit=1', undefined, patient, signal)
+    const asked = await this.#ask('GET', '/hosts?limit=1', undefined, longTimeouts, signal)
     if ('error' in asked) throw new Error(asked.error)
     const { status, body } = asked.answer
     if (status === 200) return { state: 'works', observed: 'http 200' }
@@ -99,7 +99,7 @@ export class ZstackApi implements AsyncDisposable {
   /** Whether it lets in who has not logged in, and who logs in as that account with a wrong password. */
   async letsIn(account: string, signal: AbortSignal): Promise<{ stranger: boolean; wrongPassword: boolean }> {
     const answered = async (asking: ReturnType<typeof logInWith> | { method: string; path: string }) => {
-      const outcome = await exchangeHttp(this.#place, asking, patient, signal)
+      const outcome = await exchangeHttp(this.#place, asking, longTimeouts, signal)
       if ('error' in outcome) throw new Error(outcome.error)
       return outcome.answer.status < 300
     }
@@ -110,29 +110,33 @@ export class ZstackApi implements AsyncDisposable {
   }
 
   /** What a query finds, up to the 1000 that the platform gives at once. Rejects when it does not answer, or says no. */
-  async read<T>(path: string, patience: Patience, signal?: AbortSignal): Promise<T[]> {
-    return (await this.#get<{ inventories?: T[] }>(path, patience, signal)).inventories ?? []
+  async read<T>(path: string, timeouts: HttpTimeouts, signal?: AbortSignal): Promise<T[]> {
+    return (await this.#get<{ inventories?: T[] }>(path, timeouts, signal)).inventories ?? []
   }
 
   /** Everything that a query finds, page by page; `query`: further conditions, as `q=type=UserVm`. */
   async readAll<T extends { uuid: string }>(
     path: string,
-    { query, patience, signal }: { query?: string | undefined; patience: Patience; signal?: AbortSignal | undefined },
+    {
+      query,
+      patience: timeouts,
+      signal,
+    }: { query?: string | undefined; patience: HttpTimeouts; signal?: AbortSignal | undefined },
   ): Promise<T[]> {
     // What comes or goes meanwhile moves the others from page to page.
     const found = new Map<string, T>()
     for (let start = 0; ; start += pageSize) {
       const asked = [query, 'sort=uuid', `limit=${pageSize}`, `start=${start}`].filter(Boolean).join('&')
-      const page = await this.read<T>(`${path}?${asked}`, patience, signal)
+      const page = await this.read<T>(`${path}?${asked}`, timeouts, signal)
       for (const row of page) found.set(row.uuid, row)
       if (page.length < pageSize) return [...found.values()]
     }
   }
 
   /** What high availability does for a business VM: `NeverStop`, `None`. */
-  async levelOf(vm: string, patience: Patience, signal?: AbortSignal): Promise<string> {
+  async levelOf(vm: string, timeouts: HttpTimeouts, signal?: AbortSignal): Promise<string> {
     return (
-      (await this.#get<{ level?: string | null }>(`/vm-instances/${vm}/ha-levels`, patience, signal)).level ?? 'None'
+      (await this.#get<{ level?: string | null }>(`/vm-instances/${vm}/ha-levels`, timeouts, signal)).level ?? 'None'
     )
   }
 
@@ -141,13 +145,13 @@ export class ZstackApi implements AsyncDisposable {
     method: string,
     path: string,
     body: unknown,
-    patience: Patience,
-    doneWithinMs = patience.answerMs,
-  ): Promise<Outcome> {
-    const outcome = await this.#tryTo(method, path, body, patience, doneWithinMs)
+    timeouts: HttpTimeouts,
+    doneWithinMs = timeouts.answerMs,
+  ): Promise<ApiOutcome> {
+    const outcome = await this.#tryTo(method, path, body, timeouts, doneWithinMs)
     // The platform looks at the session before it does anything, so this one is only asked for.
     return outcome === 'not logged in'
-      ? this.#tryTo(method, path, body, patience, doneWithinMs).then(again =>
+      ? this.#tryTo(method, path, body, timeouts, doneWithinMs).then(again =>
           again === 'not logged in' ? { state: 'refused', why: 'the platform ends each session at once' } : again,
         )
       : outcome
@@ -157,13 +161,13 @@ export class ZstackApi implements AsyncDisposable {
     method: string,
     path: string,
     body: unknown,
-    patience: Patience,
+    timeouts: HttpTimeouts,
     doneWithinMs: number,
-  ): Promise<Outcome | 'not logged in'> {
+  ): Promise<ApiOutcome | 'not logged in'> {
     const began = performance.now()
     let asked: HttpExchange
     try {
-      asked = await this.#ask(method, path, body, patience)
+      asked = await this.#ask(method, path, body, timeouts)
     } catch (error) {
       // Without a session nothing was asked.
       return { state: 'refused', why: `log-in: ${(error as Error).message}` }
@@ -177,7 +181,7 @@ export class ZstackApi implements AsyncDisposable {
     // The host in it is the server's own idea of where it is.
     const job = new URL(location, 'http://platform').pathname.slice(prefix.length)
     while (performance.now() - began < doneWithinMs) {
-      const outcome = await this.#ask('GET', job, undefined, patience).catch((error: Error) => ({
+      const outcome = await this.#ask('GET', job, undefined, timeouts).catch((error: Error) => ({
         error: error.message,
       }))
       if ('error' in outcome) return { state: 'unknown', why: outcome.error }
@@ -191,20 +195,20 @@ export class ZstackApi implements AsyncDisposable {
     return { state: 'unknown', why: 'timeout' }
   }
 
-  async #get<T>(path: string, patience: Patience, signal: AbortSignal | undefined): Promise<T> {
-    const asked = await this.#ask('GET', path, undefined, patience, signal)
+  async #get<T>(path: string, timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<T> {
+    const asked = await this.#ask('GET', path, undefined, timeouts, signal)
     const ended = 'answer' in asked && codeIn(asked.answer.body) === sessionInvalid
-    return answerOf(path, ended ? await this.#ask('GET', path, undefined, patience, signal) : asked) as T
+    return answerOf(path, ended ? await this.#ask('GET', path, undefined, timeouts, signal) : asked) as T
   }
 
   async #ask(
     method: string,
     path: string,
     body: unknown,
-    patience: Patience,
+    timeouts: HttpTimeouts,
     signal?: AbortSignal,
   ): Promise<HttpExchange> {
-    const session = await this.#loggedIn(patience, signal)
+    const session = await this.#loggedIn(timeouts, signal)
     const outcome = await exchangeHttp(
       this.#place,
       {
@@ -213,7 +217,7 @@ export class ZstackApi implements AsyncDisposable {
         headers: { authorization: `OAuth ${session}`, 'content-type': 'application/json;charset=UTF-8' },
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       },
-      patience,
+      timeouts,
       signal,
     )
     noteAnswer({ method, path }, outcome)
@@ -228,8 +232,8 @@ export class ZstackApi implements AsyncDisposable {
     if (current === ended && this.#session === session) this.#session = undefined
   }
 
-  async #loggedIn(patience: Patience, signal: AbortSignal | undefined): Promise<string> {
-    this.#session ??= this.#begin(patience, signal)
+  async #loggedIn(timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<string> {
+    this.#session ??= this.#begin(timeouts, signal)
     const session = this.#session
     return session.catch((error: unknown) => {
       if (this.#session === session) this.#session = undefined
@@ -237,13 +241,13 @@ export class ZstackApi implements AsyncDisposable {
     })
   }
 
-  async #begin(patience: Patience, signal: AbortSignal | undefined): Promise<string> {
+  async #begin(timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<string> {
     const { api, username } = this.#vm
     const password = readSecret(this.#vm.password)
     const login = JSON.stringify([api, username, password])
     const refused = refusals.get(login)
     if (refused) throw refused
-    const outcome = await exchangeHttp(this.#place, logInWith(username, password), patience, signal)
+    const outcome = await exchangeHttp(this.#place, logInWith(username, password), timeouts, signal)
     try {
       return (answerOf(logInPath, outcome) as { inventory: { uuid: string } }).inventory.uuid
     } catch (error) {

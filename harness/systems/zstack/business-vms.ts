@@ -1,16 +1,16 @@
 // Business VMs and the hosts that they run on, as a scenario expects and changes them: in the web UI, with the platform's
 // API as second witness.
 import { quote } from '../../access.ts'
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import { listed, message, nested } from '../../message.ts'
 import { movingMs } from './api.ts'
 import type { ClusterNode } from '../../cluster.ts'
-import type { Duration } from '../../duration.ts'
-import type { StepEvent } from '../../history.ts'
-import { say, shows, type Partially } from '../../matching.ts'
+import type { Duration } from '../../time/duration.ts'
+import type { StepEvent } from '../../history/history.ts'
+import { say, shows, type Partially } from '../../steps/matching.ts'
 import { startVmAction } from './checks/vm-starts.ts'
 import type { ClusterConfiguration } from './cluster-configuration.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Zstack } from './expectations.ts'
 import { hostAt, hostsIn, statusesIn, wordIn, type Host } from './hosts.ts'
 import { haSwitchPath, platformOf, type BusinessVm, type PlatformWord } from './platform.ts'
@@ -29,14 +29,14 @@ interface OfEachLevel {
 /** One VM of each level, both running, among those that the target leaves to tests. */
 export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
   const { api, cluster, story } = zstack
-  const look = platformOf(cluster.target, api)
+  const observe = platformOf(cluster.target, api)
   const found = await story.expect<Partial<OfEachLevel>>(message('step.business-vms', 'business VMs'), {
     check: byLevel,
     expected: 'one of the level NeverStop, which runs, and one of the level None, each with a name of its own',
     within: foundWithin,
     every: '500ms',
     look: async signal => {
-      const vms = (await look(signal)).vms.filter(({ alike }) => !alike)
+      const vms = (await observe(signal)).vms.filter(({ alike }) => !alike)
       const neverStop = vms.find(({ level, state }) => level === 'NeverStop' && state === 'Running')
       const none = vms.find(({ level, state }) => level === 'None' && ['Running', 'Stopped'].includes(state))
       return {
@@ -65,27 +65,27 @@ export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
 export async function expectPlatform(
   { api, cluster, story }: Zstack,
   title: string,
-  promised: {
+  expected: {
     haEnabled?: boolean
     vms?: Record<string, Partially<BusinessVm>>
     hosts?: Record<string, Partially<Host>>
   },
-  { check = byLevel, ...wait }: Promised & { check?: string } = {},
+  { check = byLevel, ...wait }: ExpectOptions & { check?: string } = {},
 ): Promise<void> {
-  const look = platformOf(cluster.target, api)
+  const observe = platformOf(cluster.target, api)
   await story.expect(title, {
     check,
-    expected: say(promised),
+    expected: say(expected),
     every: '500ms',
     ...wait,
     look: async signal => {
-      const { haEnabled, vms, hosts }: PlatformWord = await look(signal)
+      const { haEnabled, vms, hosts }: PlatformWord = await observe(signal)
       const word = {
         haEnabled,
         vms: Object.fromEntries(vms.map(vm => [vm.name, vm])),
         hosts: Object.fromEntries(hosts.map(host => [host.node, host])),
       }
-      return shows(word, promised)
+      return shows(word, expected)
     },
   })
 }
@@ -97,7 +97,7 @@ export function expectVm(
   zstack: Zstack,
   { name }: BusinessVm,
   does: keyof typeof stateWhen,
-  wait: Promised,
+  wait: ExpectOptions,
 ): Promise<void> {
   const vm = nested(name)
   const title = {
@@ -109,15 +109,15 @@ export function expectVm(
 }
 
 /** The platform's word is not enough: one that died unnoticed still runs by it. */
-export async function expectProcess({ api, cluster, story, patience }: Zstack, vm: BusinessVm): Promise<void> {
-  const look = platformOf(cluster.target, api)
+export async function expectProcess({ api, cluster, story, timeouts }: Zstack, vm: BusinessVm): Promise<void> {
+  const observe = platformOf(cluster.target, api)
   await story.expect(message('step.process', 'the process of {vm}', { vm: nested(vm.name) }), {
     check: byLevel,
     expected: 'it is on the host that the platform names',
-    within: patience.restarted,
+    within: timeouts.restarted,
     every: '500ms',
     look: async signal => {
-      const node = (await look(signal)).vms.find(({ uuid }) => uuid === vm.uuid)?.node ?? null
+      const node = (await observe(signal)).vms.find(({ uuid }) => uuid === vm.uuid)?.node ?? null
       const found =
         node !== null &&
         // In brackets a character does not match itself: the shell that asks has it, too.
@@ -129,7 +129,7 @@ export async function expectProcess({ api, cluster, story, patience }: Zstack, v
 
 /** On that host each goes on with the process that it had, whatever is done there meanwhile. */
 export async function expectGoOn(
-  { cluster, story, patience }: Zstack,
+  { cluster, story, timeouts }: Zstack,
   host: ClusterNode,
   vms: readonly BusinessVm[],
   meanwhile: () => Promise<void>,
@@ -138,7 +138,7 @@ export async function expectGoOn(
     vms: listed(vms),
     node: host,
   })
-  const look = async (signal: AbortSignal): Promise<string> => {
+  const observe = async (signal: AbortSignal): Promise<string> => {
     const uuids = vms.map(({ uuid }) => withDashes(uuid)).join('|')
     const { stdout } = await cluster.access.root(host.name).run(`pgrep -f '[-]uuid (${uuids})'`, { signal })
     return stdout.trim().replaceAll('\n', ' and ')
@@ -147,7 +147,7 @@ export async function expectGoOn(
     check: byLevel,
     expected: `there are ${vms.length}`,
     look: async signal => {
-      const value = await look(signal)
+      const value = await observe(signal)
       return { value, satisfied: value.split(' and ').length === vms.length, observed: value || 'none' }
     },
   })
@@ -155,10 +155,10 @@ export async function expectGoOn(
   await story.expect(title, {
     check: byLevel,
     expected: `the same, ${before ?? ''}`,
-    for: patience.untouched,
+    for: timeouts.untouched,
     every: '500ms',
     look: async signal => {
-      const value = await look(signal)
+      const value = await observe(signal)
       return { value, satisfied: value === before, observed: value || 'none' }
     },
   })
@@ -178,12 +178,12 @@ export async function expectLevelTaken({ api, story }: Zstack, { uuid, name }: B
         const path = `/vm-instances/${uuid}/ha-levels`
         const found: string[] = []
         try {
-          await api.change('POST', path, { params: { level: 'NeverStop' } }, patient)
-          found.push(await api.levelOf(uuid, patient, signal))
+          await api.change('POST', path, { params: { level: 'NeverStop' } }, longTimeouts)
+          found.push(await api.levelOf(uuid, longTimeouts, signal))
         } finally {
-          await api.change('DELETE', path, undefined, patient)
+          await api.change('DELETE', path, undefined, longTimeouts)
         }
-        found.push(await api.levelOf(uuid, patient, signal))
+        found.push(await api.levelOf(uuid, longTimeouts, signal))
         return { value: found, satisfied: found.join() === 'NeverStop,None', observed: found.join(', then ') }
       },
     },
@@ -196,7 +196,7 @@ export function withDashes(uuid: string): string {
 }
 
 /** An administrator who logs in to the web UI finds the storages that the platform was set up with. */
-export async function expectStorages({ gui, story, patience }: Zstack, { rows }: { rows: string[] }): Promise<void> {
+export async function expectStorages({ gui, story, timeouts }: Zstack, { rows }: { rows: string[] }): Promise<void> {
   await story.expect(
     message('step.image-server-and-primary-storage', 'image server and primary storage in the web UI'),
     {
@@ -204,7 +204,7 @@ export async function expectStorages({ gui, story, patience }: Zstack, { rows }:
       needs: [storagesPageRead],
       rows,
       expected: 'both are connected',
-      within: patience.shown,
+      within: timeouts.shown,
       every: '1s',
       look: async signal => {
         const found = await storagesIn(gui, signal)
@@ -221,7 +221,7 @@ export async function expectStorages({ gui, story, patience }: Zstack, { rows }:
 
 /** Both are folders of the server that the nodes have the management VM's image from, as the manual sets them up. */
 export async function expectStoragesShared(
-  { cluster, gui, story, patience }: Zstack,
+  { cluster, gui, story, timeouts }: Zstack,
   { ImageFolder }: ClusterConfiguration,
   { rows }: { rows: string[] },
 ): Promise<void> {
@@ -232,7 +232,7 @@ export async function expectStoragesShared(
       needs: [storagesPageRead, 'manual-setup'],
       rows,
       expected: 'both are on the shared file system',
-      within: patience.shown,
+      within: timeouts.shown,
       every: '1s',
       async look(signal) {
         const { stdout } = await cluster.access
@@ -253,19 +253,19 @@ export async function expectStoragesShared(
 /** Moves it there while it runs, where it is not yet. */
 async function bringTo(zstack: Zstack, { uuid, name }: BusinessVm, node: ClusterNode): Promise<void> {
   const { api, cluster, story } = zstack
-  const look = async (signal: AbortSignal) =>
+  const observe = async (signal: AbortSignal) =>
     (await platformOf(cluster.target, api)(signal)).vms.find(vm => vm.uuid === uuid)
   await story.expect(message('step.moved', '{vm} is moved to {node}', { vm: nested(name), node }), {
     check: byLevel,
     expected: message('reason.it-runs-on-node', 'it runs on {node}', { node }),
     acts: true,
     look: async signal => {
-      if ((await look(signal))?.node !== node.name) {
+      if ((await observe(signal))?.node !== node.name) {
         const hosts = await hostsIn(api, signal)
         const hostUuid = hostAt(cluster.target, hosts, node.name).uuid
-        await api.change('PUT', `/vm-instances/${uuid}/actions`, { migrateVm: { hostUuid } }, patient, movingMs)
+        await api.change('PUT', `/vm-instances/${uuid}/actions`, { migrateVm: { hostUuid } }, longTimeouts, movingMs)
       }
-      const now = await look(signal)
+      const now = await observe(signal)
       return {
         value: now,
         satisfied: now?.node === node.name && now.state === 'Running',
@@ -293,7 +293,7 @@ export function expectRunsWithout(
     zstack,
     message('step.runs-on-another-host', '{vm} runs on another host', { vm: nested(name) }),
     { vms: { [name]: { state: 'Running', node: new RegExp(`^(?!${lost}$)`) } } },
-    { within: zstack.patience.restarted, rows },
+    { within: zstack.timeouts.restarted, rows },
   )
 }
 
@@ -304,7 +304,7 @@ export async function setHostsByHand(
   state: 'Enabled' | 'Maintenance',
   { rows }: { rows: string[] },
 ): Promise<void> {
-  const { api, cluster, gui, patience } = zstack
+  const { api, cluster, gui, timeouts } = zstack
   const action = state === 'Enabled' ? 'enable' : 'maintain'
   const title =
     state === 'Enabled'
@@ -324,13 +324,13 @@ export async function setHostsByHand(
       ])
     },
   })
-  const promised = Object.fromEntries(nodes.map(({ name }) => [name, { state }]))
-  await zstack.expectHosts(promised, { within: patience.hosts, rows })
+  const expected = Object.fromEntries(nodes.map(({ name }) => [name, { state }]))
+  await zstack.expectHosts(expected, { within: timeouts.hosts, rows })
   await expectPlatform(
     zstack,
     message('step.hosts-by-api', 'the hosts by the API'),
-    { hosts: promised },
-    { check: 'gui-as-documented', within: zstack.patience.shown, rows },
+    { hosts: expected },
+    { check: 'gui-as-documented', within: zstack.timeouts.shown, rows },
   )
 }
 
@@ -352,7 +352,7 @@ export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows 
     zstack,
     message('step.ha-switch-by-api', 'the HA switch by the API'),
     { haEnabled: wanted },
-    { check: 'gui-as-documented', within: zstack.patience.shown, rows },
+    { check: 'gui-as-documented', within: zstack.timeouts.shown, rows },
   )
 }
 
@@ -366,7 +366,7 @@ export async function expectStartRefused({ api, story }: Zstack, { uuid, name }:
       acts: true,
       look: async () => {
         const path = `/vm-instances/${uuid}/actions`
-        const outcome = await api.change('PUT', path, { startVmInstance: {} }, patient)
+        const outcome = await api.change('PUT', path, { startVmInstance: {} }, longTimeouts)
         const done = outcome.state === 'done'
         return { value: outcome, satisfied: !done, observed: done ? 'it starts the VM' : outcome.why }
       },
@@ -375,7 +375,7 @@ export async function expectStartRefused({ api, story }: Zstack, { uuid, name }:
 }
 
 /** In the web UI, on the page of business VMs; then the platform says that it runs. */
-export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: Promised = {}): Promise<void> {
+export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: ExpectOptions = {}): Promise<void> {
   await act(
     zstack,
     message('step.started-by-hand-in-web-ui', '{vm} is started by hand in the web UI', { vm: nested(vm.name) }),
@@ -386,7 +386,7 @@ export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: Pr
       byApi: async () => [[`/vm-instances/${vm.uuid}`, { startVmInstance: {} }]],
     },
   )
-  await expectVm(zstack, vm, 'runs', { within: zstack.patience.shown, rows })
+  await expectVm(zstack, vm, 'runs', { within: zstack.timeouts.shown, rows })
 }
 
 /** On the page; where that could not be read of the healthy cluster, by the API: then nothing is said of the page. */
@@ -412,7 +412,7 @@ async function act(
       else
         await Promise.all(
           (await work.byApi(signal)).map(([path, body]) =>
-            api.change('PUT', `${path}/actions`, body, patient, movingMs),
+            api.change('PUT', `${path}/actions`, body, longTimeouts, movingMs),
           ),
         )
       return { value: true, satisfied: true, observed: 'done' }

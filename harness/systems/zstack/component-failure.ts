@@ -5,7 +5,7 @@ import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
 import type { Need } from '../../needs.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
-import { recoveryGap } from './bounds.ts'
+import { recoveryGap } from './limits.ts'
 import { moveVm } from './migration.ts'
 import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
 
@@ -55,38 +55,38 @@ export function componentFailure(
       needs,
     },
     async zstack => {
-      const { cluster, story, patience } = zstack
-      const started = await zstack.holder()
+      const { cluster, story, timeouts } = zstack
+      const started = await zstack.primary()
       const [target] = zstack.othersThan(started)
       if (afterAMove) await moveVm(zstack, started, { to: target, by: 'address', rows: [] })
       const [first, other] = afterAMove ? [target, started] : [started, target]
       const [hit, asked] = hits === 'the node of the VM' ? [first, other] : [other, first]
 
       story.stage('steady')
-      await zstack.expectWhole(first)
+      await zstack.expectHealthy(first)
       await zstack.expectHostsConnected()
 
       story.stage('fault')
       await using failure = await cluster.inject(fault(hit))
       story.stage('observe')
       const place = { moves: { notOn: first }, stays: { on: first }, 'starts again': {} }[vm]
-      const holder = await zstack.expectRuns({ ...place, by: asked, rows })
+      const primary = await zstack.expectRuns({ ...place, by: asked, rows })
       await zstack.expectAcknowledged(
         message('step.zones-acknowledged-while-it-lasts', 'zones are acknowledged while it lasts'),
         { rows },
       )
       if (leavesConsul) {
         const alive = zstack.othersThan(hit).map(({ name }) => name)
-        await zstack.expectStatus(asked, { alive }, { within: patience.ended, rows })
+        await zstack.expectStatus(asked, { alive }, { within: timeouts.ended, rows })
       }
-      if (vm === 'stays') await zstack.expectStaysOn(first, { for: patience.takenOver, rows })
+      if (vm === 'stays') await zstack.expectStaysOn(first, { for: timeouts.takenOver, rows })
 
       story.stage('heal')
       await failure.heal()
       story.stage('settle')
-      await zstack.expectWhole(holder, { by: hit, within: patience.rejoined, rows })
-      await zstack.expectStaysOn(holder, { for: patience.takenOver, rows })
-      await zstack.expectHostsConnected({ within: patience.hosts })
+      await zstack.expectHealthy(primary, { by: hit, within: timeouts.rejoined, rows })
+      await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows })
+      await zstack.expectHostsConnected({ within: timeouts.hosts })
     },
   )
 }

@@ -1,7 +1,7 @@
 // The configuration of management-node HA, as its own console shows it.
 import { firstAnswer, type Configuration } from '../configuration.ts'
 import { printedStatus } from './printed-status.ts'
-import { residue } from './residue.ts'
+import { nodeState } from './node-state.ts'
 
 export const configuration: Configuration = {
   read: (access, signal) =>
@@ -9,7 +9,7 @@ export const configuration: Configuration = {
       access.target,
       async node => {
         const printed = await printedStatus(access, node, signal, 'zsha status-conf')
-        return residue.read(() => printed.split('\n'), access.target).configuration as string[]
+        return nodeState.read(() => printed.split('\n'), access.target).configuration as string[]
       },
       signal,
     ),

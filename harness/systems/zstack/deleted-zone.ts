@@ -1,6 +1,6 @@
 // What clients have deleted stays deleted, whoever runs the management VM then: its image has to tell of that as well.
 import { AccessError } from '../../access.ts'
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import { message } from '../../message.ts'
 import type { Zstack } from './expectations.ts'
 
@@ -14,10 +14,10 @@ export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<st
     expected: 'both are acknowledged',
     acts: true,
     look: async signal => {
-      const made = await api.change('POST', '/zones', { params: { name } }, patient)
+      const made = await api.change('POST', '/zones', { params: { name } }, longTimeouts)
       const [zone] = made.state === 'done' ? await zonesCalled(name, { api }, signal) : []
       const deleted =
-        zone && (await api.change('DELETE', `/zones/${zone.uuid}?deleteMode=Permissive`, undefined, patient))
+        zone && (await api.change('DELETE', `/zones/${zone.uuid}?deleteMode=Permissive`, undefined, longTimeouts))
       // Nothing was lost yet: it was not tried.
       for (const outcome of [made, deleted])
         if (outcome && outcome.state !== 'done') throw new AccessError('broken', `${name}: ${outcome.why}`)
@@ -44,5 +44,5 @@ export async function expectStillDeleted({ api, story }: Zstack, name: string): 
 }
 
 function zonesCalled(name: string, { api }: Pick<Zstack, 'api'>, signal: AbortSignal): Promise<{ uuid: string }[]> {
-  return api.read<{ uuid: string }>(`/zones?q=${encodeURIComponent(`name=${name}`)}`, patient, signal)
+  return api.read<{ uuid: string }>(`/zones?q=${encodeURIComponent(`name=${name}`)}`, longTimeouts, signal)
 }

@@ -3,14 +3,14 @@
 import { AccessError } from '../../access.ts'
 import { brisk } from '../../access/exchange.ts'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
-import { say, shows, type Partially } from '../../matching.ts'
+import { say, shows, type Partially } from '../../steps/matching.ts'
 import { message } from '../../message.ts'
-import type { Story } from '../../story.ts'
-import { expectAcknowledged, type Promised } from '../expectations.ts'
+import type { Story } from '../../steps/story.ts'
+import { expectAcknowledged, type ExpectOptions } from '../expectations.ts'
 import type { Load, Parts } from '../system.ts'
 import { commandOn } from '../titles.ts'
 import { ApiError, type ZstackApi } from './api.ts'
-import { patienceWith, type Patience } from './bounds.ts'
+import { timeoutsFor, type Timeouts } from './limits.ts'
 import { askConsole, type ZshaWord } from './console.ts'
 import type { ZstackGui } from './gui.ts'
 import { health } from './health.ts'
@@ -40,7 +40,7 @@ export class Zstack {
   readonly story: Story
   readonly workload: Load
   /** how long to wait for what */
-  readonly patience: Patience
+  readonly timeouts: Timeouts
   /** absent in a rehearsal, as the web UI is: ask them in an expectation's look */
   readonly api: ZstackApi
   readonly gui: ZstackGui
@@ -51,7 +51,7 @@ export class Zstack {
     this.cluster = cluster
     this.story = story
     this.workload = workload
-    this.patience = patienceWith(cluster.target)
+    this.timeouts = timeoutsFor(cluster.target)
     this.api = api
     this.gui = gui
     this.newZone = what => {
@@ -61,8 +61,23 @@ export class Zstack {
     }
   }
 
+  /** @deprecated Use `timeouts`. */
+  get patience(): Timeouts {
+    return this.timeouts
+  }
+
+  /** @deprecated Use `primary`. */
+  holder(asked?: readonly ClusterNode[]): Promise<ClusterNode> {
+    return this.primary(asked)
+  }
+
+  /** @deprecated Use `expectHealthy`. */
+  expectWhole(primary: ClusterNode, options?: ExpectOptions & { by?: ClusterNode }): Promise<void> {
+    return this.expectHealthy(primary, options)
+  }
+
   /** The node that runs the management VM, as the first of these says; rejects unless it is one. */
-  async holder(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
+  async primary(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
     const [node] = asked
     if (!node) throw new Error('no node is left to be asked')
     const word = await askConsole(this.cluster.access, node, this.story.signal)
@@ -82,37 +97,40 @@ export class Zstack {
   }
 
   /** `zsha status` on that node says so. */
-  async expectStatus(node: ClusterNode, promised: Partially<ZshaWord>, wait: Promised = {}): Promise<void> {
+  async expectStatus(node: ClusterNode, expected: Partially<ZshaWord>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(commandOn('zsha status', node), {
       check: 'console-as-documented',
-      expected: say(promised),
+      expected: say(expected),
       every: '500ms',
       ...wait,
       look: async signal => {
         const word = await askConsole(this.cluster.access, node, signal)
         // Some versions never say how the shared volume is, or who is alive.
         const untold = (['hostIo', 'alive'] as const).find(
-          field => promised[field] !== undefined && word[field] === null,
+          field => expected[field] !== undefined && word[field] === null,
         )
-        if (untold && promised[untold] !== 'done.')
+        if (untold && expected[untold] !== 'done.')
           throw new AccessError('broken', `zsha status on ${node} does not tell ${untold}`)
-        return shows(word, untold ? { ...promised, [untold]: null } : promised)
+        return shows(word, untold ? { ...expected, [untold]: null } : expected)
       },
     })
   }
 
   /** Nobody is missing and the VM runs there, by that node's console or by another one's. */
-  expectWhole(holder: ClusterNode, { by = holder, ...wait }: Promised & { by?: ClusterNode } = {}): Promise<void> {
+  expectHealthy(
+    primary: ClusterNode,
+    { by = primary, ...wait }: ExpectOptions & { by?: ClusterNode } = {},
+  ): Promise<void> {
     const services = this.cluster.nodes.map(({ name }) => name)
-    return this.expectStatus(by, { runsOn: [holder.name], services, hostIo: 'done.' }, wait)
+    return this.expectStatus(by, { runsOn: [primary.name], services, hostIo: 'done.' }, wait)
   }
 
   /** By the consoles of all nodes that are left, the same one of them runs the VM; which one. */
-  async expectMovedFrom(lost: ClusterNode, { rows }: Pick<Promised, 'rows'> = {}): Promise<ClusterNode> {
+  async expectMovedFrom(lost: ClusterNode, { rows }: Pick<ExpectOptions, 'rows'> = {}): Promise<ClusterNode> {
     const [first, ...more] = this.othersThan(lost)
-    const holder = await this.expectRuns({ notOn: lost, by: first, rows })
-    for (const by of more) await this.expectRuns({ on: holder, by, rows })
-    return holder
+    const primary = await this.expectRuns({ notOn: lost, by: first, rows })
+    for (const by of more) await this.expectRuns({ on: primary, by, rows })
+    return primary
   }
 
   /** By that node's console one node runs the VM: of all, or of those that are left by the rest; which one. */
@@ -122,7 +140,7 @@ export class Zstack {
     among = on ? [on] : notOn ? this.othersThan(notOn) : this.cluster.nodes,
     by,
     rows,
-  }: Place & Pick<Promised, 'rows'>): Promise<ClusterNode> {
+  }: Place & Pick<ExpectOptions, 'rows'>): Promise<ClusterNode> {
     const names = among.map(({ name }) => name)
     const seen = await this.story.expect(
       message('step.management-vm-by-zsha-status', 'the management VM, by zsha status on {node}', { node: by }),
@@ -130,7 +148,7 @@ export class Zstack {
         check: 'console-as-documented',
         expected: message('reason.it-runs-on-node', 'it runs on {node}', { node: names.join(' or ') }),
         rows,
-        within: this.patience.moved,
+        within: this.timeouts.moved,
         every: '500ms',
         look: async signal => {
           const { runsOn } = await askConsole(this.cluster.access, by, signal)
@@ -150,42 +168,42 @@ export class Zstack {
   }
 
   /** The web UI shows each node's host so. */
-  async expectHosts(promised: Record<string, Partially<Host>>, wait: Promised = {}): Promise<void> {
+  async expectHosts(expected: Record<string, Partially<Host>>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(message('step.hosts-in-web-ui', 'the hosts in the web UI'), {
       check: 'gui-as-documented',
       needs: [hostsPageRead],
-      expected: say(promised),
+      expected: say(expected),
       every: '1s',
       ...wait,
       look: async signal => {
         const hosts = await this.gui.hosts(signal)
-        return shows(Object.fromEntries(hosts.map(host => [host.node, host])), promised)
+        return shows(Object.fromEntries(hosts.map(host => [host.node, host])), expected)
       },
     })
   }
 
   /** The web UI shows the host of each node as used and connected. */
-  expectHostsConnected(wait?: Promised): Promise<void> {
-    const promised = this.cluster.nodes.map(({ name }) => [name, { state: 'Enabled', status: 'Connected' }] as const)
-    return this.expectHosts(Object.fromEntries(promised), wait)
+  expectHostsConnected(wait?: ExpectOptions): Promise<void> {
+    const expected = this.cluster.nodes.map(({ name }) => [name, { state: 'Enabled', status: 'Connected' }] as const)
+    return this.expectHosts(Object.fromEntries(expected), wait)
   }
 
   /** By the console of the node that is left, no node runs the VM. */
-  expectNowhere(left: ClusterNode, wait: Promised): Promise<void> {
+  expectNowhere(left: ClusterNode, wait: ExpectOptions): Promise<void> {
     return this.expectOn(undefined, { by: left, check: 'minority-holds-nothing', ...wait })
   }
 
   /** By its own console the VM stays where it is. */
-  expectStaysOn(holder: ClusterNode, wait: Promised): Promise<void> {
-    return this.expectOn(holder, { by: holder, check: 'no-automatic-failback', ...wait })
+  expectStaysOn(primary: ClusterNode, wait: ExpectOptions): Promise<void> {
+    return this.expectOn(primary, { by: primary, check: 'no-automatic-failback', ...wait })
   }
 
   /** By that console the VM runs there, or nowhere. */
   async expectOn(
-    holder: ClusterNode | undefined,
-    { by, check = 'console-as-documented', ...wait }: Promised & { by: ClusterNode; check?: string },
+    primary: ClusterNode | undefined,
+    { by, check = 'console-as-documented', ...wait }: ExpectOptions & { by: ClusterNode; check?: string },
   ): Promise<void> {
-    const expected = holder?.name ?? 'nowhere'
+    const expected = primary?.name ?? 'nowhere'
     await this.story.expect(
       message('step.where-management-vm-runs-by-zsha', 'where the management VM runs, by zsha status on {node}', {
         node: by,
@@ -205,7 +223,7 @@ export class Zstack {
   }
 
   /** Nobody answers at the VM's address; an API that says no is an answer. */
-  async expectNoApi(wait: Promised): Promise<void> {
+  async expectNoApi(wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.api-at-vm-address', "the API at the VM's address"), {
       check: 'minority-holds-nothing',
       expected: 'no answer',
@@ -229,13 +247,13 @@ export class Zstack {
       list: message('step.list-of-zones', 'the list of zones'),
       lossCheck: 'no-acknowledged-zone-lost',
       check,
-      within: this.patience.writing,
+      within: this.timeouts.writing,
       rows,
     })
   }
 
   /** All consoles agree that nobody is missing, and the platform has connected all hosts. */
-  async expectSteady(wait: Promised): Promise<void> {
+  async expectSteady(wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
       check: 'cluster-converges',
       expected: message(

@@ -14,7 +14,7 @@ import {
   survivorsOfNodeLossOnly,
   type Rules,
 } from '../standard-checks.ts'
-import { afterBlips, letGo, outageWithoutMajority, recoveryGap } from './bounds.ts'
+import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
 import { zstackScenario, type ZstackScenario } from './scenario.ts'
 
@@ -34,7 +34,7 @@ const differences: Rules = {
 
 /** The limits that differ from those of a failover. */
 function limitsFor(facts: DisruptionFacts): ChecksAndLimits['limits'] {
-  if (facts.failure === 'blips') return { outageMs: afterBlips }
+  if (facts.failure === 'blips') return { outageMs: afterLinkFlaps }
   if (primaryStays(facts)) return { outageMs: recoveryGap }
   if (facts.failure === 'overlapping') return { outageMs: outageWithoutMajority, letGoMs: letGo }
   return losesQuorum(facts) ? { outageMs: outageWithoutMajority } : {}
@@ -45,22 +45,22 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
   if (facts.failure === 'disk-full') return undefined
   const judged = { checks: [...standardChecks(facts, zstackChecks, differences), ...checks], limits: limitsFor(facts) }
   return zstackScenario(id, { title, needs, ...judged, limit: '10min' }, zstack => {
-    const { cluster, story, patience } = zstack
+    const { cluster, story, timeouts } = zstack
     return body(
       withOwnUpgrades({
         cluster,
         story,
-        detectionTime: patience.told,
-        primary: () => zstack.holder(),
+        detectionTime: timeouts.told,
+        primary: () => zstack.primary(),
         async expectServed(by) {
           const [asked] = by
           if (asked) await zstack.expectRuns({ among: by, by: asked })
           await zstack.expectAcknowledged(message('step.zones-acknowledged', 'zones are acknowledged'))
         },
-        expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: patience.takenOver }),
+        expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: timeouts.takenOver }),
         async expectHealthy() {
-          await zstack.expectSteady({ within: patience.hosts })
-          await zstack.expectHostsConnected({ within: patience.hosts })
+          await zstack.expectSteady({ within: timeouts.hosts })
+          await zstack.expectHostsConnected({ within: timeouts.hosts })
         },
       }),
     )

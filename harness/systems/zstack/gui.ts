@@ -83,7 +83,7 @@ export class ZstackGui {
       const page = await this.#tab.page()
       await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
       const reader = new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
-      if ((await this.#door(reader, signal)) === 'closed') await this.#logIn(reader, signal)
+      if ((await this.#endpoint(reader, signal)) === 'closed') await this.#logIn(reader, signal)
       return work(reader)
     }, signal)
   }
@@ -93,7 +93,7 @@ export class ZstackGui {
   }
 
   /** Whether it asks who we are. */
-  #door(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
+  #endpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
     return reader.until(
       'the log-in, or the menu behind it',
       seen =>

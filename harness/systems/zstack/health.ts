@@ -1,10 +1,10 @@
 // A healthy ZStack cluster, in every witness's eyes: all consoles agree that all nodes are there and one runs the VM, and
 // its platform has all hosts connected.
 import type { Cluster } from '../../cluster.ts'
-import { unlike } from '../../matching.ts'
-import type { Look } from '../../time/eventually.ts'
+import { unlike } from '../../steps/matching.ts'
+import type { PollResult } from '../../time/eventually.ts'
 import type { ZstackApi } from './api.ts'
-import { lacking } from './checks/wholeness.ts'
+import { lacking } from './checks/health.ts'
 import { askConsole } from './console.ts'
 import { hostOf, hostsIn } from './hosts.ts'
 import type { ZstackTarget } from './target.ts'
@@ -13,7 +13,7 @@ export async function health(
   { nodes, access, target }: Cluster<ZstackTarget>,
   api: ZstackApi,
   signal: AbortSignal,
-): Promise<Look<string | undefined>> {
+): Promise<PollResult<string | undefined>> {
   const words = await Promise.all(nodes.map(async node => ({ node, ...(await askConsole(access, node, signal)) })))
   const [first, ...others] = words
   for (const { node, ...word } of words) {
@@ -25,15 +25,15 @@ export async function health(
         `${node} says of the shared volume: ${word.hostIo}. If that means that it works, the target file has to say so: \`labels: { hostIoWorks: … }\``,
       )
   }
-  const [holder] = first?.runsOn ?? []
-  const other = others.find(({ runsOn }) => runsOn[0] !== holder)
+  const [primary] = first?.runsOn ?? []
+  const other = others.find(({ runsOn }) => runsOn[0] !== primary)
   if (other)
     return unlike(
       undefined,
-      `${first?.node} says that the VM runs on ${holder}, and ${other.node} on ${other.runsOn[0]}`,
+      `${first?.node} says that the VM runs on ${primary}, and ${other.node} on ${other.runsOn[0]}`,
     )
   const hosts = (await hostsIn(api, signal)).map(host => hostOf(target, host))
   const away = nodes.find(({ name }) => !hosts.some(host => host.node === name && host.status === 'Connected'))
   if (away) return unlike(undefined, `the platform has not connected ${away}`)
-  return { value: holder, satisfied: true, observed: `${holder} runs the management VM, and all hosts are connected` }
+  return { value: primary, satisfied: true, observed: `${primary} runs the management VM, and all hosts are connected` }
 }

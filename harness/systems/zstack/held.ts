@@ -1,8 +1,8 @@
 // What is held across the faults of a ZStack scenario: a session of the API, and the disks of the business VMs.
 import type { Access } from '../../access.ts'
-import { patient } from '../../access/exchange.ts'
-import type { Held } from '../../held.ts'
-import { heldLogin } from '../../held-login.ts'
+import { longTimeouts } from '../../access/exchange.ts'
+import type { Held } from '../../workload/held.ts'
+import { heldLogin } from '../../workload/held-login.ts'
 import { ZstackApi } from './api.ts'
 import { readSetting } from './platform.ts'
 import type { ZstackTarget } from './target.ts'
@@ -12,7 +12,7 @@ export function held(target: ZstackTarget, access: Access<ZstackTarget>): Held[]
   const api = new ZstackApi(target)
   const session = heldLogin({
     async open(signal) {
-      await api.logIn(patient, signal)
+      await api.logIn(longTimeouts, signal)
       const seconds = await readSetting(api, { category: 'identity', name: 'session.timeout' }, signal)
       return { lastsMs: Number(seconds) * 1000 }
     },

@@ -1,5 +1,5 @@
 // The hosts as the platform has them: whether people want them to be used, and whether they answer.
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import type { ZstackApi } from './api.ts'
 import { nodeAt } from './console.ts'
 import type { ZstackTarget } from './target.ts'
@@ -26,7 +26,7 @@ export function hostOf(target: Pick<ZstackTarget, 'nodes'>, { managementIp, stat
 
 /** All that the platform has, which may be many more than the cluster's nodes. */
 export function hostsIn(api: ZstackApi, signal: AbortSignal): Promise<HostInventory[]> {
-  return api.readAll<HostInventory>('/hosts', { patience: patient, signal })
+  return api.readAll<HostInventory>('/hosts', { patience: longTimeouts, signal })
 }
 
 /** The host at an address of that node. */

@@ -1,6 +1,6 @@
 // The HA suite is installed on all nodes, removed from them, and a node is replaced by a newly installed machine.
 import type { ClusterNode } from '../../cluster.ts'
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import { message } from '../../message.ts'
 import type { ClusterConfiguration } from './cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
@@ -108,7 +108,7 @@ exit 0`
 
 /** Expects that the HA suite is not installed on a node. */
 export async function expectNoSuite(
-  { cluster, story, patience }: Zstack,
+  { cluster, story, timeouts }: Zstack,
   node: ClusterNode,
   rows: string[],
 ): Promise<void> {
@@ -120,7 +120,7 @@ export async function expectNoSuite(
       check: 'console-as-documented',
       expected: 'none of them',
       rows,
-      within: patience.rejoined,
+      within: timeouts.rejoined,
       every: '500ms',
       look: async signal => {
         const { code, stdout } = await cluster.access.console(node.name).run(left, { signal, timeoutMs: 10_000 })
@@ -133,7 +133,7 @@ export async function expectNoSuite(
 
 /** The platform connects the node's host anew (重连), and says that it has. */
 export async function reconnect(
-  { cluster, story, api, patience }: Zstack,
+  { cluster, story, api, timeouts }: Zstack,
   node: ClusterNode,
   rows: string[],
 ): Promise<void> {
@@ -142,11 +142,11 @@ export async function reconnect(
     expected: 'it is connected',
     rows,
     acts: true,
-    within: patience.hosts,
+    within: timeouts.hosts,
     look: async signal => {
       const hosts = await hostsIn(api, signal)
       const { uuid } = hostAt(cluster.target, hosts, node.name)
-      const outcome = await api.change('PUT', `/hosts/${uuid}/actions`, { reconnectHost: {} }, patient)
+      const outcome = await api.change('PUT', `/hosts/${uuid}/actions`, { reconnectHost: {} }, longTimeouts)
       return {
         value: outcome,
         satisfied: outcome.state === 'done',

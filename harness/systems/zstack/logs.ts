@@ -2,7 +2,7 @@
 // expected in any scenario, each with its reason.
 import type { Target } from '../../target.ts'
 import { wordingFor } from './words.ts'
-import type { BadNews, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
+import type { FatalLogPattern, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 
 /** consul says the level of a line in its text (hashicorp/go-hclog); older versions write `[ERR]`. */
 const levels: [RegExp, number][] = [
@@ -28,7 +28,7 @@ function understand({ log, text, wallMs, identifier, unit, pid, priority }: RawL
   return { wallMs, program, pid, priority: level ?? priority ?? 6, text: text.trim() }
 }
 
-const badNews: BadNews[] = [
+const badNews: FatalLogPattern[] = [
   {
     // The agent answers a request that failed with its traceback, and logs it.
     program: '(?!(?:zstack-)?kvmagent$).*',

@@ -1,23 +1,23 @@
 // The web UI's menu: an entry may be hidden below another one.
 import type { PageReader } from '../../access/page-reader.ts'
-import type { Seen, Words } from '../../access/seen.ts'
+import type { Seen, TextPattern } from '../../access/seen.ts'
 import { anyOf, type ZstackWording } from './words.ts'
 
-export interface Place {
-  entry: Words
-  below: Words
+export interface MenuPlace {
+  entry: TextPattern
+  below: TextPattern
 }
 
-export function hostsPage({ hosts, hardware }: ZstackWording): Place {
+export function hostsPage({ hosts, hardware }: ZstackWording): MenuPlace {
   return { entry: anyOf(hosts), below: anyOf(hardware) }
 }
 
 /** Whether the way to that page is there: the menu is, so somebody is logged in. */
-export function leadsTo({ entry, below }: Place, seen: Seen): boolean {
+export function leadsTo({ entry, below }: MenuPlace, seen: Seen): boolean {
   return [entry, below].some(words => seen.button(words) !== undefined)
 }
 
-export async function open(reader: PageReader, { entry, below }: Place, signal: AbortSignal): Promise<void> {
+export async function open(reader: PageReader, { entry, below }: MenuPlace, signal: AbortSignal): Promise<void> {
   const menu = await reader.until(
     'the menu',
     seen => (seen.button(entry) ? entry : seen.button(below) ? below : undefined),

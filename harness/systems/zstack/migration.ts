@@ -1,9 +1,9 @@
 // What a scenario expects of `zsha migrate`: that the VM has moved, that a move is refused, or that one fails in its middle.
 import { AccessError } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
-import { sayMs } from '../../duration.ts'
+import { sayMs } from '../../time/duration.ts'
 import { message, nested } from '../../message.ts'
-import type { Look } from '../../time/eventually.ts'
+import type { PollResult } from '../../time/eventually.ts'
 import { commandOn } from '../titles.ts'
 import { addressedAs, nodeAt } from './console.ts'
 import type { Zstack } from './expectations.ts'
@@ -50,18 +50,18 @@ export async function moveVm(
     },
     evidence: async () => [story.keepText(`zsha migrate on ${on}`, lease.said)],
   })
-  await zstack.expectOn(to, { by: from, within: zstack.patience.shown, rows })
+  await zstack.expectOn(to, { by: from, within: zstack.timeouts.shown, rows })
 }
 
 /** The console says no to that target, in those words where they are known, and the VM is where it was. */
 export async function expectMigrationRefused(
   zstack: Zstack,
-  holder: ClusterNode,
+  primary: ClusterNode,
   { target, called, words, rows }: { target: () => Promise<string>; called: string; words?: RegExp; rows: string[] },
 ): Promise<void> {
   const { cluster, story } = zstack
   await story.expect(
-    message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: holder, to: nested(called) }),
+    message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: primary, to: nested(called) }),
     {
       check: 'console-as-documented',
       expected: `refused${words ? `: ${words.source}` : ''}`,
@@ -69,7 +69,7 @@ export async function expectMigrationRefused(
       acts: true,
       async look(signal) {
         const { code, stdout, stderr } = await cluster.access
-          .console(holder.name)
+          .console(primary.name)
           .run(`zsha migrate ${await target()}`, { signal, timeoutMs: refusalLimitMs })
         const transcript = stdout + stderr
         return {
@@ -80,7 +80,7 @@ export async function expectMigrationRefused(
       },
     },
   )
-  await zstack.expectOn(holder, { by: holder, rows })
+  await zstack.expectOn(primary, { by: primary, rows })
 }
 
 /** A move that is under way: `ended` gives what the console printed, and its exit code. */
@@ -98,7 +98,7 @@ export async function beginToMove(
     check: 'console-as-documented',
     expected: 'it begins',
     acts: true,
-    async look(signal): Promise<Look<Moving>> {
+    async look(signal): Promise<PollResult<Moving>> {
       const { address } = await addressedAs(access, from.name, to.name, signal)
       const lines: string[] = []
       const begun = Promise.withResolvers<void>()
@@ -118,11 +118,13 @@ export async function beginToMove(
 }
 
 /** The move has failed, by its console, and the VM is where it was. */
-export async function expectStays(zstack: Zstack, holder: ClusterNode, moving: Moving | undefined): Promise<void> {
+export async function expectStays(zstack: Zstack, primary: ClusterNode, moving: Moving | undefined): Promise<void> {
   const { story } = zstack
   let transcript = ''
   await story.expect(
-    message('step.zsha-migrate-with-its-target-gone', 'zsha migrate on {node}, with its target gone', { node: holder }),
+    message('step.zsha-migrate-with-its-target-gone', 'zsha migrate on {node}, with its target gone', {
+      node: primary,
+    }),
     {
       check: 'console-as-documented',
       expected: 'it fails',
@@ -143,5 +145,5 @@ export async function expectStays(zstack: Zstack, holder: ClusterNode, moving: M
       evidence: async () => [story.keepText('zsha migrate with its target gone', transcript)],
     },
   )
-  await zstack.expectOn(holder, { by: holder, within: zstack.patience.shown, rows: ['ZST-40'] })
+  await zstack.expectOn(primary, { by: primary, within: zstack.timeouts.shown, rows: ['ZST-40'] })
 }

@@ -46,7 +46,7 @@ export function vitalNetworks({ addresses }: ClusterNode): string[] {
  * target has to have for that.
  */
 export async function expectCopyEnded(
-  { cluster, story, patience }: Zstack,
+  { cluster, story, timeouts }: Zstack,
   node: ClusterNode,
   { rows, needs = [] }: { rows: string[]; needs?: string[] },
 ): Promise<void> {
@@ -59,7 +59,7 @@ export async function expectCopyEnded(
       expected: 'none',
       needs,
       rows,
-      within: patience.ended,
+      within: timeouts.ended,
       every: '500ms',
       look: async signal => {
         const { runsOn } = await askConsole(cluster.access, node, signal)

@@ -1,5 +1,5 @@
 // What the platform says of business VMs: which there are, where they run, and which hosts and settings they depend on.
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import type { ZstackApi } from './api.ts'
 import { hostOf, hostsIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from './target.ts'
@@ -47,7 +47,7 @@ export async function readSetting(
 ): Promise<string> {
   const settings = await api.read<{ name: string; value: string }>(
     `/global-configurations?q=category=${wanted.category}&q=name=${wanted.name}`,
-    patient,
+    longTimeouts,
     signal,
   )
   const found = settings.find(({ name }) => name === wanted.name)
@@ -73,12 +73,12 @@ export function platformOf(
       readHaSwitch(api, signal),
       hostsIn(api, signal),
       // Others are the platform's own, such as virtual routers: whoever stops one takes their network from people's VMs.
-      api.readAll<VmInventory>('/vm-instances', { query: 'q=type=UserVm', patience: patient, signal }),
+      api.readAll<VmInventory>('/vm-instances', { query: 'q=type=UserVm', patience: longTimeouts, signal }),
     ])
     const ours = toldApart(vms).filter(
       ({ name, uuid }) => target.businessVms === 'all' || [name, uuid].some(word => target.businessVms?.includes(word)),
     )
-    for (const { uuid } of ours) if (!levels.has(uuid)) levels.set(uuid, await api.levelOf(uuid, patient, signal))
+    for (const { uuid } of ours) if (!levels.has(uuid)) levels.set(uuid, await api.levelOf(uuid, longTimeouts, signal))
     return {
       haEnabled: haEnabled === 'true',
       hosts: hosts.map(host => hostOf(target, host)),

@@ -1,15 +1,15 @@
 // How a ZStack cluster reads in reports and in the live view.
-import type { SampleEvent } from '../../history.ts'
+import type { SampleEvent } from '../../history/history.ts'
 import { listed, message } from '../../message.ts'
-import { presentDoor, type Lane, type Presentation } from '../../presentation.ts'
-import { called } from './doors.ts'
+import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
+import { called } from './endpoints.ts'
 import type { ZshaWord } from './console.ts'
 import { zones } from './writes.ts'
 import type { PlatformWord } from './platform.ts'
 
 export const presentation: Presentation = {
   product: 'ZStack',
-  present: sample => presentDoor(sample, called) ?? presenters[sample.probe]?.(sample),
+  present: sample => presentEndpoint(sample, called) ?? presenters[sample.probe]?.(sample),
   legend: { active: 'runs the management VM', standby: 'runs none', warning: 'two copies' },
   allWrites: [zones],
   addresses: () => [],

@@ -1,9 +1,9 @@
 // What scenarios read of ZStack, each read once of the healthy cluster first: consoles, logs, answers of the API, pages.
 import type { Access } from '../../access.ts'
-import { patient } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/exchange.ts'
 import { runsAs } from '../../faults/processes.ts'
-import type { MayDiffer } from '../../history.ts'
-import type { Read, Reader, Reading } from '../reading.ts'
+import type { MayDiffer } from '../../history/history.ts'
+import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { ApiError, loggedIn, type ZstackApi } from './api.ts'
 import { nodeAt, wordOf } from './console.ts'
 import { ZstackGui } from './gui.ts'
@@ -123,7 +123,7 @@ function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
     name: string,
     called: string,
     source: string,
-    read: (gui: ZstackGui, found: Found) => Promise<Read>,
+    read: (gui: ZstackGui, found: Found) => Promise<ReadingResult>,
   ) => ({
     name,
     called: `${called} in the web UI`,
@@ -156,7 +156,7 @@ function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
   ]
 }
 
-async function readStatus(node: string, { target, access, signal }: Found): Promise<Read> {
+async function readStatus(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const printed = await printedStatus(access, node, signal)
   const { members, services, managementAddress, publicAddress } = parseStatus(printed, target)
   const { runsOn, hostIo } = wordOf(printed, target)
@@ -174,7 +174,7 @@ async function readStatus(node: string, { target, access, signal }: Found): Prom
     : { told, facts, differs: `the shared volume is \`${hostIo}\``, instead: { hostIoWorks: hostIo } }
 }
 
-async function readConfiguration(node: string, { target, access, signal }: Found): Promise<Read> {
+async function readConfiguration(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const { configuration } = parseStatus(await printedStatus(access, node, signal, 'zsha status-conf'), target)
   if (!configuration) throw new Error('it shows no configuration')
   return {
@@ -183,7 +183,7 @@ async function readConfiguration(node: string, { target, access, signal }: Found
   }
 }
 
-async function readLogs(node: string, { target, access, signal }: Found): Promise<Read> {
+async function readLogs(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const { haLogs, agentLog } = wordingFor(target)
   const told = await asRoot(access, node, `ls -d ${haLogs[0]} ${agentLog[0]} 2>&1`, signal)
   const missing = told.split('\n').filter(line => !line.startsWith('/'))
@@ -196,7 +196,7 @@ async function readService(
   enough: ('unit' | 'process')[],
   node: string,
   { access, signal }: Found,
-): Promise<Read> {
+): Promise<ReadingResult> {
   const found = await runsAs(service, node, { access, signal })
   return found && enough.includes(found)
     ? { told: `a ${found}` }
@@ -204,7 +204,7 @@ async function readService(
 }
 
 /** After a boot they have to be there again. */
-async function readMounts(node: string, { access, signal }: Found): Promise<Read> {
+async function readMounts(node: string, { access, signal }: Found): Promise<ReadingResult> {
   const command = `awk '$3 ~ /^(nfs|ceph|gluster|fuse[.]sshfs|ocfs2|gfs2)/ { print $2, $1, $3 }' /proc/mounts | sort -u`
   const mounted = (await asRoot(access, node, command, signal)).split('\n').filter(line => line !== '')
   return {
@@ -213,10 +213,10 @@ async function readMounts(node: string, { access, signal }: Found): Promise<Read
   }
 }
 
-async function readSettings(api: ZstackApi, { signal }: Found): Promise<Read> {
+async function readSettings(api: ZstackApi, { signal }: Found): Promise<ReadingResult> {
   const found = await api.read<{ category: string; name: string; value: string | null }>(
     '/global-configurations',
-    patient,
+    longTimeouts,
     signal,
   )
   if (found.length === 0) throw new Error('it has none')
@@ -238,7 +238,7 @@ const lists = [
   'accounts',
 ]
 
-async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Read> {
+async function readLists(api: ZstackApi, { target, signal }: Found): Promise<ReadingResult> {
   const hosts = await hostsIn(api, signal)
   const facts: Record<string, string> = {
     hosts: lines(
@@ -250,7 +250,7 @@ async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Rea
   for (const list of lists) {
     const rows = await api
       .readAll<{ uuid: string; name?: string; state?: string; status?: string }>(`/${list}`, {
-        patience: patient,
+        patience: longTimeouts,
         signal,
       })
       .catch((error: unknown) => {
@@ -265,7 +265,7 @@ async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Rea
 }
 
 /** Of one that may stay stopped with its host only the level has to be as it was. */
-async function readVms(api: ZstackApi, { target, signal }: Found): Promise<Read> {
+async function readVms(api: ZstackApi, { target, signal }: Found): Promise<ReadingResult> {
   const { vms } = await platformOf(target, api)(signal)
   const unknown =
     target.businessVms === 'all'
@@ -282,7 +282,7 @@ async function readVms(api: ZstackApi, { target, signal }: Found): Promise<Read>
   }
 }
 
-async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise<Read> {
+async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise<ReadingResult> {
   try {
     const hosts = await gui.hosts(signal)
     return { told: hosts.map(({ node, state, status }) => `${node} ${state}, ${status}`).join('; ') }

@@ -1,5 +1,5 @@
 // A scenario for ZStack's management-node HA: its body gets the cluster and what the product shows of it.
-import type { Bound, Scenario } from '../../scenario.ts'
+import type { ScenarioLimit, Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import {
@@ -20,7 +20,7 @@ import {
   vmRestart,
   writeStall,
   writeStallWithoutMajority,
-} from './bounds.ts'
+} from './limits.ts'
 import type { Zstack } from './expectations.ts'
 
 export type ZstackScenario = Scenario<(zstack: Zstack) => Promise<void>>
@@ -46,7 +46,7 @@ export function plainScenario(
 }
 
 /** The limits that go with a promise that not every scenario makes. */
-const limitsOf: Record<string, Record<string, Bound>> = {
+const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   'minority-holds-nothing': { giveUpMs: giveUp },
   'gives-up-before-takeover': { giveUpMs: giveUp, letGoMs: letGo },
   'planned-work-interrupts-nobody': { plannedGapMs: plannedGap },
@@ -59,7 +59,7 @@ export function zstackScenario(
   options: OptionsFor<Pick<Definition, 'title' | 'limit'> & Partial<Definition>>,
   body: ZstackScenario['body'],
 ): ZstackScenario {
-  const { covers = [], promises, bounds, needs = [], uses = [], ...definition } = fieldsOf(options)
+  const { covers = [], promises: checks, bounds: limits, needs = [], uses = [], ...definition } = fieldsOf(options)
   return plainScenario(
     id,
     {
@@ -84,12 +84,12 @@ export function zstackScenario(
         'business-vms-run-once',
         'business-vms-are-left-alone',
         ...checksOnRecords(definition, ['login-survives', 'business-vms-keep-their-disks']),
-        ...promises,
+        ...checks,
       ],
       limits: {
         outageMs: outage,
         recoveryGapMs: recoveryGap,
-        writeStallMs: bounds.outageMs === outageWithoutMajority ? writeStallWithoutMajority : writeStall,
+        writeStallMs: limits.outageMs === outageWithoutMajority ? writeStallWithoutMajority : writeStall,
         viewsAgreeMs: viewsAgree,
         convergenceMs: convergence,
         startMs: start,
@@ -98,8 +98,8 @@ export function zstackScenario(
         loadPerSecond: load,
         hostLateMs: hostLate,
         diskGrowthMb: diskGrowth,
-        ...Object.assign({}, ...promises.map(check => limitsOf[check])),
-        ...bounds,
+        ...Object.assign({}, ...checks.map(check => limitsOf[check])),
+        ...limits,
       },
       needs: ['workload', ...needs],
       uses: ['recorder', ...uses],

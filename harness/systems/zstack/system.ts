@@ -6,10 +6,10 @@ import type { ClusterNode } from '../../cluster.ts'
 import { byOwnCommands } from '../own-upgrades.ts'
 import { rehearsedLoad, systemWith } from '../system.ts'
 import { ZstackApi } from './api.ts'
-import { recoveryWatch } from './bounds.ts'
+import { recoveryWatch } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
 import { configuration } from './configuration.ts'
-import { doorsOf } from './doors.ts'
+import { endpointsOf } from './endpoints.ts'
 import { Zstack } from './expectations.ts'
 import { byHandKind } from './faults/by-hand.ts'
 import { maintenanceKind } from './faults/maintenance.ts'
@@ -31,7 +31,7 @@ import { productLog } from './logs.ts'
 import { networkCapabilities } from './networks.ts'
 import { slowProbes } from './probes/index.ts'
 import { mayDiffer, readings } from './readings.ts'
-import { residue } from './residue.ts'
+import { nodeState } from './node-state.ts'
 import { forAny } from './for-any.ts'
 import { setup } from './setup.ts'
 import { zstackTargetSchema } from './target-schema.ts'
@@ -47,7 +47,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   targetSchema: zstackTargetSchema,
   setup,
   consoleLook: 'zsha status',
-  doors: doorsOf,
+  doors: endpointsOf,
   watch: slowProbes,
   described: ({ managementVm }) => `management VM ${managementVm.address}`,
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
@@ -55,7 +55,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   words,
   readings,
   mayDiffer,
-  residue,
+  residue: nodeState,
   configuration,
   capabilities: {
     ...networkCapabilities,
@@ -154,7 +154,7 @@ const nothing = undefined as never
 
 /** Nobody is asked where the VM runs: in a rehearsal it is on the first node, and moves to the last. */
 class RehearsedZstack extends Zstack {
-  override holder(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
+  override primary(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
     const [first] = asked
     if (!first) throw new Error('a cluster without nodes')
     return Promise.resolve(first)

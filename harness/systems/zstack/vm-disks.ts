@@ -2,7 +2,7 @@
 // guest does not change. Nothing is written to them.
 import { createHash } from 'node:crypto'
 import { quote, type Access, type Shell } from '../../access.ts'
-import type { Held } from '../../held.ts'
+import type { Held } from '../../workload/held.ts'
 import { loggedIn } from './api.ts'
 import { withDashes } from './business-vms.ts'
 import { businessVmsKeepTheirDisks, disksName, type VmDisks } from './checks/vm-disks.ts'

@@ -2,7 +2,7 @@
 import type { PageReader } from '../../access/page-reader.ts'
 import type { Seen } from '../../access/seen.ts'
 import type { ZstackGui } from './gui.ts'
-import { hostsPage, open, type Place } from './menu.ts'
+import { hostsPage, open, type MenuPlace } from './menu.ts'
 import { anyOf, type ZstackWording } from './words.ts'
 
 /** The hosts are known by their addresses, as the page has them. */
@@ -113,7 +113,7 @@ async function shownSwitch(reader: PageReader, wording: ZstackWording, signal: A
   return reader.until('the HA switch', seen => shownValue(seen, wording), signal)
 }
 
-function settingsPage({ globalSettings, settings }: ZstackWording): Place {
+function settingsPage({ globalSettings, settings }: ZstackWording): MenuPlace {
   return { entry: anyOf(globalSettings), below: anyOf(settings) }
 }
 
@@ -124,7 +124,7 @@ function shownValue(seen: Seen, { nameColumn, valueColumn, haSwitch }: ZstackWor
 
 async function actOn(
   reader: PageReader,
-  place: Place,
+  place: MenuPlace,
   rows: string[],
   wording: ZstackWording,
   action: 'maintain' | 'enable' | 'startVm',

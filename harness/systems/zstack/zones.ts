@@ -1,6 +1,6 @@
 // Zones, made and read back through the API: a change of the platform's own data, which lies in the VM's image.
-import { brisk, patient } from '../../access/exchange.ts'
-import type { CreateAnswer, Writer, Reader } from '../../workload.ts'
+import { brisk, longTimeouts } from '../../access/exchange.ts'
+import type { CreateAnswer, Writer, RecordReader } from '../../workload/workload.ts'
 import { ZstackApi } from './api.ts'
 import { zones } from './writes.ts'
 import type { ZstackTarget } from './target.ts'
@@ -28,7 +28,7 @@ export class ZstackZones implements Writer {
   }
 
   logIn(signal: AbortSignal): Promise<void> {
-    return this.#api.logIn(patient, signal)
+    return this.#api.logIn(longTimeouts, signal)
   }
 
   async create(name: string, description?: string): Promise<CreateAnswer> {
@@ -37,7 +37,7 @@ export class ZstackZones implements Writer {
     return { phase: outcome.state === 'refused' ? 'fail' : 'info', error: outcome.why }
   }
 
-  readers(): Reader[] {
+  readers(): RecordReader[] {
     return [
       {
         node: 'api',
@@ -66,7 +66,7 @@ export class ZstackZones implements Writer {
           'DELETE',
           `/zones/${zone.uuid}?deleteMode=Permissive`,
           undefined,
-          patient,
+          longTimeouts,
         )
         if (outcome.state === 'done') gone?.()
         else why ??= outcome.why
@@ -91,6 +91,6 @@ export async function zonesCalled(
   fields = 'uuid,name',
 ): Promise<Zone[]> {
   const query = `q=${encodeURIComponent(`name~=${prefix}%`)}&fields=${fields}`
-  const found = await api.readAll<Zone>('/zones', { query, patience: patient, signal })
+  const found = await api.readAll<Zone>('/zones', { query, patience: longTimeouts, signal })
   return found.filter(({ name }) => name.startsWith(prefix))
 }

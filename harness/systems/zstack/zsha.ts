@@ -3,11 +3,11 @@
 import { quote } from '../../access.ts'
 import { readSecret } from '../../access/secrets.ts'
 import type { ClusterNode } from '../../cluster.ts'
-import { say, shows, type Partially } from '../../matching.ts'
+import { say, shows, type Partially } from '../../steps/matching.ts'
 import { message, nested } from '../../message.ts'
 import { commandOn } from '../titles.ts'
 import { shownBy, withFile, type ClusterConfiguration } from './cluster-configuration.ts'
-import type { Promised } from '../expectations.ts'
+import type { ExpectOptions } from '../expectations.ts'
 import type { Zstack } from './expectations.ts'
 import { bootOf, inVm } from './vm-login.ts'
 
@@ -35,10 +35,10 @@ export async function expectSaid<T>(
   zstack: Zstack,
   node: ClusterNode,
   command: Command,
-  { check: promise = check, parse, promised, rows, file, called = String(command) }: Entered<T>,
+  { check: checkName = check, parse, promised, rows, file, called = String(command) }: Entered<T>,
 ): Promise<T | undefined> {
   return zstack.story.expect(commandOn(called, node), {
-    check: promise,
+    check: checkName,
     expected: say(promised),
     rows,
     acts: true,
@@ -124,8 +124,8 @@ async function entered(
 /** Each node shows this configuration, as far as it is promised. */
 export async function expectConfiguration(
   { cluster, story }: Zstack,
-  promised: ClusterConfiguration,
-  wait: Promised,
+  expected: ClusterConfiguration,
+  wait: ExpectOptions,
 ): Promise<void> {
   await story.expect(
     message(
@@ -134,27 +134,27 @@ export async function expectConfiguration(
     ),
     {
       check: 'one-configuration',
-      expected: say(promised),
+      expected: say(expected),
       ...wait,
       look: async signal => {
         const found = await Promise.all(
           cluster.nodes.map(async ({ name }) => [name, await shownBy(cluster.access, name, signal)] as const),
         )
-        return shows(Object.fromEntries(found), Object.fromEntries(found.map(([name]) => [name, promised])))
+        return shows(Object.fromEntries(found), Object.fromEntries(found.map(([name]) => [name, expected])))
       },
     },
   )
 }
 
 /** `zsha import-config` on that node: then each node shows it. */
-export async function importAnew(
+export async function reimport(
   zstack: Zstack,
   node: ClusterNode,
   configuration: ClusterConfiguration,
   { rows }: { rows: string[] },
 ): Promise<void> {
   await expectSaid(zstack, node, 'zsha import-config', { parse: () => ({}), promised: {}, file: configuration, rows })
-  await expectConfiguration(zstack, configuration, { within: zstack.patience.shown, rows })
+  await expectConfiguration(zstack, configuration, { within: zstack.timeouts.shown, rows })
 }
 
 /** `zsha export-config` writes just that into its file. */
@@ -242,7 +242,7 @@ export function withNameServer({ DNS }: ClusterConfiguration): ClusterConfigurat
 
 /** The running VM asks that name server, so it was started with the changed configuration; or it does not. */
 export async function expectNameServer(
-  { cluster, story, patience }: Zstack,
+  { cluster, story, timeouts }: Zstack,
   { rows, asked }: { rows: string[]; asked: boolean },
 ): Promise<void> {
   await story.expect(
@@ -251,7 +251,7 @@ export async function expectNameServer(
       check: 'one-configuration',
       expected: `${unusedNameServer} is ${asked ? 'one' : 'none'} of them`,
       rows,
-      within: patience.moved,
+      within: timeouts.moved,
       every: '500ms',
       look: async signal => {
         const through = { access: cluster.access, signal }
@@ -272,7 +272,7 @@ const firstPassword = 'password'
 
 /** Root can log in to the management VM with it from a node, or no more. */
 export async function expectFirstPassword(
-  { cluster, story, patience }: Zstack,
+  { cluster, story, timeouts }: Zstack,
   node: ClusterNode,
   { rows, accepted }: { rows: string[]; accepted: boolean },
 ): Promise<void> {
@@ -283,7 +283,7 @@ export async function expectFirstPassword(
     check,
     expected: `the password that it came with is ${accepted ? 'accepted' : 'refused'}`,
     rows,
-    within: patience.shown,
+    within: timeouts.shown,
     look: async signal => {
       // Without a terminal ssh asks the program that SSH_ASKPASS names.
       const { code, stderr } = await cluster.access

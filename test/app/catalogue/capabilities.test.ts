@@ -1,6 +1,6 @@
 // What a target lacks is said in plain words, and what it has in another way is enough.
 import { expect, test } from 'vitest'
-import { askedOfTwin, lackingFor, unseenOn, withWholePower } from '../../../app/catalogue/capabilities.ts'
+import { askedOfTwin, lackingFor, unseenOn, withFullPowerControl } from '../../../app/catalogue/capabilities.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { pair } from '../../systems/described/pair.ts'
@@ -40,14 +40,14 @@ test('machines are frozen by an engine, or by commands of the user', () => {
 test('nothing is switched where `power` leaves a node out: a scenario may choose that one', () => {
   const ipmi = (...nodes: string[]) => {
     const bmcs = Object.fromEntries(nodes.map((node, index) => [node, { host: `192.0.2.${index}`, port: 623 }]))
-    return withWholePower({ ...bare, power: { driver: 'ipmi', bmcs } })
+    return withFullPowerControl({ ...bare, power: { driver: 'ipmi', bmcs } })
   }
   expect(lackingFor(ipmi('primary-node', 'secondary-node'), { needs: ['power'] })).toBeUndefined()
   expect(lackingFor(ipmi('primary-node', 'secundary-node'), { needs: ['power', 'freezer'] })).toBe(
     'the target memory has no entry for secondary-node in its `power`',
   )
   const { power: _, ...powerless } = bare
-  expect(lackingFor(withWholePower(powerless), { needs: ['power'] })).toBe('the target memory has no power')
+  expect(lackingFor(withFullPowerControl(powerless), { needs: ['power'] })).toBe('the target memory has no power')
 })
 
 test('network cards are taken away by an engine only; clocks are set by commands of the target', () => {
@@ -87,14 +87,14 @@ test('a twin is asked for what its scenarios need or use, and nothing else', () 
 })
 
 test('what only a root shell shows is not promised without one, and the rest is', () => {
-  const promises = ['views-agree', 'logs-tell-no-bad-news']
+  const checks = ['views-agree', 'logs-tell-no-bad-news']
   const withoutRoot = { ...bare, nodes: bare.nodes.map(({ root: _, ...node }) => node) }
-  expect([...unseenOn(withoutRoot, { promises })]).toEqual([
+  expect([...unseenOn(withoutRoot, { promises: checks })]).toEqual([
     ['logs-tell-no-bad-news', 'the target memory has no root shell on its nodes'],
   ])
   const withRoot = { ...bare, nodes: bare.nodes.map(node => ({ ...node, root: node.ssh })) }
-  expect([...unseenOn(withRoot, { promises })]).toEqual([])
-  expect([...unseenOn({ ...withRoot, python: false }, { promises })]).toEqual([
+  expect([...unseenOn(withRoot, { promises: checks })]).toEqual([])
+  expect([...unseenOn({ ...withRoot, python: false }, { promises: checks })]).toEqual([
     ['logs-tell-no-bad-news', 'the target memory has no Python 2.7 or newer on each of its nodes'],
   ])
   expect(lackingFor({ ...withRoot, python: false }, { needs: ['recorder'] })).toBe(
@@ -103,14 +103,14 @@ test('what only a root shell shows is not promised without one, and the rest is'
 })
 
 test('where nodes keep a new version nobody can tell what else was left on them', () => {
-  const promises = ['nothing-left-behind']
+  const checks = ['nothing-left-behind']
   const how = { command: 'upgrade', version: 'version' }
   const kept = { ...pair, upgrade: { ...how, forGood: true as const } }
-  expect([...unseenOn(kept, { promises, needs: ['upgrade'] })]).toEqual([
+  expect([...unseenOn(kept, { promises: checks, needs: ['upgrade'] })]).toEqual([
     ['nothing-left-behind', 'what a new version has changed cannot be told from what a fault has left'],
   ])
-  expect([...unseenOn(kept, { promises, needs: ['power'] })]).toEqual([])
-  expect([...unseenOn(pair, { promises, needs: ['upgrade'] })]).toEqual([])
+  expect([...unseenOn(kept, { promises: checks, needs: ['power'] })]).toEqual([])
+  expect([...unseenOn(pair, { promises: checks, needs: ['upgrade'] })]).toEqual([])
 })
 
 test('what a product does not promise meanwhile is named, with why', () => {

@@ -7,14 +7,14 @@ import {
   catalogue,
   chooseScenarios,
   loadNamed,
-  nameOf,
-  requireBounds,
+  loadableName,
+  requireKnownLimits,
   systemsCalled,
 } from '../../../app/catalogue/catalogue.ts'
 import { checkDefects, checkNames, plantedDefects } from '../../../app/catalogue/defect.ts'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { systemMeant } from '../../../app/targets/twins.ts'
-import { boundsFor, nobodyStates, patienceMs } from '../../../harness/scenario.ts'
+import { limitsFor, nobodyStates, defaultTimeoutMs } from '../../../harness/scenario.ts'
 import type { TargetNode } from '../../../harness/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
@@ -52,14 +52,14 @@ const able = {
 
 test.each(all.map(scenario => [scenario.id, scenario] as const))(
   '%s',
-  (_, { system, promises, needs, bounds, title }) => {
-    expect(promises.filter(name => !checksOf(system).includes(name))).toEqual([])
-    expect(new Set(promises).size).toBe(promises.length)
+  (_, { system, promises: checks, needs, bounds: limits, title }) => {
+    expect(checks.filter(name => !checksOf(system).includes(name))).toEqual([])
+    expect(new Set(checks).size).toBe(checks.length)
     // Some want many nodes, and some just three.
     const lacking = [6, 3].map(count => lackingFor({ ...able, system, nodes: able.nodes.slice(0, count) }, { needs }))
     expect(lacking).toContain(undefined)
     expect(
-      Object.entries(bounds).filter(
+      Object.entries(limits).filter(
         ([name, { limit, source }]) => !/(Ms|Mb|PerSecond)$/.test(name) || limit < 0 || source === '',
       ),
     ).toEqual([])
@@ -86,7 +86,7 @@ test.each(
   const provoking = all.filter(scenario => scenario.system === system && scenarios.includes(scenario.id))
   expect(provoking).toHaveLength(scenarios.length)
   // Where it is run, what it breaks is promised.
-  expect(breaks.filter(check => !provoking.some(({ promises }) => promises.includes(check)))).toEqual([])
+  expect(breaks.filter(check => !provoking.some(({ promises: checks }) => checks.includes(check)))).toEqual([])
 })
 
 test('every check is named by a defect, but for the one that cannot fail: below its bound nobody knows anything', () => {
@@ -100,8 +100,8 @@ test('what is planted without --all needs no long scenario, and breaks every che
   const provoking = planted.map(({ scenarios = [] }) => short.filter(({ id }) => scenarios.includes(id)))
   expect(planted.filter((_, index) => provoking[index]?.length === 0).map(({ name }) => name)).toEqual([])
   const broken = new Set(planted.flatMap(({ breaks }) => breaks ?? []))
-  const promised = new Set(provoking.flat().flatMap(({ promises }) => promises))
-  expect([...promised].filter(check => !broken.has(check))).toEqual(['load-high-enough'])
+  const checkNames = new Set(provoking.flat().flatMap(({ promises: checks }) => checks))
+  expect([...checkNames].filter(check => !broken.has(check))).toEqual(['load-high-enough'])
 })
 
 test('scenarios are found by id, by short name and by file, each once', async () => {
@@ -147,15 +147,17 @@ test('a plain object with `befalls`, as earlier releases had them, runs on each 
   const chosen = await chooseScenarios([written('mine', 'the holder is lost')], 'zstack')
   expect(chosen.map(({ id, system }) => [id, system])).toEqual([['any/mine', 'zstack']])
   const all = [...chosen, ...(await chooseScenarios(['any/blips', 'zstack/blips'], 'zstack'))]
-  expect((await loadNamed(all.map(nameOf), 'zstack')).map(({ file }) => file)).toEqual(all.map(({ file }) => file))
+  expect((await loadNamed(all.map(loadableName), 'zstack')).map(({ file }) => file)).toEqual(
+    all.map(({ file }) => file),
+  )
   await expect(chooseScenarios([written('typo', 'the holder is lots')], 'zstack')).rejects.toThrow(
     'typo.ts: unknown befalls "the holder is lots". Did you mean "the holder is lost"?',
   )
 })
 
 test('a limit that no scenario knows is refused', async () => {
-  await expect(requireBounds(['outageMs', 'convergenceMs'], 'ssm')).resolves.toBeUndefined()
-  await expect(requireBounds(['outageMs', 'convergeMs'], 'ssm')).rejects.toThrow(
+  await expect(requireKnownLimits(['outageMs', 'convergenceMs'], 'ssm')).resolves.toBeUndefined()
+  await expect(requireKnownLimits(['outageMs', 'convergeMs'], 'ssm')).rejects.toThrow(
     /^the target file sets the limit convergeMs, which no ssm scenario uses; valid limits: convergence, /,
   )
 })
@@ -208,27 +210,27 @@ test('a scenario that is named without a target is run on the twin of its own sy
 })
 
 test("a target's bounds come before the scenario's, what a document states before its twin's, and the report says so", () => {
-  const bounds = {
+  const limits = {
     outageMs: { limit: 5, source: 'T1' },
     loadPerSecond: { limit: 3, source: 'a third' },
     convergenceMs: { limit: 7, source: 'boot', real: { limit: 70, source: 'a slower boot' } },
   }
-  expect(boundsFor({ bounds }, { twin: true, bounds: { outageMs: 9, readGapMs: 1 } })).toEqual({
+  expect(limitsFor({ bounds: limits }, { twin: true, bounds: { outageMs: 9, readGapMs: 1 } })).toEqual({
     bounds: { outageMs: 9, loadPerSecond: 3, convergenceMs: 7 },
     boundSources: { outageMs: 'the target file', loadPerSecond: 'a third', convergenceMs: 'boot' },
   })
 })
 
 test("a twin's timers are the twin's: what nobody states fails no real cluster, and its load is what its owner allows", () => {
-  const bounds = {
+  const limits = {
     outageMs: { limit: 5, source: 'T1' },
     hostLateMs: { limit: 500, source: 'a tenth of T1' },
     loadPerSecond: { limit: 3, source: 'a third' },
     convergenceMs: { limit: 7, source: 'boot', real: { limit: 70, source: 'a slower boot' } },
   }
   const workload = { prefix: 'hw', perSecond: 1, cleanUp: 'remove' }
-  expect(boundsFor({ bounds }, { twin: false, bounds: {}, workload })).toEqual({
-    bounds: { outageMs: patienceMs, hostLateMs: 500, loadPerSecond: 1 / 3, convergenceMs: 70 },
+  expect(limitsFor({ bounds: limits }, { twin: false, bounds: {}, workload })).toEqual({
+    bounds: { outageMs: defaultTimeoutMs, hostLateMs: 500, loadPerSecond: 1 / 3, convergenceMs: 70 },
     boundSources: {
       outageMs: nobodyStates,
       hostLateMs: 'a tenth of T1',

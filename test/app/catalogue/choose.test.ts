@@ -1,9 +1,9 @@
 // What leaves no cluster runs last, on a real cluster only when that is said, and never where the cluster is to be
 // handed back.
 import { expect, test } from 'vitest'
-import { chooseFor, leftOut, type Asked } from '../../../app/catalogue/choose.ts'
+import { chooseFor, leftOut, type ScenarioSelection } from '../../../app/catalogue/choose.ts'
 
-const chosen = async (real: string | undefined, asked: Asked, names: string[] = []): Promise<string[]> =>
+const chosen = async (real: string | undefined, asked: ScenarioSelection, names: string[] = []): Promise<string[]> =>
   (await chooseFor(names, { system: 'ssm', real }, asked)).map(({ id }) => id)
 
 test('a twin may be destroyed, last', async () => {
@@ -65,7 +65,7 @@ test('what is to be handed back is not destroyed', async () => {
 })
 
 test('all scenarios for any cluster upgrade real peers for good only with --destroy', async () => {
-  const of = async (names: string[], asked: Asked) =>
+  const of = async (names: string[], asked: ScenarioSelection) =>
     (await chooseFor(names, { system: 'expressway', real: 'edge' }, asked)).map(({ id }) => id)
   expect((await of(['any'], {})).filter(id => id.includes('upgrade'))).toEqual([])
   expect(await of(['any'], { destroy: true })).toContain('any/upgrade')

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { acceptanceRows, acceptedSystems, coverageOf } from '../../../app/catalogue/coverage.ts'
-import type { HistoryEvent, Outcome } from '../../../harness/history.ts'
+import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 
 const row = { id: 'SSM-02', statement: 'Normal', source: 'A 1' }
 const scenarios = [

@@ -1,7 +1,7 @@
 // A cluster that may lose one node at a time is never without all of its servers, or most of them.
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
-import { refusedBy } from '../../../app/catalogue/rehearse.ts'
+import { refusedBy } from '../../../app/catalogue/dry-run.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 
 const scenarios = await catalogue()

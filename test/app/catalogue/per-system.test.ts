@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { isForAny, perSystem } from '../../../app/catalogue/per-system.ts'
-import { rehearse } from '../../../app/catalogue/rehearse.ts'
+import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import { disruptionValues } from '../../../harness/disruption.ts'
 import { knownNeeds } from '../../../harness/needs.ts'
 import type { Scenario } from '../../../harness/scenario.ts'
 import { scenario } from '../../../harness/systems/any-cluster.ts'
-import { readingsOf, systems } from '../../../harness/systems/index.ts'
+import { targetReadings, systems } from '../../../harness/systems/index.ts'
 import { befallings, type AnyScenario } from '../../../harness/systems/released-names.ts'
 import { pair } from '../../systems/described/pair.ts'
 
@@ -18,11 +18,11 @@ const released = befallings.flatMap(befalls =>
   perSystem({ id: 'any/x', title: befalls, needs: [], befalls, body }, 'x'),
 )
 
-function termsOf({ promises, waived = {}, bounds, needs, uses = [], limit }: Scenario): string[] {
+function termsOf({ promises: checks, waived = {}, bounds: limits, needs, uses = [], limit }: Scenario): string[] {
   return [
-    ...promises.map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
-    ...Object.entries(bounds)
-      .map(([name, bound]) => `${name}=${bound.limit}`)
+    ...checks.map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
+    ...Object.entries(limits)
+      .map(([name, limit]) => `${name}=${limit.limit}`)
       .toSorted(),
     ...needs.map(need => `needs:${need}`),
     ...uses.map(need => `uses:${need}`),
@@ -41,7 +41,7 @@ test.each(Object.keys(systems))('%s judges each value of `befalls` as the releas
 })
 
 test('each shipped scenario for any cluster is judged as one of those values', () => {
-  const judged = ({ system, promises, bounds }: Scenario): unknown => [system, promises, bounds]
+  const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [system, checks, limits]
   for (const shipped of shippedForAny) expect(released.map(judged)).toContainEqual(judged(shipped))
 })
 
@@ -51,10 +51,10 @@ test('no disruption goes without the checks for data loss, recovery and proven f
     affects.flatMap(affects => primary.map(primary => ({ failure, affects, primary }))),
   )
   for (const disruption of all)
-    for (const { promises } of perSystem(scenario({ title: 'x', disruption }, body), 'x')) {
-      expect(promises).toContainEqual(expect.stringMatching(/^no-acknowledged-\w+-lost$/))
-      expect(promises).toContain('every-fault-proven-and-healed')
-      expect(promises.includes('cluster-converges')).toBe(disruption.failure !== 'overlapping')
+    for (const { promises: checks } of perSystem(scenario({ title: 'x', disruption }, body), 'x')) {
+      expect(checks).toContainEqual(expect.stringMatching(/^no-acknowledged-\w+-lost$/))
+      expect(checks).toContain('every-fault-proven-and-healed')
+      expect(checks.includes('cluster-converges')).toBe(disruption.failure !== 'overlapping')
     }
 })
 
@@ -66,17 +66,17 @@ test('a released scenario injects its faults by the names that it knew', async (
     befalls: "the holder's services hang",
     async body(any) {
       const [standby] = await any.upgrades.inTurn()
-      const holder = await any.holder()
-      const faults = [any.killed(holder, 'nginx'), any.hangs(holder, 'nginx'), any.stopped(standby ?? holder)]
-      await using all = await any.cluster.injectAll([...faults, ...any.cutFromOthers(holder)])
+      const primary = await any.holder()
+      const faults = [any.killed(primary, 'nginx'), any.hangs(primary, 'nginx'), any.stopped(standby ?? primary)]
+      await using all = await any.cluster.injectAll([...faults, ...any.cutFromOthers(primary)])
       await all.hold(any.noticed, any.story.signal)
-      await any.expectStays(holder)
+      await any.expectStays(primary)
       await any.expectWhole()
     },
   }
   const done = new Set<string>()
   for (const each of perSystem(old, 'old'))
-    await rehearse(pair, each, step => {
+    await dryRun(pair, each, step => {
       if (step.does === 'fault') done.add(step.fault.kind)
       if (step.does === 'expect') done.add(step.check)
     })
@@ -94,6 +94,6 @@ test('a released scenario injects its faults by the names that it knew', async (
 })
 
 test.each(Object.values(systems))('all that $name offers is a known need', ({ name, capabilities }) => {
-  const readings = readingsOf(name === pair.system ? pair : twinOf(name).described())
+  const readings = targetReadings(name === pair.system ? pair : twinOf(name).described())
   expect(knownNeeds).toEqual(expect.arrayContaining([...Object.keys(capabilities), ...readings.map(one => one.name)]))
 })

@@ -1,6 +1,6 @@
 // A target on which a scenario can be planned without being skipped.
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
-import { demonstrationFor } from '../../../app/targets/demonstration.ts'
+import { variantFor } from '../../../app/targets/variant.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import type { Target } from '../../../harness/target.ts'
 import { pair } from '../../systems/described/pair.ts'
@@ -9,5 +9,5 @@ import { pair } from '../../systems/described/pair.ts'
 export function targetFor(scenario: CatalogueEntry): Target {
   if (scenario.system === pair.system) return pair
   const twin = twinOf(scenario.system)
-  return twin.described(demonstrationFor(twin, [scenario]))
+  return twin.described(variantFor(twin, [scenario]))
 }

@@ -6,19 +6,19 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { ExitError } from '../../../app/exit.ts'
 import { judgeCommand } from '../../../app/cli/judge.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { ack, fault, heal, phase, read } from '../../checks/literal.ts'
 import { run } from '../../checks/story.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-judge-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const frame = (seconds: number, scenario: string, phase: 'begin' | 'end', promises: string[] = []): HistoryEvent => ({
+const frame = (seconds: number, scenario: string, phase: 'begin' | 'end', checks: string[] = []): HistoryEvent => ({
   t: seconds * 1000,
   type: 'scenario',
   scenario,
   phase,
-  promises,
+  promises: checks,
 })
 const everywhere = (seconds: number, names: number[]): HistoryEvent[] =>
   ['vip', 'primary-node', 'secondary-node'].flatMap(node => read(seconds, names, node))

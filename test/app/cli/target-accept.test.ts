@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { proposalsFor, writeAccepted } from '../../../app/cli/target/accept.ts'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
-import { readAll, unwatchedBy } from '../../../app/scenario/readings.ts'
+import { readAll, uncheckedBy } from '../../../app/scenario/readings.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { wordingOf } from '../../../harness/systems/words.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
@@ -88,7 +88,7 @@ notChecked:
 
 test('whoever needs what cannot be read is told why', async () => {
   const read = showing('Alerts')
-  const target = { ...memoryTarget, unwatched: unwatchedBy(await read(memoryTarget)) }
+  const target = { ...memoryTarget, unwatched: uncheckedBy(await read(memoryTarget)) }
   expect(lackingFor(target, { needs: ['event-log', 'power'] })).toBe('the event-log cannot be read there: no Message')
   expect(lackingFor(target, { needs: ['alarm-list'] })).toBeUndefined()
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { targetCommand } from '../../../app/cli/target.ts'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
-import { lackingOnNode, withPrograms, lookAsRoot } from '../../../app/targets/root-look.ts'
+import { lackingOnNode, withPrograms, inspectAsRoot } from '../../../app/targets/inspect-as-root.ts'
 import { additionsTo, reachOf } from '../../../app/catalogue/would-add.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
@@ -91,7 +91,7 @@ test('what works and what does not, by machines and by people', async () => {
 const all = await catalogue()
 const { power: _, ...powerless } = memoryTarget
 const bare = { ...powerless, nodes: memoryTarget.nodes.map(({ root: _, ...node }) => node) }
-const scenario = (id, needs, promises = ['views-agree']) => ({ id, needs, promises, body: async () => undefined })
+const scenario = (id, needs, checks = ['views-agree']) => ({ id, needs, promises: checks, body: async () => undefined })
 const scenarios = [
   scenario('plain', []),
   scenario('by power', ['power'], ['views-agree', 'logs-tell-no-bad-news']),
@@ -233,14 +233,14 @@ test.each([
 })
 
 test('a shell is looked at for what Haywire makes use of', async () => {
-  const look = stdout => lookAsRoot({ run: async () => ({ code: 0, stdout, stderr: '', tookMs: 1 }) })
-  const found = await look('0\npython\niptables\n')
+  const observe = stdout => inspectAsRoot({ run: async () => ({ code: 0, stdout, stderr: '', tookMs: 1 }) })
+  const found = await observe('0\npython\niptables\n')
   expect(found).toEqual(['python', 'iptables'])
   const capabilities = { nft: true, iptables: true, recorder: true, sql: false }
   expect(lackingOnNode({ capabilities }, found)).toBe(
     'root works, but there is no nft on Linux 5.16 or newer (capabilities.nft)',
   )
   expect(lackingOnNode({ capabilities: { ...capabilities, nft: false } }, found)).toBeUndefined()
-  await expect(look('1000\n')).rejects.toThrow('the shell runs as user 1000, not as root')
-  await expect(look('Welcome to the console\n')).rejects.toThrow('the login does not give a shell')
+  await expect(observe('1000\n')).rejects.toThrow('the shell runs as user 1000, not as root')
+  await expect(observe('Welcome to the console\n')).rejects.toThrow('the login does not give a shell')
 })

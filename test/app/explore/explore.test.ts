@@ -6,7 +6,7 @@ import { sample } from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
-import { rehearse } from '../../../app/catalogue/rehearse.ts'
+import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { explore } from '../../../app/explore/explore.ts'
 import { earliestFirst, failuresOf } from '../../../app/explore/failures.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
@@ -15,15 +15,15 @@ import { scenarioFile } from '../../../app/explore/scenario-file.ts'
 import {
   encounters,
   fitted,
-  nextHolder,
-  say,
+  nextPrimary,
+  saySequence,
   sequences,
   type Move,
   type Sequence,
 } from '../../../app/explore/sequence.ts'
 import { shrink } from '../../../app/explore/shrink.ts'
 import { twins } from '../../../app/targets/twins.ts'
-import { openScreen } from '../../../reports/screen.ts'
+import { openScreen } from '../../../reports/terminal/screen.ts'
 import { pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
@@ -47,10 +47,10 @@ test('a node has one fault at a time, and several nodes may have theirs at once'
 })
 
 test('a fault on the next primary waits for the cluster to recover, and overlaps no other', () => {
-  const moves = [off(0, 3, 30), cut(1, 3, 3), cut(nextHolder, 3, 12), off(1, 3, 3), off(1, 30, 3)]
+  const moves = [off(0, 3, 30), cut(1, 3, 3), cut(nextPrimary, 3, 12), off(1, 3, 3), off(1, 30, 3)]
   expect(fitted(moves, undefined)).toEqual(moves.toSpliced(3, 1))
   expect(fitted(moves.slice(2, 3), undefined)).toEqual([cut(0, 3, 12)])
-  expect(say([off(0, 3, 3), off(nextHolder, 3, 30), cut(nextHolder, 3, 3)])).toBe(
+  expect(saySequence([off(0, 3, 3), off(nextPrimary, 3, 30), cut(nextPrimary, 3, 3)])).toBe(
     'the primary has no power for 3 s, then again for 30 s, after recovery the primary is cut off for 3 s',
   )
   for (const mayLose of [undefined, 'one node'])
@@ -77,7 +77,7 @@ test('every sequence is a scenario that can be run on each system', async () => 
       if (!scenario) throw new Error(`${file} is no scenario of ${system}`)
       expect(lackingFor(target, scenario)).toBeUndefined()
       const faults: string[] = []
-      await rehearse(target, scenario, told => {
+      await dryRun(target, scenario, told => {
         if (told.does === 'fault' && told.fault.kind !== 'unheard-node') faults.push(told.fault.node)
       })
       expect(faults).toHaveLength(sequence.length)
@@ -88,10 +88,10 @@ test('every sequence is a scenario that can be run on each system', async () => 
 test('a thawed node gets time to give up the primary role, on systems that have one', async () => {
   const file = join(folder, 'frozen.ts')
   writeFileSync(file, scenarioFile([{ does: 'freeze', to: 0, afterS: 3, forS: 30 }], { why: [] }))
-  const exclusive = (await ownScenario(file)).filter(({ promises }) =>
-    promises.some(name => name.endsWith('at-a-time')),
+  const exclusive = (await ownScenario(file)).filter(({ promises: checks }) =>
+    checks.some(name => name.endsWith('at-a-time')),
   )
-  expect(exclusive.map(({ system, bounds }) => [system, bounds.letGoMs?.limit > 0])).toEqual(
+  expect(exclusive.map(({ system, bounds: limits }) => [system, limits.letGoMs?.limit > 0])).toEqual(
     expect.arrayContaining(['ssm', 'zstack', 'described'].map(system => [system, true])),
   )
 })
@@ -168,17 +168,17 @@ test('the last faults before a failure are tried first, and nothing twice', asyn
 })
 
 test('a real cluster gets only the faults that its nodes support', async () => {
-  const promised = twins['ssm-twin']?.described()
-  if (!promised) throw new Error('there is no twin of SSM')
-  const { power: _, network: _none, ...rest } = promised
+  const checkNames = twins['ssm-twin']?.described()
+  if (!checkNames) throw new Error('there is no twin of SSM')
+  const { power: _, network: _none, ...rest } = checkNames
   const found = { ...rest, nodes: rest.nodes.map(({ root: _, ...node }) => node) }
   const interrupts = { interrupted: untilEnd(), abandoned: untilEnd(), stop: () => undefined }
   const exploring = explore({
     target: {
       name: 'real.yaml',
       system: 'ssm',
-      real: promised,
-      described: promised,
+      real: checkNames,
+      described: checkNames,
       up: async () => ({ target: found, down: async () => undefined }),
     },
     defects: [],
@@ -213,7 +213,7 @@ test('a failure shrinks to the fewest faults and the shortest waits', async () =
     fails: async shorter => fails(shorter),
   })
   expect(shortest.sequence).toEqual([cut(1, 3, 12), off(0, 3, 3)])
-  expect(say(shortest.sequence)).toBe(
+  expect(saySequence(shortest.sequence)).toBe(
     'another node is cut off for 12 s, 3 s later the original primary has no power for 3 s',
   )
 })
@@ -301,6 +301,6 @@ test('an earlier failure is known, even inside a longer sequence', () => {
   const found = [{ check: 'x', why: '', sequence: [off(0, 3, 3), cut(1, 3, 12)], file: '', shortenedIn: 1 }]
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
   expect(isKnown([cut(1, 3, 3), off(0, 3, 30)], 'x', found)).toBe(false)
-  expect(isKnown([cut(1, 3, 3), off(nextHolder, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
+  expect(isKnown([cut(1, 3, 3), off(nextPrimary, 3, 30), cut(1, 30, 12)], 'x', found)).toBe(true)
   expect(isKnown([off(0, 3, 3), cut(1, 3, 12)], 'y', found)).toBe(false)
 })

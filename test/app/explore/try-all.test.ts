@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { Exploration } from '../../../app/explore/exploration.ts'
 import { tryAll } from '../../../app/explore/explore.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
-import { nextHolder, sequences } from '../../../app/explore/sequence.ts'
+import { nextPrimary, sequences } from '../../../app/explore/sequence.ts'
 import { pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
@@ -42,7 +42,7 @@ async function explored({ turns, breaks = () => [], possible = kindsFor(pair), k
 
 const has = (sequence, ...kinds) => sequence.some(({ does }) => kinds.includes(does))
 const isOpening = ({ sequence }) =>
-  sequence.every(({ to, forS }, index) => forS === (index % 2 === 0 ? 3 : 30) && to === (index === 0 ? 0 : nextHolder))
+  sequence.every(({ to, forS }, index) => forS === (index % 2 === 0 ? 3 : 30) && to === (index === 0 ? 0 : nextPrimary))
 const faultsOf = tried => tried.flatMap(({ sequence }) => sequence.map(({ does }) => does))
 
 test('each fault first hits the primary by itself, short and long, in the order of the seed', async () => {

@@ -149,7 +149,7 @@ test('details.yaml is the same with old and current names', () => {
 
 test('every limit of a scenario or a twin has a name', async () => {
   const owners = [...(await catalogue()), ...Object.values(twins).map(twin => twin.described())]
-  expect(owners.flatMap(({ bounds }) => Object.keys(bounds)).filter(id => !limitNames.has(id))).toEqual([])
+  expect(owners.flatMap(({ bounds: limits }) => Object.keys(limits)).filter(id => !limitNames.has(id))).toEqual([])
 })
 
 describe('docs/target-file.md', () => {

@@ -1,6 +1,6 @@
 // Parallel jobs each run once, and an error in one worker is reported and stops the others.
 import { expect, test } from 'vitest'
-import { inParallel, type Job } from '../../../app/run/in-parallel.ts'
+import { inParallel, type ParallelJob } from '../../../app/run/in-parallel.ts'
 
 const at = { others: Promise.resolve(), signal: new AbortController().signal }
 
@@ -8,7 +8,7 @@ test('every job is done once, at most two at a time', async () => {
   const done: string[] = []
   let running = 0
   const gates = ['a', 'b', 'c', 'd'].map(name => ({ name, gate: Promise.withResolvers<void>() }))
-  const jobs: Job[] = gates.map(({ name, gate }) => async worker => {
+  const jobs: ParallelJob[] = gates.map(({ name, gate }) => async worker => {
     running += 1
     expect(running).toBeLessThanOrEqual(2)
     await gate.promise

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
-import { conclude, type Attempt } from '../../../app/run/reruns.ts'
+import { conclude, type RunAttempt } from '../../../app/run/reruns.ts'
 import { piecesOf, runParts, type Part, type PartsRun } from '../../../app/run/run-parts.ts'
 import type { RunResult, ScenarioResult } from '../../../app/scenario/result.ts'
 import type { OpenTarget } from '../../../app/targets/open-target.ts'
@@ -37,7 +37,7 @@ async function ran(
   parts: [Part, ...Part[]],
   how: (id: string, nth: number) => Partial<ScenarioResult> | Error,
   more: Partial<PartsRun> = {},
-): Promise<{ takes: Attempt[]; done: string[]; out: string }> {
+): Promise<{ takes: RunAttempt[]; done: string[]; out: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const out = join(folder, 'run')
@@ -93,7 +93,7 @@ test('each scenario runs once, on one of the workers, and all are in one folder'
   const { takes, done, out } = await ran([part('a', '1', '2', '3'), part('b', '4')], () => ({}))
   expect(done).toHaveLength(4)
   expect(new Set(done.map(said => said.slice(-6)))).toEqual(new Set(['lane 1', 'lane 2']))
-  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
+  const { verdict, scenarios } = conclude(takes as [RunAttempt, ...RunAttempt[]], false)
   expect([verdict, scenarios.map(({ id }) => id).sort()]).toEqual(['pass', ['1', '2', '3', '4']])
   expect(takes[0]?.runDir).toBe(out)
   expect(new Set(takes.map(({ runDir }) => relative(out, runDir)))).toEqual(
@@ -107,7 +107,7 @@ test('scenarios affected by parallel load are rerun one at a time; failures stan
     id === '1' ? { verdict: 'fail' } : nth === 1 ? { verdict: 'inconclusive', spoiled: 'late' } : {},
   )
   expect(done.slice(3)).toEqual(['the neighbours are removed', '2 on a in lane 1', '3 on b in lane 1'])
-  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
+  const { verdict, scenarios } = conclude(takes as [RunAttempt, ...RunAttempt[]], false)
   expect(verdict).toBe('fail')
   expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`).sort()).toEqual(['1 fail', '2 pass', '3 pass'])
 })
@@ -118,14 +118,14 @@ test('a twin that does not start in parallel is retried by itself', async () => 
     id === '2' && nth === 1 ? unfit : {},
   )
   expect(done.at(-1)).toBe('2 on b in lane 1')
-  expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('pass')
+  expect(conclude(takes as [RunAttempt, ...RunAttempt[]], false).verdict).toBe('pass')
 })
 
 test('a twin that started unhealthy is not rerun if the host was not overloaded', async () => {
   const { takes } = await ran([part('a', '1'), part('b', '2')], (id, nth) =>
     id === '2' && nth === 1 ? { verdict: 'unfit', clusterInDoubt: true } : {},
   )
-  expect(conclude(takes as [Attempt, ...Attempt[]], false).verdict).toBe('unfit')
+  expect(conclude(takes as [RunAttempt, ...RunAttempt[]], false).verdict).toBe('unfit')
 })
 
 test.each([1, 2])('an unhealed fault is never reported as an interrupt (%i workers)', async workers => {
@@ -143,7 +143,7 @@ test.each([1, 2])('an unhealed fault is never reported as an interrupt (%i worke
 test('where the first twin does not come up nothing else is tried', async () => {
   const unfit = new ExitError(exitCodes.unfit, 'no engine')
   const done: string[] = []
-  const runPart = async ({ target }: Part): Promise<Attempt> => {
+  const runPart = async ({ target }: Part): Promise<RunAttempt> => {
     done.push(target.name)
     throw unfit
   }
@@ -153,7 +153,7 @@ test('where the first twin does not come up nothing else is tried', async () => 
 
 test.each([1, 2])('an interrupt before any cluster is up is not an error (%i workers)', async workers => {
   const interrupt = new AbortController()
-  const runPart = async (): Promise<Attempt> => {
+  const runPart = async (): Promise<RunAttempt> => {
     interrupt.abort(new Error('interrupted by SIGINT'))
     throw new DOMException('The operation was aborted', 'AbortError')
   }
@@ -177,7 +177,7 @@ test('an interrupt stops all workers, and lists what did not run', async () => {
     { signal: interrupt.signal },
   )
   expect(done).toEqual(['1 on a in lane 1'])
-  const { verdict, scenarios } = conclude(takes as [Attempt, ...Attempt[]], false)
+  const { verdict, scenarios } = conclude(takes as [RunAttempt, ...RunAttempt[]], false)
   expect([verdict, scenarios.map(({ id }) => id).sort()]).toEqual(['interrupted', ['1', '2', '3', '4']])
   expect(scenarios.find(({ id }) => id === '4')?.why).toBe('interrupted by SIGINT')
 })

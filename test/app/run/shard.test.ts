@@ -6,7 +6,7 @@ import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError } from '../../../app/exit.ts'
 import { mergeRuns } from '../../../app/run/merge.ts'
 import { earlierTimes, shard, shareOf } from '../../../app/run/shard.ts'
-import { readRuns, testedIn } from '../../../reports/book/runs.ts'
+import { readRuns, testedIn } from '../../../reports/acceptance/runs.ts'
 import { glossary, temporaryFolder } from '../../reports/literal.ts'
 import { synthetic, writeSynthetic, type Kind } from '../../reports/synthetic.ts'
 

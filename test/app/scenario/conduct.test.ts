@@ -6,8 +6,8 @@ import { expect, onTestFinished, test } from 'vitest'
 import { powerOff } from '../../../harness/faults/power-off.ts'
 import { conduct } from '../../../app/scenario/conduct.ts'
 import { scenariosOf } from '../../../harness/check.ts'
-import { watchedTooBriefly } from '../../../harness/checks/reading/recovery.ts'
-import { readHistory } from '../../../harness/history.ts'
+import { watchedTooBriefly } from '../../../harness/checks/analysis/recovery.ts'
+import { readHistory } from '../../../harness/history/history.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import { systemWith } from '../../../harness/systems/system.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
@@ -159,8 +159,8 @@ test('once the check that it was run for has failed, it is healed and judged by 
     scenario(
       async cluster => {
         await cluster.inject(powerOff('primary-node'))
-        const look = async () => ({ value: 0, satisfied: false, observed: 'it is down' })
-        await cluster.story.expect('the console', { check, expected: 'it runs', look }).catch(() => undefined)
+        const observe = async () => ({ value: 0, satisfied: false, observed: 'it is down' })
+        await cluster.story.expect('the console', { check, expected: 'it runs', look: observe }).catch(() => undefined)
         await new Promise(() => undefined)
       },
       { promises: [check, 'every-fault-proven-and-healed'] },
@@ -184,14 +184,14 @@ test('what the target lacks skips it, and nothing is touched', async () => {
 test('of a real cluster that is not watched which cannot be read twice: what was late once can break', async () => {
   const { readings } = systems.ssm
   onTestFinished(() => void (systems.ssm.readings = readings))
-  let looks = 0
+  let polls = 0
   const page = (name, isThere) => ({
     name,
     called: name,
     source: 'the guide',
     read: async () => (isThere() ? { told: 'as expected' } : { told: '', differs: 'no such page' }),
   })
-  systems.ssm.readings = () => [page('late', () => (looks += 1) > 1), page('missing', () => false)]
+  systems.ssm.readings = () => [page('late', () => (polls += 1) > 1), page('missing', () => false)]
   const run = session()
   run.context.target = { ...target, twin: false }
   await conduct(

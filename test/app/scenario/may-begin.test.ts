@@ -1,7 +1,7 @@
 // Where nodes keep their new version only the first scenario of a run can upgrade them.
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
-import { whyNot } from '../../../app/scenario/may-begin.ts'
+import { resultIfNotStarted } from '../../../app/scenario/may-begin.ts'
 import type { Session } from '../../../app/scenario/session.ts'
 import { upgrade, upgradeKind } from '../../../harness/faults/upgrade.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
@@ -19,7 +19,7 @@ test('a second upgrade is skipped where there is no way back from the first', as
   const skipped = async (target: typeof pair): Promise<string[]> => {
     const session = { context: { target }, interrupted: untilEnd(), journal } as never as Session
     const all = await Promise.all(
-      scenarios.map(async scenario => [scenario.id, await whyNot(scenario, session)] as const),
+      scenarios.map(async scenario => [scenario.id, await resultIfNotStarted(scenario, session)] as const),
     )
     return all.flatMap(([id, result]) => (result === undefined ? [] : [`${id}: ${result.why}`]))
   }

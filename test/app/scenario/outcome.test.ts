@@ -1,17 +1,17 @@
 // How a scenario ends, for everything that can be known of it then; what holds at the same time has an order.
 import { expect, test } from 'vitest'
-import { outcomeOf, type Ended } from '../../../app/scenario/outcome.ts'
-import { ExpectationFailed } from '../../../harness/story.ts'
+import { scenarioResultOf, type EndedScenario } from '../../../app/scenario/outcome.ts'
+import { ExpectationFailed } from '../../../harness/steps/story.ts'
 
 const scenario = { id: 'ssm/told', title: 'a promise', covers: ['SSM-1'] }
-const calm: Ended = { scenario, verdicts: [], unhealed: [], interrupted: false, destroying: [] }
+const calm: EndedScenario = { scenario, verdicts: [], unhealed: [], interrupted: false, destroying: [] }
 const pass = { check: 'views-agree', verdict: 'pass', why: 'they did' } as const
 const fail = { check: 'no-failback', verdict: 'fail', why: 'it moved back' } as const
 const unknown = { check: 'reads-see-no-gap', verdict: 'unknown', why: 'no samples' } as const
 const limit = new Error('it took too long')
 const failed = new ExpectationFailed('expected a page')
 
-test.each<[string, Partial<Ended>, string, string, boolean]>([
+test.each<[string, Partial<EndedScenario>, string, string, boolean]>([
   ['every check passed', { verdicts: [pass] }, 'pass', '', false],
   ['nothing was judged', {}, 'inconclusive', 'no check was judged', false],
   ['one check failed', { verdicts: [pass, fail, unknown] }, 'fail', 'no-failback: it moved back', true],
@@ -53,18 +53,18 @@ test.each<[string, Partial<Ended>, string, string, boolean]>([
     true,
   ],
 ])('%s', (_, known, verdict, why, clusterInDoubt) => {
-  expect(outcomeOf({ ...calm, ...known })).toMatchObject({ id: 'ssm/told', verdict, why, clusterInDoubt })
+  expect(scenarioResultOf({ ...calm, ...known })).toMatchObject({ id: 'ssm/told', verdict, why, clusterInDoubt })
 })
 
 test('an interruption names the nodes that nothing puts back', () => {
-  expect(outcomeOf({ ...calm, interrupted: true, destroying: ['node-2'] }).why).toContain(
+  expect(scenarioResultOf({ ...calm, interrupted: true, destroying: ['node-2'] }).why).toContain(
     'node-2 had been, or was being',
   )
 })
 
 test('only what showed nothing may be taken again because of a busy host', () => {
   const spoiled = 'this host was 300 ms late'
-  expect(outcomeOf({ ...calm, verdicts: [unknown], spoiled }).spoiled).toBe(spoiled)
-  expect(outcomeOf({ ...calm, verdicts: [fail, unknown], spoiled })).not.toHaveProperty('spoiled')
-  expect(outcomeOf({ ...calm, verdicts: [pass], spoiled })).not.toHaveProperty('spoiled')
+  expect(scenarioResultOf({ ...calm, verdicts: [unknown], spoiled }).spoiled).toBe(spoiled)
+  expect(scenarioResultOf({ ...calm, verdicts: [fail, unknown], spoiled })).not.toHaveProperty('spoiled')
+  expect(scenarioResultOf({ ...calm, verdicts: [pass], spoiled })).not.toHaveProperty('spoiled')
 })

@@ -1,9 +1,9 @@
 // A scenario at the pace of the people who follow it: where it waits, what it says then, and what ends it.
 import { expect, onTestFinished, test } from 'vitest'
 import { Pace } from '../../../app/scenario/pace.ts'
-import { readHistory } from '../../../harness/history.ts'
+import { readHistory } from '../../../harness/history/history.ts'
 import { paceChannel } from '../../../harness/run-context.ts'
-import { limited } from '../../../harness/time/limit.ts'
+import { limited } from '../../../harness/time/deadline.ts'
 import { runFiles } from '../../run-files.ts'
 
 const fault = { kind: 'power-off', node: 'a', title: 'power off a', parameters: {} }

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { Foregone, foregone } from '../../../app/scenario/stop-early.ts'
-import type { Outcome } from '../../../harness/history.ts'
+import type { Outcome } from '../../../harness/history/history.ts'
 import { runFiles, type RunFiles } from '../../run-files.ts'
 
 const scenario = 'ssm/told'

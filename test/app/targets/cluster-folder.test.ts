@@ -8,8 +8,8 @@ import { clusterIn } from '../../../app/targets/cluster-folder.ts'
 import { exampleClusters } from '../../../app/targets/example-clusters.ts'
 import { knownTwin } from '../../../app/targets/twins.ts'
 import { readdressed } from '../../../containers/described/networks.ts'
-import { demonstrationOf, unbuilt } from '../../../containers/twin-lab.ts'
-import { firstDemonstration } from '../../../containers/twin.ts'
+import { variantOf, unbuilt } from '../../../containers/twin-lab.ts'
+import { firstVariant } from '../../../containers/twin.ts'
 
 /** A folder with these files. */
 function folder(files: Record<string, string>): string {
@@ -48,7 +48,7 @@ test('a folder of your own is found by its path, and has its files for all nodes
   })
   const twin = clusterIn(path)
   if (!twin) throw new Error('it is not found')
-  const lab = unbuilt(twin, firstDemonstration(twin))
+  const lab = unbuilt(twin, firstVariant(twin))
   const given = (node: string) =>
     twin
       .node(lab, node)
@@ -58,7 +58,7 @@ test('a folder of your own is found by its path, and has its files for all nodes
     ['/usr/lib/haywire/files/etc/both', '/usr/lib/haywire/files/etc/one'],
     ['/usr/lib/haywire/files/etc/both'],
   ])
-  expect(demonstrationOf(twin, 'usual').networks).toEqual({ public: { hosts: { a: 11, b: 12, clients: 254 } } })
+  expect(variantOf(twin, 'usual').networks).toEqual({ public: { hosts: { a: 11, b: 12, clients: 254 } } })
 })
 
 test("an endpoint that is a command runs on the clients' machine", () => {
@@ -66,7 +66,7 @@ test("an endpoint that is a command runs on the clients' machine", () => {
   const path = folder({ 'target.yaml': yaml, Dockerfile: '' })
   const twin = knownTwin(path)
   const cluster = clusterIn(path)
-  expect(cluster?.around(unbuilt(cluster, firstDemonstration(cluster)))).toMatchObject([{ name: 'clients' }])
+  expect(cluster?.around(unbuilt(cluster, firstVariant(cluster)))).toMatchObject([{ name: 'clients' }])
   expect(twin.described()).toMatchObject({ doors: { sql: { command: expect.stringMatching(/^ssh .*pg_isready/) } } })
 })
 

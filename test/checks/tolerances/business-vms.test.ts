@@ -1,6 +1,6 @@
 // The edges of the tolerances for business VMs.
 import { expect, test } from 'vitest'
-import type { HistoryEvent, StepEvent } from '../../../harness/history.ts'
+import type { HistoryEvent, StepEvent } from '../../../harness/history/history.ts'
 import {
   businessVmsByTheirLevel,
   businessVmsLeftAlone,

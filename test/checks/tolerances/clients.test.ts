@@ -1,6 +1,6 @@
 // Each tolerance of the checks on clients: a run just inside it passes and says so, and one just outside it fails.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { primaryLost, verdictOn, type Served } from '../served.ts'
 
 const failover = { from: 10, to: 15 }

@@ -1,6 +1,6 @@
 // Shorthands for tests of tolerances.
 import type { ScenarioView, Verdict } from '../../../harness/check.ts'
-import type { ScenarioEvent } from '../../../harness/history.ts'
+import type { ScenarioEvent } from '../../../harness/history/history.ts'
 
 /** The verdict, followed by the tolerances that it lists: `['pass', 'replica-lag']`. */
 export function outcome({ verdict, tolerances = [] }: Verdict): string[] {

@@ -1,9 +1,9 @@
 // The edges of the tolerances for Expressway peers that are partitioned or half upgraded.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
-import type { Dropped, HistoryEvent } from '../../../harness/history.ts'
+import type { Dropped, HistoryEvent } from '../../../harness/history/history.ts'
 import { expresswayChecks } from '../../../harness/systems/expressway/checks/index.ts'
-import { look, looks } from '../literal.ts'
+import { sample, sampleSeries } from '../literal.ts'
 import { checkOf, operation } from '../operations.ts'
 import { frame, inOrder, type Fault } from '../small-clusters.ts'
 import { outcome } from './outcome.ts'
@@ -24,10 +24,10 @@ test('consoles may still show a peer that the pages have lost, but only while th
   const fault: Fault = { fault: 'close-ports', effect: 'hurt', node: 'expc02', from: 20, to: 50 }
   const samples = nodes.flatMap(node =>
     ['console', 'page'].flatMap(probe =>
-      looks(1, until, 1000, seconds => {
+      sampleSeries(1, until, 1000, seconds => {
         const isLost = probe === 'page' && seconds > fault.from && seconds < fault.to
         const peers = Object.fromEntries(nodes.map(peer => [peer, peer === node || !isLost]))
-        return look(seconds, probe, { alarms: [], peers }, { node })
+        return sample(seconds, probe, { alarms: [], peers }, { node })
       }),
     ),
   )

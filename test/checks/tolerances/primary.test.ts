@@ -1,7 +1,7 @@
 // Each tolerance of the checks on who is primary: a run just inside it passes and says so, and one just outside it does not.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../../harness/history.ts'
-import { look, looks } from '../literal.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
+import { sample, sampleSeries } from '../literal.ts'
 import { nodes, until, verdictOn, within, type Period, type Primaries } from '../primaries.ts'
 
 /** n1 is primary until then, and n2 from 14 s on. */
@@ -38,8 +38,8 @@ const silentAfter = (effect: 'stopped' | 'frozen' | 'off', to: number): Primarie
 /** What each node says of its health every 2 s. */
 const health = (unhealthy: Period, timesOut: Period = [0, 0]): HistoryEvent[] =>
   nodes.flatMap(node =>
-    looks(0, until, 2000, seconds => ({
-      ...look(seconds, 'word', { whole: !within(seconds, unhealthy) }, { node, tookMs: 50 }),
+    sampleSeries(0, until, 2000, seconds => ({
+      ...sample(seconds, 'word', { whole: !within(seconds, unhealthy) }, { node, tookMs: 50 }),
       ...(node === 'n1' && within(seconds, timesOut) && { value: undefined, error: 'timeout' }),
     })),
   )

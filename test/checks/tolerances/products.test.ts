@@ -1,7 +1,7 @@
 // The tolerances of the products' own checks: a run just inside one passes and says so, and one just outside it fails.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { plannedHandover, primary, secondary, tell, withChanges } from '../story.ts'
 

@@ -1,9 +1,9 @@
 // How long a page may differ after the recovery, from the scenario's readings to the verdict.
 import { expect, test, vi } from 'vitest'
-import { Faces } from '../../../app/scenario/faces.ts'
+import { StateSnapshots } from '../../../app/scenario/state-snapshots.ts'
 import { scenariosOf } from '../../../harness/check.ts'
 import { showsTheSameAsBefore } from '../../../harness/checks/shows-the-same-as-before.ts'
-import { readHistory } from '../../../harness/history.ts'
+import { readHistory } from '../../../harness/history/history.ts'
 import { runFiles } from '../../run-files.ts'
 import { timeStandsStill, untilEnd } from '../../until-end.ts'
 import { outcome } from './outcome.ts'
@@ -15,17 +15,17 @@ test.each([
 ])('on a twin, an alarm that stays for %i s', async (seconds, expected) => {
   const { folder, history } = runFiles()
   let alarms = ''
-  const faces = new Faces({
+  const snapshots = new StateSnapshots({
     history,
     twin: true,
     mayDiffer: [],
     read: async () => [{ reading: 'alarms', called: 'the alarms', source: 'its manual', told: '', facts: { alarms } }],
   })
-  await faces.before(untilEnd())
+  await snapshots.before(untilEnd())
   timeStandsStill()
   if (seconds > 0) alarms = 'no peer'
   setTimeout(() => (alarms = ''), seconds * 1000)
-  const after = faces.after(untilEnd())
+  const after = snapshots.after(untilEnd())
   await vi.advanceTimersByTimeAsync(70_000)
   await after
   const views = scenariosOf(readHistory(`${folder}/history.jsonl`))

@@ -1,10 +1,10 @@
 // The edges of the tolerances for SIP endpoints and calls. expc02 is without power from 20 to 40 s.
 import { expect, test } from 'vitest'
 import { scenariosOf, type Check, type Verdict } from '../../../harness/check.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { endpointsStayRegistered } from '../../../harness/systems/expressway/checks/endpoints-are-served.ts'
 import { runningCallsGoOn } from '../../../harness/systems/expressway/checks/running-calls-go-on.ts'
-import { look, looks } from '../literal.ts'
+import { sample, sampleSeries } from '../literal.ts'
 import { applied } from '../operations.ts'
 import { frame, inOrder } from '../small-clusters.ts'
 
@@ -15,10 +15,12 @@ const until = 120
 function judge(check: Check, probe: string, usual: object, ofSecond: (seconds: number) => object | false): Verdict {
   const faults = [{ fault: 'power-off', effect: 'off' as const, node: 'expc02', from: 20, to: 40 }]
   const samples = nodes.flatMap((node): HistoryEvent[] =>
-    looks(1, until, 500, seconds => look(seconds, probe, (node === 'expc02' && ofSecond(seconds)) || usual, { node })),
+    sampleSeries(1, until, 500, seconds =>
+      sample(seconds, probe, (node === 'expc02' && ofSecond(seconds)) || usual, { node }),
+    ),
   )
-  const bounds = { endpointsMs: 15_000 }
-  const [view] = scenariosOf(inOrder([...frame({ nodes, faults, until, promises: [], bounds }), ...samples]))
+  const limits = { endpointsMs: 15_000 }
+  const [view] = scenariosOf(inOrder([...frame({ nodes, faults, until, promises: [], bounds: limits }), ...samples]))
   if (!view) throw new Error('a history without a scenario')
   return check.judge(view)
 }

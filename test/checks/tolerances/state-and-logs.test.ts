@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Check } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
-import { logsTellNoBadNews } from '../../../harness/checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../../harness/checks/logs-tell-no-bad-news.ts'
 import { nothingLeftBehind } from '../../../harness/checks/nothing-left-behind.ts'
 import { showsTheSameAsBefore } from '../../../harness/checks/shows-the-same-as-before.ts'
 import { viewsAgree } from '../../../harness/checks/views-agree.ts'
-import type { HistoryEvent, SampleEvent } from '../../../harness/history.ts'
+import type { HistoryEvent, SampleEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
-import { acks, fault, heal, look, viewOf } from '../literal.ts'
-import { primary, residue, secondary, vip } from '../story.ts'
+import { acks, fault, heal, sample, viewOf } from '../literal.ts'
+import { primary, nodeState, secondary, vip } from '../story.ts'
 import { begun, outcome } from './outcome.ts'
 
 const loss = [...fault(10, 'off', 'power-off'), ...heal(20, 'off', 'power-off')]
@@ -53,12 +53,16 @@ describe('views-agree', () => {
 })
 
 describe('shows-the-same-as-before', () => {
-  const face = (seconds: number, at: string, more: object) => look(seconds, 'face', { at, reading: 'page', ...more })
+  const snapshot = (seconds: number, at: string, more: object) =>
+    sample(seconds, 'face', { at, reading: 'page', ...more })
   const judged = (time: string) =>
     showsTheSameAsBefore.judge(
-      begun(viewOf({}, face(1, 'before', { facts: { time: '14:02 CET' } }), face(30, 'after', { facts: { time } })), {
-        mayDiffer: [{ fact: 'time$', part: '\\d+:\\d+', why: 'time passes' }],
-      }),
+      begun(
+        viewOf({}, snapshot(1, 'before', { facts: { time: '14:02 CET' } }), snapshot(30, 'after', { facts: { time } })),
+        {
+          mayDiffer: [{ fact: 'time$', part: '\\d+:\\d+', why: 'time passes' }],
+        },
+      ),
     )
 
   test('the time may change, but not its zone', () => {
@@ -67,7 +71,7 @@ describe('shows-the-same-as-before', () => {
   })
 
   test('a twin of which nothing could be read at first is unknown', () => {
-    const view = viewOf({}, face(1, 'before', { unread: 'http 500' }))
+    const view = viewOf({}, snapshot(1, 'before', { unread: 'http 500' }))
     expect(judgeBy([showsTheSameAsBefore], view).map(outcome)).toEqual([['unknown']])
   })
 })
@@ -75,8 +79,8 @@ describe('shows-the-same-as-before', () => {
 describe('nothing-left-behind', () => {
   const check = nothingLeftBehind({ statement: '', sections: {}, moves: { addresses: () => [vip], unsaid: '' } })
   const audit = (at: 'before' | 'after', t: number, fields: object): HistoryEvent[] => {
-    const sample = residue(primary, at, t) as SampleEvent
-    return [{ ...sample, value: { ...(sample.value as object), ...fields } }, residue(secondary, at, t)]
+    const sample = nodeState(primary, at, t) as SampleEvent
+    return [{ ...sample, value: { ...(sample.value as object), ...fields } }, nodeState(secondary, at, t)]
   }
   const old = '/var/lib/haywire-flight-old'
 
@@ -98,12 +102,12 @@ describe('logs-tell-no-bad-news', () => {
   }
   const span = { log: 'journal', from: 1000, to: 31_000, lines: 0, dropped: 0 }
   const logs = (node: string, more: object) =>
-    look(31, 'logs', { since: 1000, startedAt: -5000, logs: [span], told: [], more: 0, ...more }, { node })
+    sample(31, 'logs', { since: 1000, startedAt: -5000, logs: [span], told: [], more: 0, ...more }, { node })
   const log = (more: object, others: object = {}) => ({ logs: [{ ...span, ...more }], ...others })
   const error = (program: string, text: string) => ({
     told: [{ t: 12_000, last: 12_000, log: 'journal', program, priority: 3, text, times: 1 }],
   })
-  const overload = (seconds: number) => [look(seconds, 'host', { lateMs: 1, waitMs: 900 })]
+  const overload = (seconds: number) => [sample(seconds, 'host', { lateMs: 1, waitMs: 900 })]
   const booted = { startedAt: 20_000 }
 
   test.each<[string, object, string[], HistoryEvent[]?]>([
@@ -123,6 +127,6 @@ describe('logs-tell-no-bad-news', () => {
     ['the same in a history without the usual rate', log({ lines: 5000, dropped: 90_000 }), ['unknown']],
   ])('%s', (_, sample, expected, events = []) => {
     const view = viewOf({}, loss, events, logs(primary, sample), logs(secondary, {}))
-    expect(outcome(logsTellNoBadNews.judge(begun(view, { logs: lists })))).toEqual(expected)
+    expect(outcome(noFatalLogLines.judge(begun(view, { logs: lists })))).toEqual(expected)
   })
 })

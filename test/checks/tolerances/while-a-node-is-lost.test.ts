@@ -4,13 +4,13 @@ import type { Check, ScenarioView } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
 import { listsAreCurrent } from '../../../harness/checks/lists-are-current.ts'
 import { lostNodesAreTold } from '../../../harness/checks/lost-nodes-are-told.ts'
-import { readingsOf } from '../../../harness/checks/reading/evidence.ts'
+import { readingsOf } from '../../../harness/checks/analysis/evidence.ts'
 import { serviceClockIsRight } from '../../../harness/checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../harness/checks/survivors-answer.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
 import { notDescribed } from '../../../scripts/described.ts'
-import { ack, fault, heal, look, looks, read, viewOf } from '../literal.ts'
+import { ack, fault, heal, sample, sampleSeries, read, viewOf } from '../literal.ts'
 import { primary, secondary } from '../story.ts'
 import { begun, outcome } from './outcome.ts'
 
@@ -27,9 +27,10 @@ function judged(check: Check, view: ScenarioView): unknown[] {
 describe('survivors-answer', () => {
   const page = { reading: 'settings', called: 'the page Settings' }
   const facts = { 'NTP server': '10.0.0.9', Uptime: '3 h' }
-  const shows = (seconds: number, more: object) => look(seconds, 'survivor', { ...page, ...more }, { node: secondary })
+  const shows = (seconds: number, more: object) =>
+    sample(seconds, 'survivor', { ...page, ...more }, { node: secondary })
   const view = (...events: HistoryEvent[]) =>
-    begun(during('power-off', look(1, 'face', { ...page, at: 'before', facts }, { node: secondary }), events), {
+    begun(during('power-off', sample(1, 'face', { ...page, at: 'before', facts }, { node: secondary }), events), {
       mayDiffer: [{ fact: 'Uptime$', why: 'time passes' }],
     })
   const failed = { unread: 'http 500' }
@@ -57,7 +58,7 @@ describe('survivors-answer', () => {
 })
 
 describe('lists-are-current', () => {
-  const list = (...missing: string[]) => look(45, 'unlisted', { acknowledged: 3, missing })
+  const list = (...missing: string[]) => sample(45, 'unlisted', { acknowledged: 3, missing })
   const refused: HistoryEvent = { t: 45_000, type: 'sample', probe: 'unlisted', error: 'no leader' }
   const written = [ack(20, 'lost'), ack(39.9, 'older'), ack(40.1, 'newer'), read(60, ['older', 'newer'])].flat()
 
@@ -76,7 +77,7 @@ describe('lists-are-current', () => {
 
 describe('service-clock-is-right', () => {
   const clock = (seconds: number, aheadMs: number, node?: string) =>
-    look(seconds, 'service-clock', { endpoint: 'web', aheadMs }, node ? { node } : {})
+    sample(seconds, 'service-clock', { endpoint: 'web', aheadMs }, node ? { node } : {})
 
   test.each([
     ['a clock that stays right', [clock(1, 300), clock(20, -400)], ['pass']],
@@ -116,7 +117,9 @@ describe('lost-nodes-are-told', () => {
       { toldMs: 15_000 },
       fault(10, 'off', 'power-off'),
       heal(healed, 'off', 'power-off'),
-      looks(0, 60, 1000, seconds => look(seconds, 'page', working(seconds) ? [primary, secondary] : [secondary])),
+      sampleSeries(0, 60, 1000, seconds =>
+        sample(seconds, 'page', working(seconds) ? [primary, secondary] : [secondary]),
+      ),
     )
   const unstated = (view: ScenarioView) =>
     begun({ ...view, bounds: { toldMs: 600_000 } }, { boundSources: { toldMs: nobodyStates } })

@@ -72,16 +72,16 @@ for (const tool of ['nft', 'iptables'] as const) {
         const code = async (where: string, command: string): Promise<number | null> =>
           (await cluster.root(where).run(command)).code
         const [here, there] = cluster.target.nodes.map(({ addresses }) => Object.values(addresses))
-        const look = async (): Promise<unknown> => ({
+        const observe = async (): Promise<unknown> => ({
           sent: await Promise.all(there?.map(to => code(node, `bash --norc -c 'echo > /dev/udp/${to}/5405'`)) ?? []),
           pings: await Promise.all(here?.map(to => code(peer, `ping -qnc1 -W1 ${to}`)) ?? []),
           // Nobody listens there: a refusal comes at once, silence until the time is up.
           ssh: await code('harness', `timeout 1 bash --norc -c 'echo > /dev/tcp/${own}/22'`),
           web: await code('harness', `timeout 1 bash --norc -c 'echo > /dev/tcp/${own}/443'`),
         })
-        expect(await look()).toEqual({ sent: [0, 0, 0, 0], pings: [0, 0, 0, 0], ssh: 1, web: 1 })
+        expect(await observe()).toEqual({ sent: [0, 0, 0, 0], pings: [0, 0, 0, 0], ssh: 1, web: 1 })
         await using _cut = await new Leases({ access: cluster, ...runFiles(), kinds }).inject(isolate(node))
-        expect(await look()).toEqual({ sent: [0, 0, 0, 0], pings: [1, 1, 1, 1], ssh: 1, web: 124 })
+        expect(await observe()).toEqual({ sent: [0, 0, 0, 0], pings: [1, 1, 1, 1], ssh: 1, web: 124 })
       },
     )
   })

@@ -1,7 +1,7 @@
 // Nodes without a root shell are cut off where they are plugged in, by commands of the user's own.
 import { afterAll, expect, test } from 'vitest'
 import type { FaultContext } from '../../../harness/fault.ts'
-import { everyCut } from '../../../harness/faults/every-cut.ts'
+import { everyPartition } from '../../../harness/faults/every-partition.ts'
 import { isolate, isolateKind, type IsolateOptions } from '../../../harness/faults/isolate.ts'
 import { linkDown, linkDownKind } from '../../../harness/faults/link-down.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
@@ -75,6 +75,6 @@ test.each([{ direction: 'out' }, { manner: 'reject' }, { peers: ['secondary-node
     await expect(isolateKind.prepare(isolate(node, options).parameters, node, context())).rejects.toThrow(
       'a port loses everything in both directions, silently: half of a network, a single peer or a refusal needs nft or iptables and a root shell',
     )
-    expect(Object.keys(everyCut({ target }, ['heartbeat']))).toEqual(['dropped, both directions'])
+    expect(Object.keys(everyPartition({ target }, ['heartbeat']))).toEqual(['dropped, both directions'])
   },
 )

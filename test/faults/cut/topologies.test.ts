@@ -1,6 +1,6 @@
 // Partitions on nodes with stacked devices, tunnels and containers: our session survives, and the right traffic stops.
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { blips, blipsKind } from '../../../harness/faults/blips.ts'
+import { flapLinks, blipsKind } from '../../../harness/faults/blips.ts'
 import { hazardsOn } from '../../../harness/faults/hazards.ts'
 import { isolate, isolateKind } from '../../../harness/faults/isolate.ts'
 import { linkDown, linkDownKind } from '../../../harness/faults/link-down.ts'
@@ -97,7 +97,7 @@ ip address add 10.10.9.${own}/24 dev vx0; ip link set vx0 up`
     const why =
       'Haywire reaches primary-node through the tunnel vx0, so a network fault on another device could lock it out. Connect to an address outside the tunnel'
     await expect(inject(access, isolateKind, isolate(node))).rejects.toThrow(`not injected: ${why}`)
-    await expect(inject(access, blipsKind, blips(node, [5]))).rejects.toThrow(`not injected: ${why}`)
+    await expect(inject(access, blipsKind, flapLinks(node, [5]))).rejects.toThrow(`not injected: ${why}`)
     await expect(inject(access, linkDownKind, linkDown(node, 'public'))).rejects.toThrow(`not injected: ${why}`)
     expect(await hazardsOn(node, access, untilEnd())).toContainEqual({ faults: ['isolate', 'blips', 'link-down'], why })
     await using _cut = await inject(access, isolateKind, isolate(node, { peers: [peer] }))
@@ -127,7 +127,7 @@ echo 1 > /proc/sys/net/ipv4/ip_forward
 iptables -t nat -A PREROUTING -p tcp --dport 8080 -j DNAT --to-destination 172.17.0.2:80`,
       )
       await addContainer(machine, 'docker0', '172.17.0.2', '172.17.0.1')
-      const look = async (): Promise<Record<string, boolean>> => {
+      const observe = async (): Promise<Record<string, boolean>> => {
         const [client, fromPeer, own] = await Promise.all([
           reaches('harness', '10.10.1.5', 8080),
           reaches(peer, '192.168.1.4', 8080),
@@ -135,11 +135,11 @@ iptables -t nat -A PREROUTING -p tcp --dport 8080 -j DNAT --to-destination 172.1
         ])
         return { client, fromPeer, own }
       }
-      expect(await look()).toEqual({ client: true, fromPeer: true, own: true })
+      expect(await observe()).toEqual({ client: true, fromPeer: true, own: true })
       const cut = await inject(access, isolateKind, isolate(node, { manner }))
-      expect(await look()).toEqual({ client: false, fromPeer: false, own: true })
+      expect(await observe()).toEqual({ client: false, fromPeer: false, own: true })
       await cut.heal()
-      expect(await look()).toEqual({ client: true, fromPeer: true, own: true })
+      expect(await observe()).toEqual({ client: true, fromPeer: true, own: true })
     })
   })
 
@@ -156,12 +156,12 @@ ip link add eth2 type veth peer name switch netns ${harness}; ip link set eth2 m
     )
     await sh('harness', 'ip address add 10.10.8.1/24 dev switch; ip link set switch up')
     await addContainer(machine, 'storage', '10.10.8.6', '10.10.8.5')
-    const look = async (): Promise<boolean[]> => [
+    const observe = async (): Promise<boolean[]> => [
       await reaches(node, '10.10.8.1', 80),
       await reaches(node, '10.10.8.6', 80),
     ]
-    expect(await look()).toEqual([true, true])
+    expect(await observe()).toEqual([true, true])
     await using _cut = await inject(access, isolateKind, isolate(node))
-    expect(await look()).toEqual([false, true])
+    expect(await observe()).toEqual([false, true])
   })
 })

@@ -2,14 +2,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { endRun } from '../../../app/run/end.ts'
-import { outcomeOf } from '../../../app/scenario/outcome.ts'
+import { scenarioResultOf } from '../../../app/scenario/outcome.ts'
 import type { ScenarioResult } from '../../../app/scenario/result.ts'
 import { scenariosOf } from '../../../harness/check.ts'
-import { historyLine, HistoryWriter, type HistoryEvent, type ScenarioEvent } from '../../../harness/history.ts'
+import { historyLine, HistoryWriter, type HistoryEvent, type ScenarioEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { startClock } from '../../../harness/time/clock.ts'
-import { ack, answers, fault, heal, read, silence } from '../../checks/literal.ts'
+import { ack, answers, fault, heal, read, interruption } from '../../checks/literal.ts'
 import { run } from '../../checks/story.ts'
 import { temporaryFolder } from '../literal.ts'
 
@@ -52,7 +52,7 @@ export function recordRun(happened: Happened = {}, folder = join(temporaryFolder
   mkdirSync(join(folder, 'evidence'), { recursive: true })
   writeFileSync(join(folder, evidencePath), 'primary-node is active')
   writeFileSync(historyPath, [...events, ...judged, ...more].map(historyLine).join(''))
-  const ended: ScenarioResult = outcomeOf({ scenario, verdicts, unhealed, interrupted, destroying: [], spoiled })
+  const ended: ScenarioResult = scenarioResultOf({ scenario, verdicts, unhealed, interrupted, destroying: [], spoiled })
   const clock = startClock()
   // The run is 21 s old when it ends.
   const writer = new HistoryWriter(historyPath, { ...clock, startNs: clock.startNs - BigInt(21e9) })
@@ -96,7 +96,7 @@ function scenarioEvents(scenario: string, { found = [17, 18], sparse, interrupte
     ...(sparse ? [] : [...ack(1, 17), ...ack(18, 18), ...readBack]),
     ...answers(1, 5),
     ...fault(5, 'cut'),
-    ...silence(5, 9),
+    ...interruption(5, 9),
     ...answers(9, 19),
     ...heal(12, 'cut'),
     { t: 13_000, type: 'step', step: `${scenario}#1`, phase: 'end', title: 'read the console', evidence },

@@ -1,9 +1,9 @@
 // Any cluster is judged by what its owner's commands say, and a command that is late never says no.
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { describedChecks } from '../../../harness/systems/described/checks/index.ts'
-import { fault, heal, look, looks } from '../../checks/literal.ts'
-import { door, record, viewOf } from './literal.ts'
+import { fault, heal, sample, sampleSeries } from '../../checks/literal.ts'
+import { endpoint, record, viewOf } from './literal.ts'
 
 function judge(name: string, lacks: string[], ...events: HistoryEvent[][]) {
   const check = describedChecks.find(check => check.name === name)
@@ -19,7 +19,7 @@ test('two nodes that hold the service at the same time are two too many', () => 
   expect(
     one(
       cut,
-      door(0, 30),
+      endpoint(0, 30),
       first,
       record('n2', 0, 30, seconds => seconds > 12),
     ),
@@ -27,7 +27,7 @@ test('two nodes that hold the service at the same time are two too many', () => 
   expect(
     one(
       cut,
-      door(0, 30),
+      endpoint(0, 30),
       first,
       record('n2', 0, 30, seconds => seconds > 8),
     ),
@@ -42,7 +42,7 @@ test('clients that are answered by both in turn see two as well', () => {
   expect(
     one(
       cut,
-      door(0, 30, seconds => (seconds > 12 && seconds % 2 === 0 ? 'n2' : 'n1')),
+      endpoint(0, 30, seconds => (seconds > 12 && seconds % 2 === 0 ? 'n2' : 'n1')),
       ...nodes,
     ),
   ).toMatchObject({
@@ -56,7 +56,7 @@ test('a node whose command is late has not said no: nothing is known', () => {
   expect(
     one(
       [...fault(10, 'cut', 'isolate', 'n1'), ...heal(28, 'cut', 'isolate', 'n1')],
-      door(0, 30),
+      endpoint(0, 30),
       record('n1', 0, 30, seconds => (seconds > 12 && seconds < 25 ? null : true)),
       second,
     ),
@@ -72,7 +72,7 @@ test('what a fault made silent is excused until it is heard again', () => {
   expect(
     one(
       hang,
-      door(0, 30),
+      endpoint(0, 30),
       first,
       record('n2', 0, 30, seconds => seconds > 14),
     ),
@@ -123,20 +123,26 @@ test('a thawed node has taken the service back only where the other one gives wa
 
 test('a service that moves between two questions is whole all the same', () => {
   const word = (node: string, holds: (seconds: number) => boolean) =>
-    looks(0, 40, 2000, seconds => look(seconds, 'word', { holds: holds(seconds), whole: true }, { node, tookMs: 50 }))
+    sampleSeries(0, 40, 2000, seconds =>
+      sample(seconds, 'word', { holds: holds(seconds), whole: true }, { node, tookMs: 50 }),
+    )
   const at = (node: string, last: boolean) => word(node, seconds => (seconds > 37 ? last : !last))
-  expect(judge('cluster-converges', ['majority'], cut, door(0, 40), at('n1', true), at('n2', false))).toMatchObject({
-    verdict: 'pass',
-  })
+  expect(judge('cluster-converges', ['majority'], cut, endpoint(0, 40), at('n1', true), at('n2', false))).toMatchObject(
+    {
+      verdict: 'pass',
+    },
+  )
 })
 
 test('a fault may come before the cluster is whole again, unless that is promised', () => {
   const again = [...fault(28, 'again', 'isolate', 'n1'), ...heal(32, 'again', 'isolate', 'n1')]
   const words = ['n1', 'n2'].flatMap(node =>
-    looks(0, 50, 2000, s => look(s, 'word', { holds: node === 'n2', whole: s < 10 || s > 35 }, { node, tookMs: 50 })),
+    sampleSeries(0, 50, 2000, s =>
+      sample(s, 'word', { holds: node === 'n2', whole: s < 10 || s > 35 }, { node, tookMs: 50 }),
+    ),
   )
-  const view = viewOf(['majority'], cut, again, door(0, 50), words)
+  const view = viewOf(['majority'], cut, again, endpoint(0, 50), words)
   const check = describedChecks.find(({ name }) => name === 'cluster-converges')
-  const promising = (promises: string[]) => check?.judge({ ...view, begin: { t: 0, promises } as never }).verdict
+  const promising = (checks: string[]) => check?.judge({ ...view, begin: { t: 0, promises: checks } as never }).verdict
   expect([promising(['cluster-converges']), promising([])]).toEqual(['unknown', 'pass'])
 })

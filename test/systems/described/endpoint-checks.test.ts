@@ -1,12 +1,12 @@
 // The outage check on the histories of balancers that answer and do not serve, and of endpoints without TCP.
 import { expect, test } from 'vitest'
 import type { ScenarioView } from '../../../harness/check.ts'
-import type { NotedEndpoint } from '../../../harness/door.ts'
-import { endpointCaveats } from '../../../harness/endpoint-caveats.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { NotedEndpoint } from '../../../harness/endpoints/endpoint.ts'
+import { endpointCaveats } from '../../../harness/endpoints/caveats.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { describedChecks } from '../../../harness/systems/described/checks/index.ts'
 import { presentation } from '../../../harness/systems/described/presentation.ts'
-import { fault, heal, looks } from '../../checks/literal.ts'
+import { fault, heal, sampleSeries } from '../../checks/literal.ts'
 import { viewOf } from './literal.ts'
 
 type Seen = { value: unknown; tookMs?: number } | { error: string }
@@ -27,7 +27,7 @@ function probe(name: string, usual: Seen, meanwhile: Seen | null = usual, forSec
     ...seen,
   })
   const hit = (seconds: number): boolean => seconds > 10 && seconds <= 10 + forSeconds
-  return looks(0, 60, 500, seconds => sample(seconds, hit(seconds) ? (meanwhile ?? usual) : usual)).filter(
+  return sampleSeries(0, 60, 500, seconds => sample(seconds, hit(seconds) ? (meanwhile ?? usual) : usual)).filter(
     ({ t }) => meanwhile !== null || !hit(t / 1000),
   )
 }

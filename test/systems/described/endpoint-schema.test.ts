@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { secretsOf } from '../../../harness/access/secrets.ts'
-import { caveatsOf } from '../../../harness/endpoint-caveats.ts'
+import { endpointCaveatsOf } from '../../../harness/endpoints/caveats.ts'
 import { forClientMachine } from '../../../harness/probes/from-client.ts'
-import { doorsOf } from '../../../harness/systems/described/doors.ts'
+import { probedEndpointsOf } from '../../../harness/systems/described/probed-endpoints.ts'
 import { notedEndpoints } from '../../../harness/systems/described/noted-endpoints.ts'
 import { described } from '../../../harness/systems/described/system.ts'
 import { targetWith } from './endpoint-target.ts'
@@ -44,7 +44,7 @@ test('secrets are redacted, and reach no plan, history, written file or client m
   expect(secretsOf(target)).toEqual(['sesame-PASSWORD', 'sesame-TOKEN', 'sesame-BODY'])
   const written = targetFileText(target)
   expect(JSON.stringify([described.described(target), described.noted(target), written])).not.toContain('sesame')
-  expect(doorsOf(target).flatMap(forClientMachine)).toEqual(
+  expect(probedEndpointsOf(target).flatMap(forClientMachine)).toEqual(
     ['a', 'b', 'c'].map(name => ({ name, host: '127.0.0.1', port: 80, everyMs: 100 })),
   )
   expect(readTargetText(Buffer.from(written), 'again.yaml')).toEqual(target)
@@ -62,7 +62,7 @@ test.each([
 ])('%s is planned as %s, with the caveats %j', (endpoint, planned, caveats) => {
   const target = targetWith(`a: ${endpoint}`)
   expect(described.described(target)).toBe(`1 nodes, ${planned}`)
-  expect(caveatsOf(notedEndpoints(target)).map(({ name }) => name)).toEqual(caveats)
+  expect(endpointCaveatsOf(notedEndpoints(target)).map(({ name }) => name)).toEqual(caveats)
 })
 
 test('a file with a password in a URL still opens, and the password is dropped', () => {

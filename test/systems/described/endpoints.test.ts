@@ -11,13 +11,13 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { $ } from 'zx'
-import { closedDoors } from '../../../harness/systems/described/health.ts'
+import { closedEndpoints } from '../../../harness/systems/described/health.ts'
 import { portOf } from '../../probes/listening.ts'
 import { servePlain } from '../../probes/misbehaving-server.ts'
 import { targetWith } from './endpoint-target.ts'
 
 const whyClosed = async (endpoint: string): Promise<string | undefined> =>
-  (await closedDoors(targetWith(`a: ${endpoint}`)))[0]?.replace('the endpoint a ', '')
+  (await closedEndpoints(targetWith(`a: ${endpoint}`)))[0]?.replace('the endpoint a ', '')
 
 describe('HTTP', () => {
   const site: RequestListener = (request, response) => {
@@ -120,15 +120,15 @@ describe('TLS', () => {
   })
 
   test("this machine's CAs are trusted", async () => {
-    const look = { secure: true, certifiedAs: 'app.example.com', path: '/', everyMs: 1 }
-    const door = { name: 'a', host: '127.0.0.1', port: await serving(false) }
+    const sample = { secure: true, certifiedAs: 'app.example.com', path: '/', everyMs: 1 }
+    const endpoint = { name: 'a', host: '127.0.0.1', port: await serving(false) }
     // OpenSSL's variable stands in for the system's store, which a process reads only once.
     const { stdout } = await $({ env: { ...process.env, SSL_CERT_FILE: file('server.pem'), NODE_OPTIONS: '' } })`
       ${process.execPath} --input-type=module -e ${`
         import { http } from './harness/probes/http.ts'
         import { startClock } from './harness/time/clock.ts'
         const emit = ({ value, error }) => console.log(error ?? String(value.status))
-        http(${JSON.stringify(door)}, ${JSON.stringify(look)}, { clock: startClock(), emit })({ t: 0, slipMs: 0 })`}`
+        http(${JSON.stringify(endpoint)}, ${JSON.stringify(sample)}, { clock: startClock(), emit })({ t: 0, slipMs: 0 })`}`
     expect(stdout.trim()).toBe('200')
   })
 })

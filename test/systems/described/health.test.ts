@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
-import { closedDoors, closedEverywhere } from '../../../harness/systems/described/health.ts'
+import { closedEndpoints, closedEverywhere } from '../../../harness/systems/described/health.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 
 test('clients are served where one of the nodes answers', async () => {
@@ -16,7 +16,9 @@ test('clients are served where one of the nodes answers', async () => {
     nodes: [open, closed],
     doors: { service: { url: `tcp://NODE:${port}`, serves: [] } },
   } as unknown as DescribedTarget
-  expect(await closedDoors(target)).toEqual([expect.stringContaining('the endpoint service of closed gives no answer')])
+  expect(await closedEndpoints(target)).toEqual([
+    expect.stringContaining('the endpoint service of closed gives no answer'),
+  ])
   expect(await closedEverywhere(target, [open, closed])).toEqual([])
   expect(await closedEverywhere(target, [closed])).toEqual([expect.stringContaining('service of closed')])
 })

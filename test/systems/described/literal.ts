@@ -1,7 +1,7 @@
 // Histories of a cluster of two nodes that its target file describes.
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
-import { look, looks } from '../../checks/literal.ts'
+import { sample, sampleSeries } from '../../checks/literal.ts'
 
 const nodes = ['n1', 'n2'].map((name, index) => ({ name, addresses: { public: `192.0.2.${index + 1}` } }))
 
@@ -27,11 +27,17 @@ export const record = (
   to: number,
   holds: (seconds: number) => boolean | null,
 ): HistoryEvent[] =>
-  looks(from, to, 200, seconds => look(seconds, 'flight', { holds: holds(seconds) }, { node, tookMs: 5 }))
+  sampleSeries(from, to, 200, seconds => sample(seconds, 'flight', { holds: holds(seconds) }, { node, tookMs: 5 }))
 
-export const door = (from: number, to: number, server: (seconds: number) => string = () => 'n1'): HistoryEvent[] => [
-  ...looks(from, to, 100, seconds => look(seconds, 'web-tcp', { connected: true }, { from: 'harness', tookMs: 1 })),
-  ...looks(from, to, 500, seconds =>
-    look(seconds, 'web-http', { status: 200, server: server(seconds) }, { from: 'harness', tookMs: 1 }),
+export const endpoint = (
+  from: number,
+  to: number,
+  server: (seconds: number) => string = () => 'n1',
+): HistoryEvent[] => [
+  ...sampleSeries(from, to, 100, seconds =>
+    sample(seconds, 'web-tcp', { connected: true }, { from: 'harness', tookMs: 1 }),
+  ),
+  ...sampleSeries(from, to, 500, seconds =>
+    sample(seconds, 'web-http', { status: 200, server: server(seconds) }, { from: 'harness', tookMs: 1 }),
   ),
 ]

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
-import { contentOf } from '../../../harness/content.ts'
+import { contentOf } from '../../../harness/workload/content.ts'
 import { runHere } from '../../../harness/host/commands.ts'
 import { heldLogins } from '../../../harness/systems/described/login.ts'
-import { Records } from '../../../harness/systems/described/records.ts'
+import { CommandWriter } from '../../../harness/systems/described/records.ts'
 import { untilEnd } from '../../until-end.ts'
 
 let folder = ''
@@ -23,8 +23,8 @@ const commands = {
   read: 'ls | grep "^$HAYWIRE_PREFIX" || true',
   remove: 'rm "$HAYWIRE_PREFIX"*',
 }
-const recordsBy = (more = {}) => new Records({ onThisHost: { folder, ...commands, ...more } })
-const list = (records: Records) => records.readers()[0]?.read('hw-', untilEnd())
+const recordsBy = (more = {}) => new CommandWriter({ onThisHost: { folder, ...commands, ...more } })
+const list = (records: CommandWriter) => records.readers()[0]?.read('hw-', untilEnd())
 
 test('what ended with 0 is acknowledged, listed and removed', async () => {
   const records = recordsBy()

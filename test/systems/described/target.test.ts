@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { additionsTo, reachOf } from '../../../app/catalogue/would-add.ts'
 import { chooseScenarios } from '../../../app/catalogue/catalogue.ts'
-import { doorsOf } from '../../../harness/systems/described/doors.ts'
+import { probedEndpointsOf } from '../../../harness/systems/described/probed-endpoints.ts'
 import { described } from '../../../harness/systems/described/system.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 
@@ -26,7 +26,7 @@ const power = 'power: { driver: commands, status: s, on: o, off: f }'
 test("root's login is a root shell, and NODE in a door is each node's own address", () => {
   const target = read('doors: { web: "https://192.0.2.10/up?x=1", redis: "tcp://NODE:6379" }')
   expect(target.nodes.map(({ root }) => root?.user)).toEqual(['root', 'root'])
-  expect(doorsOf(target)).toEqual([
+  expect(probedEndpointsOf(target)).toEqual([
     {
       name: 'web',
       host: '192.0.2.10',

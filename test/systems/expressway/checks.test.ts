@@ -4,14 +4,14 @@ import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
 import { closePorts } from '../../../harness/faults/close-ports.ts'
 import { isolate } from '../../../harness/faults/isolate.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { expresswayChecks } from '../../../harness/systems/expressway/checks/index.ts'
 import { highestOf } from '../../../harness/systems/expressway/probes/console.ts'
 import { every, frame, inOrder, type Fault } from '../../checks/small-clusters.ts'
 
 const nodes = ['expc01', 'expc02']
 const until = 80
-const bounds = { copyMs: 15_000, alarmsMs: 10_000 }
+const limits = { copyMs: 15_000, alarmsMs: 10_000 }
 const lost: Fault = { fault: 'close-ports', effect: 'hurt', node: 'expc02', from: 20, to: 40 }
 const closed = (...ports) => ({ title: closePorts('expc02', ports).title })
 
@@ -40,7 +40,7 @@ function judged(
   { faults = [], inTouch = () => true, has, alarms = () => [], setUntil = until }: Story,
 ): string {
   const history = inOrder([
-    ...frame({ nodes, faults, until, promises: [check], bounds }),
+    ...frame({ nodes, faults, until, promises: [check], bounds: limits }),
     ...every(1000, setUntil, (t): HistoryEvent => ({
       t,
       type: 'op',
@@ -255,7 +255,7 @@ test('what is removed after the last setting is not missed', () => {
 
 test('console and page may call the peers otherwise, and need not list the peer itself', () => {
   const agree = (console: Record<string, boolean>, page: Record<string, boolean>): string => {
-    const look = (probe: string, peers: Record<string, boolean>) =>
+    const observe = (probe: string, peers: Record<string, boolean>) =>
       nodes.flatMap(node =>
         every(3000, until, (t): HistoryEvent => ({
           t,
@@ -268,8 +268,8 @@ test('console and page may call the peers otherwise, and need not list the peer 
       )
     const history = inOrder([
       ...frame({ nodes, faults: [lost], until, promises: ['views-agree'], bounds: { viewsAgreeMs: 10_000 } }),
-      ...look('console', console),
-      ...look('page', page),
+      ...observe('console', console),
+      ...observe('page', page),
     ])
     return verdicts('views-agree', history).split(':')[0] ?? ''
   }
@@ -288,7 +288,7 @@ test('console and page may call the peers otherwise, and need not list the peer 
 test('gatekeepers may hear each other across a cut that parts the databases, and only then', () => {
   /** From 20 s to that second the page of expc01 has lost expc02, and its console has not. */
   const agree = (fault: Partial<Fault>, toS = 40): string => {
-    const looks = ['console', 'page'].flatMap(probe =>
+    const samples = ['console', 'page'].flatMap(probe =>
       nodes.flatMap(node =>
         every(3000, until, (t): HistoryEvent => {
           const isLost = probe === 'page' && node === 'expc01' && t > 20_000 && t < toS * 1000
@@ -299,7 +299,7 @@ test('gatekeepers may hear each other across a cut that parts the databases, and
     )
     const faults = [{ ...lost, ...fault }]
     const framed = frame({ nodes, faults, until, promises: ['views-agree'], bounds: { viewsAgreeMs: 10_000 } })
-    return verdicts('views-agree', inOrder([...framed, ...looks])).split(':')[0] ?? ''
+    return verdicts('views-agree', inOrder([...framed, ...samples])).split(':')[0] ?? ''
   }
   const cut = direction => ({ fault: 'isolate', effect: 'cut-off', title: isolate('expc02', { direction }).title })
   expect({
@@ -345,10 +345,10 @@ test('what a peer lacks is lost, unless the scenario ended while it had another 
       ...op(70, 'get', 'expc01', onPrimary),
       ...op(71, 'get', 'expc02', []),
     ]
-    return verdicts(check, inOrder([...frame({ nodes, faults, until, promises: [check], bounds }), ...ops])).replace(
-      /:.*/s,
-      '',
-    )
+    return verdicts(
+      check,
+      inOrder([...frame({ nodes, faults, until, promises: [check], bounds: limits }), ...ops]),
+    ).replace(/:.*/s, '')
   }
   expect([after([]), after(['expc01']), after(['expc01'], []), after(nodes)]).toEqual([
     'fail',

@@ -14,9 +14,9 @@ test.each(['tcp', 'udp'] as const)('a call goes on until its peer has lost it, b
     transport,
     network: 'public',
   })
-  const states = async (looks: number): Promise<string[]> => {
+  const states = async (polls: number): Promise<string[]> => {
     const seen: string[] = []
-    while (seen.length < looks) {
+    while (seen.length < polls) {
       const { state, by } = await call.look(signal)
       seen.push(by === undefined ? state : `${state}: ${by}`)
     }

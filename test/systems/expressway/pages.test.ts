@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { isInTouch } from '../../../harness/systems/expressway/peers.ts'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
-import { look } from '../../../harness/access/seen.ts'
+import { readPage } from '../../../harness/access/seen.ts'
 import {
   readAlarms,
   readClustering,
@@ -20,7 +20,7 @@ afterAll(() => browser.close())
 
 async function seen(html) {
   await page.setContent(html)
-  return look(page, { signal: new AbortController().signal, timeout: 20_000 })
+  return readPage(page, { signal: new AbortController().signal, timeout: 20_000 })
 }
 
 const active = "✔ Certificate: Valid ✔ Clustering: Active as expc01 (Resolved 'expc01.apolo.local' as '10.15.13.15')"

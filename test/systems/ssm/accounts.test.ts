@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SsmAccounts } from '../../../harness/systems/ssm/accounts.ts'
 import type { SsmTarget } from '../../../harness/systems/ssm/target.ts'
 import { LogInRefused, UserToken } from '../../../harness/systems/ssm/user-token.ts'
-import type { CreateAnswer } from '../../../harness/workload.ts'
+import type { CreateAnswer } from '../../../harness/workload/workload.ts'
 import {
   certificate,
   onCreate,

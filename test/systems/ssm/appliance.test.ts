@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
-import { parseHistory } from '../../../harness/history.ts'
+import { parseHistory } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 
 const text = gunzipSync(readFileSync(join(import.meta.dirname, 'appliance.jsonl.gz'))).toString()

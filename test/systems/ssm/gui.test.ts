@@ -42,14 +42,14 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
   const browser = new KeptBrowser()
   afterAll(() => browser.close())
 
-  const guiAt = ({ port }: TestServer, shared = browser, patience = 10): SsmGui =>
+  const guiAt = ({ port }: TestServer, shared = browser, timeoutFactor = 10): SsmGui =>
     new SsmGui(
       {
         ...memoryTarget,
         gui: { url: `https://127.0.0.1:${port}`, username: 'admin', password: 'env:HAYWIRE_TEST_PASSWORD' },
       },
       shared,
-      patience,
+      timeoutFactor,
     )
 
   test('each session that was begun is ended', async () => {

@@ -1,6 +1,6 @@
 // How readings of SSM's probes show in reports and in the live view.
 import { expect, test } from 'vitest'
-import type { SampleEvent } from '../../../harness/history.ts'
+import type { SampleEvent } from '../../../harness/history/history.ts'
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'
 
 const told = (sample: Partial<SampleEvent>): unknown =>

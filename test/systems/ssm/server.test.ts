@@ -18,7 +18,7 @@ given = json.load(sys.stdin)
   return python(prelude + program, [lib], given)
 }
 
-interface Look {
+interface ServerSample {
   /** s since the gateway last answered */
   silent: number
   /** what the peer says of its own gateway; null while it is silent */
@@ -28,7 +28,7 @@ interface Look {
 }
 
 /** Whether a server takes itself to be out of reach, look after look; each time from the beginning. */
-function outOfReach(...times: Look[][]): Promise<unknown> {
+function outOfReach(...times: ServerSample[][]): Promise<unknown> {
   return onServer(
     `
 import guard
@@ -50,7 +50,7 @@ print(json.dumps([list(judged(looks)) for looks in given]))`,
   )
 }
 
-const active: Look = { silent: 0, peer: true, primary: true, promotable: true }
+const active: ServerSample = { silent: 0, peer: true, primary: true, promotable: true }
 
 here(
   'an active server is out of reach once its gateway is silent while the peer hears it, and may be promoted',

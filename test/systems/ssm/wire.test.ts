@@ -1,7 +1,7 @@
 // Whether somebody serves, and who: whatever prefix a release has, and whether or not this host sees network cards.
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { doorsOf } from '../../../harness/systems/ssm/doors.ts'
+import { endpointsOf } from '../../../harness/systems/ssm/endpoints.ts'
 import { http } from '../../../harness/probes/http.ts'
 import type { Sample } from '../../../harness/probes/samples.ts'
 import { SsmCluster } from '../../../harness/systems/ssm/cluster.ts'
@@ -54,11 +54,11 @@ describe.each(releases)('%s answers %i', (prefix, status, serves) => {
 
   test('the door says so from its first or second look on', async () => {
     await using server = await serve(release(prefix, status))
-    const [door] = doorsOf(targetAt(server.port))
-    if (!door?.http) throw new Error('no door')
+    const [endpoint] = endpointsOf(targetAt(server.port))
+    if (!endpoint?.http) throw new Error('no door')
     const samples: Sample[] = []
-    const look = http(door, door.http, { clock: startClock(), emit: sample => samples.push(sample) })
-    for (let t = 0; t < 3; t += 1) await new Promise<void>(settled => look({ t, slipMs: 0 }, settled))
+    const sampler = http(endpoint, endpoint.http, { clock: startClock(), emit: sample => samples.push(sample) })
+    for (let t = 0; t < 3; t += 1) await new Promise<void>(settled => sampler({ t, slipMs: 0 }, settled))
     expect(samples.length).toBe(prefix.startsWith('/backend') ? 2 : 3)
     expect(samples.map(({ value }) => value)).toEqual(
       samples.map(() => ({ status, server: null, ...(serves ? { serves: true } : {}) })),
@@ -83,7 +83,7 @@ test('the page says whose it is; where none comes and the consoles do not agree,
 })
 
 test('the client machine finds the other path as this host does', async () => {
-  const [door] = doorsOf(targetAt(8443))
+  const [endpoint] = endpointsOf(targetAt(8443))
   const program = `
 import importlib.util, json, sys
 spec = importlib.util.spec_from_file_location('watch', sys.argv[1])
@@ -97,5 +97,5 @@ there = watch.Look(door, door['http'])
 print(json.dumps([look.elsewhere(status, first) for status in (502, 200, 404)] + [look.paths == [other], look.elsewhere(404, other)]
                  + [there.elsewhere(status, first) for status in (403, 404)]))`
   const script = join(import.meta.dirname, '../../../harness/probes/on-node/door-watch.py')
-  expect(await python(program, [script], door)).toEqual([false, true, false, true, false, false, false])
+  expect(await python(program, [script], endpoint)).toEqual([false, true, false, true, false, false, false])
 })

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
-import { patient } from '../../../harness/access/exchange.ts'
+import { longTimeouts } from '../../../harness/access/exchange.ts'
 import { ZstackApi } from '../../../harness/systems/zstack/api.ts'
 import { platformOf } from '../../../harness/systems/zstack/platform.ts'
 import { ZstackZones } from '../../../harness/systems/zstack/zones.ts'
@@ -32,7 +32,7 @@ test('sessions are few, and are given back: a host in maintenance mode takes non
       'PUT',
       '/global-configurations/identity/session.maxConcurrent/actions',
       { updateGlobalConfig: { value: String(value) } },
-      patient,
+      longTimeouts,
     )
   await allow(2)
   const access = new MemoryCluster({ target: { ...memoryTarget, managementVm } as never })
@@ -42,9 +42,9 @@ test('sessions are few, and are given back: a host in maintenance mode takes non
 
   await allow(1)
   const other = new ZstackApi({ managementVm } as never)
-  await expect(other.logIn(patient)).rejects.toThrow('max allowed concurrent login sessions')
+  await expect(other.logIn(longTimeouts)).rejects.toThrow('max allowed concurrent login sessions')
   await api.close()
-  await other.logIn(patient)
+  await other.logIn(longTimeouts)
   await other.close()
 })
 
@@ -73,7 +73,7 @@ test('a session that has ended is no refusal: what was asked for is asked for ag
     return what.endsWith('/1') ? [503, ended] : [200, { inventory: {} }]
   })
   const api = new ZstackApi({ managementVm: vm } as never)
-  expect(await api.change('POST', '/zones', { params: { name: 'a' } }, patient)).toMatchObject({ state: 'done' })
+  expect(await api.change('POST', '/zones', { params: { name: 'a' } }, longTimeouts)).toMatchObject({ state: 'done' })
   expect(asked).toEqual([logIn, 'POST /zones', 'GET /api-jobs/1', logIn, 'POST /zones', 'GET /api-jobs/2'])
 })
 
@@ -83,7 +83,7 @@ test('a wrong password is tried once, whoever asks', async () => {
     { error: { code: 'ID.1000', details: 'wrong account name or password' } },
   ])
   for (const api of [new ZstackApi({ managementVm: vm } as never), new ZstackApi({ managementVm: vm } as never)])
-    await expect(api.logIn(patient)).rejects.toThrow('wrong account name or password')
+    await expect(api.logIn(longTimeouts)).rejects.toThrow('wrong account name or password')
   expect(asked).toEqual([logIn])
 })
 
@@ -96,7 +96,7 @@ test('a list that is longer than an answer is read to its end', async () => {
     return [200, { inventories: hosts.slice(start, start + Number(asked.get('limit'))), schema: {} }]
   })
   const api = new ZstackApi({ managementVm: vm } as never)
-  expect(await api.readAll('/hosts', { patience: patient })).toEqual(hosts)
+  expect(await api.readAll('/hosts', { patience: longTimeouts })).toEqual(hosts)
 })
 
 test("a virtual router is no business VM, and VMs of one name are told apart: neither is anybody's to stop by that name", async () => {

@@ -8,7 +8,7 @@ import {
   questionsOnVms,
   startedByHand,
 } from '../../../harness/systems/zstack/checks/business-vms.ts'
-import { look, step, viewOf } from '../../checks/literal.ts'
+import { sample, step, viewOf } from '../../checks/literal.ts'
 import { lost, steady, told, type World } from './two-hosts.ts'
 
 const level = (...told_: Parameters<typeof told>) => businessVmsByTheirLevel.judge(told(...told_))
@@ -53,7 +53,7 @@ test.each<[string, World]>([
 })
 
 test('without the records of the hosts it is unknown', () => {
-  const events = look(1, 'platform', { haEnabled: true, vms: [], hosts: [] })
+  const events = sample(1, 'platform', { haEnabled: true, vms: [], hosts: [] })
   expect(businessVmsByTheirLevel.judge(viewOf({ vmRestartMs: 20_000 }, events))).toMatchObject({ verdict: 'unknown' })
 })
 

@@ -1,6 +1,6 @@
 // Whatever an administrator did in the web UI during a run is undone by the fault that noted how it was.
 import { expect, test } from 'vitest'
-import { patient } from '../../../harness/access/exchange.ts'
+import { longTimeouts } from '../../../harness/access/exchange.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
 import { ZstackApi } from '../../../harness/systems/zstack/api.ts'
 import { byHand, byHandKind } from '../../../harness/systems/zstack/faults/by-hand.ts'
@@ -22,14 +22,14 @@ faultContract({
 test('hosts and HA switch are put back', async () => {
   const api = new ZstackApi({ managementVm } as never)
   const said = async () => ({
-    hosts: (await api.read<{ state: string }>('/hosts', patient)).map(({ state }) => state),
-    haSwitch: (await api.read<{ value: string }>('/global-configurations?q=category=ha', patient))[0]?.value,
+    hosts: (await api.read<{ state: string }>('/hosts', longTimeouts)).map(({ state }) => state),
+    haSwitch: (await api.read<{ value: string }>('/global-configurations?q=category=ha', longTimeouts))[0]?.value,
   })
   const leases = new Leases({ access, ...runFiles(), kinds: { [byHandKind.name]: byHandKind } })
   const lease = await leases.inject(byHand(memoryTarget as never))
-  const [host] = await api.read<{ uuid: string }>('/hosts', patient)
-  await api.change('PUT', `/hosts/${host?.uuid}/actions`, { changeHostState: { stateEvent: 'maintain' } }, patient)
-  await api.change('PUT', `${haSwitchPath}/actions`, { updateGlobalConfig: { value: 'false' } }, patient)
+  const [host] = await api.read<{ uuid: string }>('/hosts', longTimeouts)
+  await api.change('PUT', `/hosts/${host?.uuid}/actions`, { changeHostState: { stateEvent: 'maintain' } }, longTimeouts)
+  await api.change('PUT', `${haSwitchPath}/actions`, { updateGlobalConfig: { value: 'false' } }, longTimeouts)
   expect(await said()).toEqual({ hosts: ['Maintenance', 'Enabled'], haSwitch: 'false' })
   await lease.heal()
   expect(await said()).toEqual({ hosts: ['Enabled', 'Enabled'], haSwitch: 'true' })

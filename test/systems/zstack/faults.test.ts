@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll } from 'vitest'
-import { AccessError, type Access, type RunOptions, type Shell } from '../../../harness/access.ts'
+import { AccessError, type Access, type CommandOptions, type Shell } from '../../../harness/access.ts'
 import { configured, configuredKind } from '../../../harness/systems/zstack/faults/configured.ts'
 import { haltVm, haltVmKind } from '../../../harness/systems/zstack/faults/halt-vm.ts'
 import { virshDestroy, virshDestroyKind } from '../../../harness/systems/zstack/faults/virsh-destroy.ts'
@@ -22,7 +22,7 @@ function cluster(
   answer: (command: string, given: string) => string | undefined,
 ): Access {
   const shell: Shell = {
-    async run(command: string, { stdin = '' }: RunOptions = {}) {
+    async run(command: string, { stdin = '' }: CommandOptions = {}) {
       const stdout = answer(command, stdin)
       if (stdout === undefined) throw new AccessError('unreachable', 'it is off')
       return { code: 0, stdout, stderr: '', tookMs: 1 }

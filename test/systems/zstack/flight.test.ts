@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { clocksInNs } from '../../../harness/python.ts'
-import { secondCopies, vmHolders } from '../../../harness/systems/zstack/checks/readings.ts'
+import { secondCopies, vmPrimaries } from '../../../harness/systems/zstack/checks/readings.ts'
 import { zstack } from '../../../harness/systems/zstack/system.ts'
-import { look, viewOf } from '../../checks/literal.ts'
+import { sample, viewOf } from '../../checks/literal.ts'
 import { python, pythons } from '../../python.ts'
 
 type Copies = [copies: number, worked?: number]
@@ -13,7 +13,7 @@ const node = 'primary-node'
 const viewOfRecord = (values: Copies[], write: (copies: number, worked?: number) => object) =>
   viewOf(
     {},
-    values.map(([copies, worked], index) => look(index / 10, 'flight', write(copies, worked), { node, tookMs: 1 })),
+    values.map(([copies, worked], index) => sample(index / 10, 'flight', write(copies, worked), { node, tookMs: 1 })),
   )
 const inEarlierVersions = (copies: number, worked?: number) => ({
   copies,
@@ -64,8 +64,8 @@ describe.each([
     ],
     ['without a word on their work all of them run', [[0], [1], [2]], 'no yes yes'],
   ])('%s', (_, values, expected) => {
-    const looks = vmHolders(viewOfRecord(values, write)).held.get(node) ?? []
-    expect(looks.map(({ value }) => (value ? 'yes' : 'no')).join(' ')).toBe(expected)
+    const samples = vmPrimaries(viewOfRecord(values, write)).held.get(node) ?? []
+    expect(samples.map(({ value }) => (value ? 'yes' : 'no')).join(' ')).toBe(expected)
   })
 
   test('a second one counts once both work', () => {
@@ -80,8 +80,8 @@ describe.each([
       ],
       write,
     )
-    const [[called, looks] = ['', []]] = secondCopies(view)
-    expect([called, ...looks.map(({ value }) => value)]).toEqual([
+    const [[called, samples] = ['', []]] = secondCopies(view)
+    expect([called, ...samples.map(({ value }) => value)]).toEqual([
       `a second copy on ${node}`,
       false,
       false,
@@ -107,7 +107,7 @@ for pids, worked in json.load(sys.stdin):
     said.append(look(time.monotonic_ns())['holds'])
 print(json.dumps(said))`
     const [ms, none] = [1_000_000, []]
-    const looks = [
+    const samples = [
       [none, 0],
       [[7], 0],
       [[7], 50 * ms],
@@ -115,6 +115,6 @@ print(json.dumps(said))`
       [[7], 60 * ms],
       [none, 0],
     ]
-    expect(await python(script, [], looks, program)).toEqual([false, null, true, null, true, false])
+    expect(await python(script, [], samples, program)).toEqual([false, null, true, null, true, false])
   })
 })

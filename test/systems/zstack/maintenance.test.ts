@@ -1,5 +1,5 @@
 // Maintenance mode keeps the contract of faults, with the API that the twin's management VM has.
-import { patient } from '../../../harness/access/exchange.ts'
+import { longTimeouts } from '../../../harness/access/exchange.ts'
 import { ZstackApi } from '../../../harness/systems/zstack/api.ts'
 import { maintenance, maintenanceKind } from '../../../harness/systems/zstack/faults/maintenance.ts'
 import { faultContract } from '../../faults/contract.ts'
@@ -15,7 +15,7 @@ faultContract({
     access: new MemoryCluster({ target: { ...memoryTarget, managementVm } as never }),
     fault: maintenance('primary-node'),
     async inForce() {
-      const hosts = await new ZstackApi({ managementVm } as never).read<{ state: string }>('/hosts', patient)
+      const hosts = await new ZstackApi({ managementVm } as never).read<{ state: string }>('/hosts', longTimeouts)
       return hosts.some(({ state }) => state !== 'Enabled')
     },
   }),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
 import { viewsAgree } from '../../../harness/checks/views-agree.ts'
-import type { HistoryEvent } from '../../../harness/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { oneConfiguration } from '../../../harness/systems/zstack/checks/configuration.ts'
 import { every, frame, inOrder } from '../../checks/small-clusters.ts'
 

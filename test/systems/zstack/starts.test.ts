@@ -2,18 +2,18 @@
 // platform joined.
 import { expect, test } from 'vitest'
 import { zstackChecks } from '../../../harness/systems/zstack/checks/index.ts'
-import { fault, look, looks, viewOf } from '../../checks/literal.ts'
+import { fault, sample, sampleSeries, viewOf } from '../../checks/literal.ts'
 
 const named = (name: string) => zstackChecks.find(check => check.name === name)
-const answers = looks(0, 40, 500, seconds =>
-  look(seconds, 'api-http', { status: 200, server: null }, { from: 'harness' }),
+const answers = sampleSeries(0, 40, 500, seconds =>
+  sample(seconds, 'api-http', { status: 200, server: null }, { from: 'harness' }),
 )
 
 /** The process that runs the VM on each node, by the second. */
 function ran(onPrimary: (seconds: number) => number[], onSecondary: (seconds: number) => number[]) {
   const record = (node: string, begun: (seconds: number) => number[]) =>
-    looks(0, 40, 100, seconds =>
-      look(seconds, 'flight', { copies: begun(seconds).length, begun: begun(seconds), vms: {} }, { node }),
+    sampleSeries(0, 40, 100, seconds =>
+      sample(seconds, 'flight', { copies: begun(seconds).length, begun: begun(seconds), vms: {} }, { node }),
     )
   return [...record('primary-node', onPrimary), ...record('secondary-node', onSecondary)]
 }
@@ -32,7 +32,9 @@ test('a VM that is started twice for one fault is told by its processes', () => 
 
 test('two copies that answer in turn are told by when each joined', () => {
   const joined = (of: (seconds: number) => string) =>
-    looks(0, 20, 1000, seconds => look(seconds, 'management-node', { joined: of(seconds) }, { from: 'harness' }))
+    sampleSeries(0, 20, 1000, seconds =>
+      sample(seconds, 'management-node', { joined: of(seconds) }, { from: 'harness' }),
+    )
   const judge = (of: (seconds: number) => string) =>
     named('one-management-vm-at-a-time')?.judge(
       viewOf({}, [

@@ -1,6 +1,6 @@
 // Histories of two hosts and two business VMs. primary-node is without power from 10 to 60 s.
-import type { HistoryEvent } from '../../../harness/history.ts'
-import { fault, heal, look, looks, viewOf } from '../../checks/literal.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
+import { fault, heal, sample, sampleSeries, viewOf } from '../../checks/literal.ts'
 
 type Place = 'primary-node' | 'secondary-node' | undefined
 export interface World {
@@ -33,18 +33,18 @@ export function told(changes: [from: number, World][], ...more: HistoryEvent[]) 
       ...([web, also].includes(node as Place) ? { web: moved ? 'moved here' : 'started here' } : {}),
       ...(batch === node ? { batch: 'started here' } : {}),
     }
-    return look(seconds, 'flight', { copies: 0, vms }, { node })
+    return sample(seconds, 'flight', { copies: 0, vms }, { node })
   }
   const events = [
-    ...looks(0, 100, 500, record('primary-node')),
-    ...looks(0, 100, 500, record('secondary-node')),
-    ...looks(0, 100, 2000, seconds => {
+    ...sampleSeries(0, 100, 500, record('primary-node')),
+    ...sampleSeries(0, 100, 500, record('secondary-node')),
+    ...sampleSeries(0, 100, 2000, seconds => {
       const { web, batch, said = web, unknown, haEnabled = true, hosts = 'Enabled' } = at(seconds)
       const vms = [
         { ...vm('web', 'NeverStop', said), ...(unknown ? { state: 'Unknown' } : {}) },
         vm('batch', 'None', batch),
       ]
-      return look(seconds, 'platform', { haEnabled, vms, hosts: [{ node: 'a', state: hosts, status: 'Connected' }] })
+      return sample(seconds, 'platform', { haEnabled, vms, hosts: [{ node: 'a', state: hosts, status: 'Connected' }] })
     }),
     ...fault(10, 'off', 'power-off'),
     ...heal(60, 'off', 'power-off'),

@@ -4,7 +4,7 @@ import { clusterConverges } from '../../../checks/cluster-converges.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/every-fault-proven-and-healed.ts'
 import { givesUpBeforeTakeover } from '../../../checks/gives-up-before-takeover.ts'
 import { loadHighEnough } from '../../../checks/load-high-enough.ts'
-import { logsTellNoBadNews } from '../../../checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../../checks/logs-tell-no-bad-news.ts'
 import { minorityHoldsNothing } from '../../../checks/minority-holds-nothing.ts'
 import { noAutomaticFailback } from '../../../checks/no-automatic-failback.ts'
 import { lastFailoverIsLikeTheFirst } from '../../../checks/last-failover-is-like-the-first.ts'
@@ -17,40 +17,40 @@ import { noWriteFails } from '../../../checks/no-write-fails.ts'
 import { noWriteRefusedInService } from '../../../checks/no-write-refused-in-service.ts'
 import { nothingAcknowledgedLost } from '../../../checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind } from '../../../checks/nothing-left-behind.ts'
-import { oneHolderAtATime } from '../../../checks/one-holder-at-a-time.ts'
+import { onePrimaryAtATime } from '../../../checks/one-holder-at-a-time.ts'
 import { oneStartForEachFault } from '../../../checks/one-start-for-each-fault.ts'
-import { outageShorterThanBound } from '../../../checks/outage-shorter-than-bound.ts'
+import { outageShorterThanLimit } from '../../../checks/outage-shorter-than-bound.ts'
 import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
-import { evidenceOf } from '../../../checks/reading/evidence.ts'
-import { withoutMajority } from '../../../checks/reading/majority.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { assertedCheck } from '../../../checks/reading/steps.ts'
-import { probesAt } from '../../../checks/reading/surfaces.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
+import { withoutMajority } from '../../../checks/analysis/majority.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { assertedCheck } from '../../../checks/analysis/steps.ts'
+import { probesAt } from '../../../checks/analysis/surfaces.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
-import { writesStallShorterThanBound } from '../../../checks/writes-stall-shorter-than-bound.ts'
+import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import type { Need } from '../../../needs.ts'
 import { records } from '../writes.ts'
-import { byMajority, doors, doorsIn } from './doors.ts'
-import { answerers, answersOf, holders, wordProbe } from './readings.ts'
+import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
+import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
 import { readers, recordChecks } from './records.ts'
-import { residue } from './residue.ts'
-import { wholeness } from './wholeness.ts'
+import { leakedState } from './leaked-state.ts'
+import { health } from './health.ts'
 import { lostNode } from './lost-node.ts'
 
-const door = 'a door'
+const endpoint = 'a door'
 const service = 'the service'
 
 export const describedChecks: Check[] = [
   needing(
     'holder',
-    oneHolderAtATime({
+    onePrimaryAtATime({
       name: 'one-holder-at-a-time',
       statement: 'At most one node holds the service at any moment, by the nodes and to clients.',
       holder: 'holder',
-      witnesses: view => [...new Set(doorsIn(view).flatMap(door => probesAt(door).slice(0, 1)))],
-      door,
+      witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
+      door: endpoint,
       applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
-      claimed: view => [{ what: 'by their own word both held it', skewMs: clockSkew(view), ...holders(view) }],
+      claimed: view => [{ what: 'by their own word both held it', skewMs: clockSkew(view), ...primaries(view) }],
       writes: records,
       seen: view => [{ what: 'both answered clients in turn', deeds: answerers(view) }],
     }),
@@ -59,7 +59,7 @@ export const describedChecks: Check[] = [
     'holder',
     givesUpBeforeTakeover({
       statement: 'A node that is cut off has let go of the service before another one takes it.',
-      holders,
+      holders: primaries,
       writes: records,
       mayBeDeposed: true,
     }),
@@ -70,7 +70,7 @@ export const describedChecks: Check[] = [
       statement:
         'Without a majority of the nodes no node holds the service, but for as long as the bound allows at first.',
       what: service,
-      holders,
+      holders: primaries,
       answers: answersOf,
       writes: records,
     }),
@@ -84,7 +84,7 @@ export const describedChecks: Check[] = [
       stays: 'the holder',
       what: service,
       node: 'node',
-      holders,
+      holders: primaries,
       idle: view => (byMajority(view) ? withoutMajority(view) : []),
     }),
     'no-failback',
@@ -115,14 +115,14 @@ export const describedChecks: Check[] = [
       mayListTwice: true,
     }),
   ),
-  outageShorterThanBound({
+  outageShorterThanLimit({
     statement: 'Clients are answered at every door again within the bound.',
-    doors,
+    doors: endpoints,
     writes: records,
   }),
-  recoveryInterruptsNobody({ door, doors, writes: records }),
-  readsSeeNoGap({ door: 'the doors', doors }),
-  writesStallShorterThanBound({
+  recoveryInterruptsNobody({ door: endpoint, doors: endpoints, writes: records }),
+  readsSeeNoGap({ door: 'the doors', doors: endpoints }),
+  writesStallShorterThanLimit({
     statement: 'While clients try to write, some record is acknowledged within every stretch of the bound.',
     writes: records,
     nobodyMayServe: view => ({
@@ -130,12 +130,12 @@ export const describedChecks: Check[] = [
       inDoubt: [],
     }),
   }),
-  noReadRefusedInService({ door, doors }),
+  noReadRefusedInService({ door: endpoint, doors: endpoints }),
   noWriteFails(records),
   noWriteRefusedInService({
     statement: 'While records are acknowledged, none that is asked for is refused.',
     allWrites: [records],
-    doors,
+    doors: endpoints,
   }),
   needing(
     'answerer',
@@ -145,21 +145,21 @@ export const describedChecks: Check[] = [
       answers: answerers,
     }),
   ),
-  needing('whole', clusterConverges(wholeness)),
+  needing('whole', clusterConverges(health)),
   ...recordChecks,
   needing('whole', lostNodesAreTold(lostNode), 'cluster-health'),
   needing('workload', listsAreCurrent, 'read-back'),
   survivorsAnswer,
   serviceClockIsRight,
-  lastFailoverIsLikeTheFirst({ doors }),
+  lastFailoverIsLikeTheFirst({ doors: endpoints }),
   everyFaultProvenAndHealed,
-  nothingLeftBehind(residue),
-  needing('logs', logsTellNoBadNews),
+  nothingLeftBehind(leakedState),
+  needing('logs', noFatalLogLines),
   loadHighEnough({
     statement:
       'Records are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',
     writes: records,
-    doors,
+    doors: endpoints,
   }),
 ]
 

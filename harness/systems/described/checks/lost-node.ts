@@ -1,6 +1,6 @@
 // A health check that covers the whole cluster says that every node works whenever it passes.
 import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
-import { nodesOf } from '../../../checks/reading/evidence.ts'
+import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { wordsOf } from './readings.ts'
 
 export const lostNode: TellersFacts = {
@@ -10,6 +10,8 @@ export const lostNode: TellersFacts = {
     wordsOf(view).map(({ node, readings }) => ({
       surface: `the health check of ${node}`,
       node,
-      readings: showingAsWorking(readings, ({ whole }) => (whole ? nodesOf(view) : whole === false ? [] : undefined)),
+      readings: showingAsWorking(readings, ({ whole: healthy }) =>
+        healthy ? nodesOf(view) : healthy === false ? [] : undefined,
+      ),
     })),
 }

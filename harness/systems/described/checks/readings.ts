@@ -4,15 +4,15 @@ import {
   isRecord,
   lacks,
   nodesOf,
-  once,
+  memoized,
   readingsOf,
-  type Reading,
+  type ProbeReading,
   type Readings,
-} from '../../../checks/reading/evidence.ts'
-import { holdersAsked } from '../../../checks/reading/holders.ts'
-import type { Minority } from '../../../checks/reading/minorities.ts'
-import { spansOf } from '../../../checks/reading/roles.ts'
-import { doors } from './doors.ts'
+} from '../../../checks/analysis/evidence.ts'
+import { primariesByProbe } from '../../../checks/analysis/primaries.ts'
+import type { Minority } from '../../../checks/analysis/minorities.ts'
+import { spansOf } from '../../../checks/analysis/roles.ts'
+import { endpoints } from './endpoints.ts'
 import type { NodeWord } from '../on-nodes.ts'
 
 /** Each node's word on who holds the service and whether anything is missing, asked from here. */
@@ -22,19 +22,19 @@ export const wordProbe = 'word'
  * The owner's command tells on each node, to its recorder or to us. One that is late is given up after 3 s, and asked again a
  * second later: three of them in a row are a gap. From here nodes are asked every few seconds. In ms.
  */
-export const holders = once((view: ScenarioView) =>
-  holdersAsked(view, {
+export const primaries = memoized((view: ScenarioView) =>
+  primariesByProbe(view, {
     says: ({ holds }) => holds,
     ...(lacks(view, 'recorder') ? { probe: wordProbe, gapMs: 20_000 } : { probe: 'flight', gapMs: 10_000 }),
   }),
 )
 
-export const wordsOf = once((view): (Readings<NodeWord> & { node: string })[] =>
+export const wordsOf = memoized((view): (Readings<NodeWord> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: wordProbe, node }, readWord) })),
 )
 
 /** Who answered at the doors that move, where answers tell it. */
-export const answerers = once((view): { t: number; end: number; who: string }[] =>
+export const answerers = memoized((view): { t: number; end: number; who: string }[] =>
   movingAnswers(view).flatMap(({ t, end, value }) => {
     const who = serverOf(value)
     return who === undefined ? [] : [{ t, end, who }]
@@ -46,24 +46,24 @@ export const answerers = once((view): { t: number; end: number; who: string }[] 
  * exists elsewhere, only `answeredBy` tells: it names a node of the minority, or the one server that answered while
  * that node was primary.
  */
-export function answersOf(view: ScenarioView, { from, nodes, isAlone }: Minority): Reading<boolean>[] {
+export function answersOf(view: ScenarioView, { from, nodes, isAlone }: Minority): ProbeReading<boolean>[] {
   const names = nodes.map(({ node }) => node)
-  const { held, limitMs } = holders(view)
+  const { held, limitMs } = primaries(view)
   const span = spansOf(held, limitMs).find(one => names.includes(one.node) && one.first.t < from && one.last.end > from)
   const servers = (answers: { who: string }[]): string[] => [...new Set(answers.map(({ who }) => who))]
   const before = servers(answerers(view).filter(({ t, end }) => span && t > span.first.end && end < from))
   // A pattern that finds the same text in every answer tells nothing.
   const own = before.length === 1 && servers(answerers(view)).length > 1 ? [...names, ...before] : names
-  return movingAnswers(view).map(({ value, ...look }) => ({
-    ...look,
+  return movingAnswers(view).map(({ value, ...sample }) => ({
+    ...sample,
     value: value?.ok === true && (isAlone || own.includes(serverOf(value) ?? '')),
   }))
 }
 
-function movingAnswers(view: ScenarioView): Reading<{ ok: boolean }>[] {
-  return doors
+function movingAnswers(view: ScenarioView): ProbeReading<{ ok: boolean }>[] {
+  return endpoints
     .surfacesOf(view)
-    .filter(({ kind, door }) => kind === 'http' && door.node === undefined)
+    .filter(({ kind, door: endpoint }) => kind === 'http' && endpoint.node === undefined)
     .flatMap(({ readings }) => readings)
     .sort((a, b) => a.t - b.t)
 }
@@ -74,9 +74,9 @@ function serverOf(answer: { ok: boolean } | undefined): string | undefined {
 
 function readWord(value: unknown): NodeWord | undefined {
   if (!isRecord(value)) return undefined
-  const { holds, whole } = value
-  return isAnswer(holds) && isAnswer(whole)
-    ? { ...(isSaid(holds) && { holds }), ...(isSaid(whole) && { whole }) }
+  const { holds, whole: healthy } = value
+  return isAnswer(holds) && isAnswer(healthy)
+    ? { ...(isSaid(holds) && { holds }), ...(isSaid(healthy) && { whole: healthy }) }
     : undefined
 }
 

@@ -1,11 +1,11 @@
 // An alarm of the cluster's comes once for each thing that was done to it: one that comes and goes by itself is believed
 // by nobody.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { evidenceOf } from '../../../checks/reading/evidence.ts'
-import { conclude, finding, type Finding } from '../../../checks/reading/findings.ts'
-import { atTime } from '../../../checks/reading/say.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
+import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
 import { clusterAlarms } from '../peers.ts'
-import { consolesOf, type Surface } from './readings.ts'
+import { consolesOf, type PeerSurface } from './readings.ts'
 
 export const alarmsComeOnce: Check = {
   name: 'alarms-come-once',
@@ -31,7 +31,7 @@ export const alarmsComeOnce: Check = {
   },
 }
 
-function comingsOf(view: ScenarioView, { name, readings }: Surface): { count: number; causeless: Finding[] } {
+function comingsOf(view: ScenarioView, { name, readings }: PeerSurface): { count: number; causeless: Finding[] } {
   const done = evidenceOf(view).faults.map(({ t }) => t)
   /** of each alarm, when it came last */
   const came = new Map<string, number>()

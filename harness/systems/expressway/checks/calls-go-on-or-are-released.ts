@@ -1,12 +1,12 @@
 // A call from before the first fault goes on or ends, and its peer counts it no longer once it has ended. A call that
 // stays listed keeps a licence of the cluster's pool.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { isRecord } from '../../../checks/reading/evidence.ts'
-import { faultsOf } from '../../../checks/reading/faults.ts'
-import { conclude, finding, type Finding } from '../../../checks/reading/findings.ts'
-import { operationsOn, revisitedOf } from '../../../checks/reading/held.ts'
-import type { Operation } from '../../../checks/reading/ledger.ts'
-import { atTime } from '../../../checks/reading/say.ts'
+import { isRecord } from '../../../checks/analysis/evidence.ts'
+import { faultsOf } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
+import type { Operation } from '../../../checks/analysis/ledger.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 
 export interface CallFate {

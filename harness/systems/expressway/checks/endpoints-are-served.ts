@@ -1,10 +1,17 @@
 // Whichever peer is lost, endpoints register with another one and call each other: every live peer serves them.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import { evidenceOf, isRecord, nodesOf, once, readingsOf, type Reading } from '../../../checks/reading/evidence.ts'
-import { sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding, tooLate } from '../../../checks/reading/findings.ts'
-import { atTime, boundOf, fromTo, margin, noBound } from '../../../checks/reading/say.ts'
-import { sayMs } from '../../../duration.ts'
+import {
+  evidenceOf,
+  isRecord,
+  nodesOf,
+  memoized,
+  readingsOf,
+  type ProbeReading,
+} from '../../../checks/analysis/evidence.ts'
+import { sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
+import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/analysis/say.ts'
+import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
 
@@ -29,7 +36,7 @@ const doings = {
 interface Doing {
   probe: keyof typeof doings
   what: string
-  readings: Reading<{ served: boolean }>[]
+  readings: ProbeReading<{ served: boolean }>[]
 }
 
 interface Gap {
@@ -66,19 +73,19 @@ function served({
     bounds: ['endpointsMs'],
     tolerances: [oneFailedAttempt, restartAfterHeal],
     needs: ['sip', 'second-peer', 'registration'],
-    applies: view => boundOf(view, 'endpointsMs') !== undefined && evidenceOf(view).samples.has('registration'),
+    applies: view => limitOf(view, 'endpointsMs') !== undefined && evidenceOf(view).samples.has('registration'),
     judge(view) {
-      const bound = boundOf(view, 'endpointsMs')
-      if (!bound) return unknown(noBound('endpointsMs'))
+      const appliedLimit = limitOf(view, 'endpointsMs')
+      if (!appliedLimit) return unknown(missingLimit('endpointsMs'))
       const seen = doingsOf(view).filter(({ probe }) => probes.includes(probe))
-      const gaps = [...seen.flatMap(gapsOf), ...(probes.includes('call') ? refusedPairs(view, bound.limit) : [])]
+      const gaps = [...seen.flatMap(gapsOf), ...(probes.includes('call') ? refusedPairs(view, appliedLimit.limit) : [])]
       const done = evidenceOf(view).faults.map(({ t }) => t)
       const [longest] = gaps.toSorted((a, b) => b.to - b.from - (a.to - a.from))
       const said = ({ what, from, to }: Gap): string =>
         `nobody ${what} ${fromTo(from, to)} (${sayMs(to - from)}; ${sinceFault(view, from)})`
-      const isExplained = ({ from, to }: Gap): boolean => done.some(t => t <= to && from - t <= bound.limit)
+      const isExplained = ({ from, to }: Gap): boolean => done.some(t => t <= to && from - t <= appliedLimit.limit)
       const overMs = (gap: Gap): number =>
-        gap.to - gap.from - (isExplained(gap) ? bound.limit : Math.min(bound.limit, oneLostMs))
+        gap.to - gap.from - (isExplained(gap) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
       const losses = forgotten(view)
       return conclude({
         tolerated: [
@@ -98,7 +105,7 @@ function served({
             .filter(gap => overMs(gap) > 0)
             .map(gap => {
               const { from, to, closed } = gap
-              const limit = isExplained(gap) ? `${bound.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
+              const limit = isExplained(gap) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
               const unserved = finding(`expected every endpoint to be served within ${limit}; ${said(gap)}`, from)
               return closed ? tooLate({ byMs: overMs(gap), from, to }, unserved) : unserved
             }),
@@ -109,7 +116,7 @@ function served({
         seen: () =>
           finding(
             longest
-              ? `the longest time for an endpoint to be served again was ${sayMs(longest.to - longest.from)}; allowed are ${bound.said}: ${margin(longest.to - longest.from, bound.limit)}`
+              ? `the longest time for an endpoint to be served again was ${sayMs(longest.to - longest.from)}; allowed are ${appliedLimit.said}: ${margin(longest.to - longest.from, appliedLimit.limit)}`
               : `every endpoint ${probes.map(probe => doings[probe].called).join(' and ')} all the time`,
           ),
       })
@@ -130,7 +137,7 @@ function forgotten(view: ScenarioView): { by: string; node: string; t: number }[
   })
 }
 
-const doingsOf = once((view: ScenarioView): Doing[] =>
+const doingsOf = memoized((view: ScenarioView): Doing[] =>
   nodesOf(view).flatMap(node =>
     (Object.keys(doings) as (keyof typeof doings)[]).map(probe => {
       const { called, isServed } = doings[probe]

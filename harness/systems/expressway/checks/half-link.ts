@@ -1,7 +1,7 @@
 // Names the tolerance of the checks that disregard a console while only the databases of two peers are partitioned.
 import type { Check } from '../../../check.ts'
-import { nodesOf } from '../../../checks/reading/evidence.ts'
-import { withTolerance } from '../../../checks/with-tolerance.ts'
+import { nodesOf } from '../../../checks/analysis/evidence.ts'
+import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { consolesOf, isHalfApart } from './readings.ts'
 
@@ -14,7 +14,7 @@ const halfLink: Tolerance = {
 export function withHalfLink(check: Check): Check {
   return withTolerance(check, halfLink, view =>
     consolesOf(view).some(({ readings }) =>
-      readings.some(look => look.value && isHalfApart(view, nodesOf(view), look)),
+      readings.some(sample => sample.value && isHalfApart(view, nodesOf(view), sample)),
     ),
   )
 }

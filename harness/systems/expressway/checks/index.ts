@@ -6,7 +6,7 @@ import { consoleAsDocumented } from '../../../checks/console-as-documented.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/every-fault-proven-and-healed.ts'
 import { guiAsDocumented } from '../../../checks/gui-as-documented.ts'
 import { lastFailoverIsLikeTheFirst } from '../../../checks/last-failover-is-like-the-first.ts'
-import { logsTellNoBadNews } from '../../../checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../../checks/logs-tell-no-bad-news.ts'
 import { lostNodesAreTold } from '../../../checks/lost-nodes-are-told.ts'
 import { serviceClockIsRight } from '../../../checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/survivors-answer.ts'
@@ -14,17 +14,17 @@ import { noReadRefusedInService } from '../../../checks/no-read-refused-in-servi
 import { noWriteFails } from '../../../checks/no-write-fails.ts'
 import { nothingAcknowledgedLost } from '../../../checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind } from '../../../checks/nothing-left-behind.ts'
-import { outageShorterThanBound } from '../../../checks/outage-shorter-than-bound.ts'
-import { doorsOf } from '../../../checks/reading/availability.ts'
-import { evidenceOf, nodesOf } from '../../../checks/reading/evidence.ts'
-import { finding } from '../../../checks/reading/findings.ts'
-import { assertedCheck } from '../../../checks/reading/steps.ts'
-import { outOfReach } from '../../../checks/reading/watch.ts'
+import { outageShorterThanLimit } from '../../../checks/outage-shorter-than-bound.ts'
+import { analyzeEndpoints } from '../../../checks/analysis/availability.ts'
+import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { finding } from '../../../checks/analysis/findings.ts'
+import { assertedCheck } from '../../../checks/analysis/steps.ts'
+import { outOfReach } from '../../../checks/analysis/watch.ts'
 import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { showsTheSameAsBefore } from '../../../checks/shows-the-same-as-before.ts'
 import { unspoken, viewOf, viewsAgree } from '../../../checks/views-agree.ts'
-import type { ConsoleLook } from '../probes/console.ts'
+import type { ConsoleSample } from '../probes/console.ts'
 import { settings } from '../writes.ts'
 import { alarmsComeOnce } from './alarms-come-once.ts'
 import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-served.ts'
@@ -36,8 +36,8 @@ import { complaintOf, consolesOf, gapMs, lossesShownBy, lostBy, pagesAreRead, pa
 import { recordChecks } from './records.ts'
 import { lostPeer } from './lost-peer.ts'
 
-const door = 'a peer'
-const doors = doorsOf(view =>
+const endpoint = 'a peer'
+const endpoints = analyzeEndpoints(view =>
   nodesOf(view).map(node => ({ name: 'web', called: node, node, http: 'https', gapMs: { tcp: 1000, http: 5000 } })),
 )
 
@@ -71,14 +71,14 @@ export const expresswayChecks: Check[] = [
     }),
   ),
   noWriteFails(settings),
-  outageShorterThanBound({
+  outageShorterThanLimit({
     statement: 'A peer that was away serves again within the bound, by TCP and HTTPS.',
-    doors,
+    doors: endpoints,
   }),
-  lastFailoverIsLikeTheFirst({ doors }),
-  recoveryInterruptsNobody({ door, doors }),
-  noReadRefusedInService({ door, doors }),
-  readsSeeNoGap({ door: 'the other peers', doors }),
+  lastFailoverIsLikeTheFirst({ doors: endpoints }),
+  recoveryInterruptsNobody({ door: endpoint, doors: endpoints }),
+  noReadRefusedInService({ door: endpoint, doors: endpoints }),
+  readsSeeNoGap({ door: 'the other peers', doors: endpoints }),
   withHalfLink({
     ...viewsAgree({
       statement:
@@ -115,8 +115,8 @@ export const expresswayChecks: Check[] = [
         {
           what: 'the cluster’s configuration (by its digest)',
           views: pagesOf(view).map(({ node, name, readings }) =>
-            viewOf(`the XML of ${node}`, readings, gapMs, look =>
-              look.database === true && complaintOf(name, look) === undefined ? (look.cluster ?? null) : null,
+            viewOf(`the XML of ${node}`, readings, gapMs, sample =>
+              sample.database === true && complaintOf(name, sample) === undefined ? (sample.cluster ?? null) : null,
             ),
           ),
         },
@@ -130,12 +130,12 @@ export const expresswayChecks: Check[] = [
     }),
     needs: ['clustering-page', 'alarms-by-page', 'cluster-by-xml'],
   },
-  clusterConverges<ConsoleLook>({
+  clusterConverges<ConsoleSample>({
     statement:
       'After each heal every peer is in touch with all others and has no alarm of the cluster’s within the bound, until the next fault.',
     probe: 'console',
     limitMs: gapMs,
-    wrong: latest => latest.map(([node, look]) => complaintOf(node, look)).find(why => why !== undefined),
+    wrong: latest => latest.map(([node, sample]) => complaintOf(node, sample)).find(why => why !== undefined),
     looks: view => ({
       nodes: new Map(consolesOf(view).map(({ node, readings }) => [node, readings])),
       odd: (pagesAreRead(view) ? surfacesOf(view) : consolesOf(view)).flatMap(({ odd }) => odd),
@@ -158,5 +158,5 @@ export const expresswayChecks: Check[] = [
       'Firewall, addresses, routes, clocks, power and processes of each peer are as before, and nothing of ours is left.',
     sections: {},
   }),
-  logsTellNoBadNews,
+  noFatalLogLines,
 ]

@@ -1,13 +1,13 @@
 // A peer that says it is in touch with the primary has what was set there: what looks joined is joined. And whatever
 // becomes of it, it keeps what it had.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import type { Reading } from '../../../checks/reading/evidence.ts'
-import { ended, faultsOf, sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from '../../../checks/reading/findings.ts'
-import { attemptsOf } from '../../../checks/reading/ledger.ts'
-import { atTime, boundOf, noBound } from '../../../checks/reading/say.ts'
-import { sayMs } from '../../../duration.ts'
-import { highestOf, type ConsoleLook, type WatchedLook } from '../probes/console.ts'
+import type { ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
+import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
+import { sayMs } from '../../../time/duration.ts'
+import { highestOf, type ConsoleSample, type WatchedSample } from '../probes/console.ts'
 import { settings } from '../writes.ts'
 import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.ts'
 
@@ -19,13 +19,13 @@ export const joinedPeersKeepUp: Check = {
   bounds: ['copyMs', 'alarmsMs'],
   needs: ['workload', 'second-peer', 'peers-by-console', 'deny-list-by-console'],
   applies: view =>
-    boundOf(view, 'copyMs') !== undefined &&
+    limitOf(view, 'copyMs') !== undefined &&
     attemptsOf(view, settings).length > 0 &&
     consolesOf(view).some(({ readings }) => readings.some(({ value }) => value?.has !== undefined)),
   judge(view) {
-    const copy = boundOf(view, 'copyMs')
-    const alarms = boundOf(view, 'alarmsMs')
-    if (!copy || !alarms) return unknown(noBound(copy ? 'alarmsMs' : 'copyMs'))
+    const copy = limitOf(view, 'copyMs')
+    const alarms = limitOf(view, 'alarmsMs')
+    if (!copy || !alarms) return unknown(missingLimit(copy ? 'alarmsMs' : 'copyMs'))
     const acknowledged = attemptsOf(view, settings).flatMap(({ outcome, completed, node, value }) =>
       outcome === 'ok' && node !== undefined && typeof value === 'string' ? [{ t: completed, node, name: value }] : [],
     )
@@ -41,7 +41,7 @@ export const joinedPeersKeepUp: Check = {
         { name: `the console of ${node}`, readings: telling },
         ...pagesOf(view).filter(page => page.node === node),
       ]
-      const looks = readings.flatMap(({ t, value }) => {
+      const samples = readings.flatMap(({ t, value }) => {
         if (!value?.has || primary === undefined || t > to) return []
         const { has } = value
         const calm = calmSince(view, t)
@@ -71,7 +71,7 @@ export const joinedPeersKeepUp: Check = {
           },
         ]
       })
-      return { node, looks }
+      return { node, looks: samples }
     })
     return conclude({
       broken: [
@@ -83,8 +83,8 @@ export const joinedPeersKeepUp: Check = {
             acknowledged.map(({ name }) => name),
           ),
         ),
-        ...judged.flatMap(({ node, looks }): Finding[] => {
-          const lacks = looks.filter(({ lacking }) => lacking)
+        ...judged.flatMap(({ node, looks: samples }): Finding[] => {
+          const lacks = samples.filter(({ lacking }) => lacking)
           const [first] = lacks
           return first?.lacking
             ? [
@@ -107,8 +107,8 @@ export const joinedPeersKeepUp: Check = {
         ...(primary === undefined
           ? [finding('no setting was acknowledged, so there was nothing to keep up with')]
           : []),
-        ...judged.flatMap(({ node, looks }) =>
-          looks.length > 0
+        ...judged.flatMap(({ node, looks: samples }) =>
+          samples.length > 0
             ? []
             : [finding(`${node} was never seen in touch with the primary for ${sayMs(copy.limit)}`)],
         ),
@@ -116,7 +116,7 @@ export const joinedPeersKeepUp: Check = {
       ],
       seen: () =>
         finding(
-          `in ${judged.reduce((sum, { looks }) => sum + looks.length, 0)} looks each joined peer had what ${primary} had acknowledged; allowed are ${copy.said}`,
+          `in ${judged.reduce((sum, { looks: samples }) => sum + samples.length, 0)} looks each joined peer had what ${primary} had acknowledged; allowed are ${copy.said}`,
         ),
     })
   },
@@ -129,7 +129,7 @@ const emptying = ['database-destroyed', 'database-damaged']
 function fallenBack(
   view: ScenarioView,
   node: string,
-  readings: Reading<Partial<WatchedLook>>[],
+  readings: ProbeReading<Partial<WatchedSample>>[],
   names: string[],
 ): Finding[] {
   const emptied = faultsOf(view).some(fault => fault.node === node && emptying.includes(fault.fault))
@@ -161,7 +161,7 @@ function calmSince(view: ScenarioView, t: number): { since: number; broken: bool
 }
 
 /** Since when that surface has said so without a break; `t` itself where it does not. */
-function inTouchSince(view: ScenarioView, readings: Reading<ConsoleLook>[], primary: string, t: number): number {
+function inTouchSince(view: ScenarioView, readings: ProbeReading<ConsoleSample>[], primary: string, t: number): number {
   let since = t
   for (const { t: at, value } of readings.filter(reading => reading.t <= t).toReversed()) {
     if (since - at > gapMs || !value || !isInTouchWith(view, value, primary)) return since
@@ -170,6 +170,6 @@ function inTouchSince(view: ScenarioView, readings: Reading<ConsoleLook>[], prim
   return since
 }
 
-function isInTouchWith(view: ScenarioView, { peers }: ConsoleLook, node: string): boolean {
+function isInTouchWith(view: ScenarioView, { peers }: ConsoleSample, node: string): boolean {
   return Object.entries(peers).some(([address, inTouch]) => inTouch && nodeCalled(view, address) === node)
 }

@@ -4,42 +4,42 @@ import {
   isRecord,
   lacks,
   nodesOf,
-  once,
+  memoized,
   readingsOf,
   targetNodes,
-  type Reading,
+  type ProbeReading,
   type Readings,
-} from '../../../checks/reading/evidence.ts'
-import { ended, faultsOf, type FaultStory } from '../../../checks/reading/faults.ts'
+} from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { viewOf, type View } from '../../../checks/views-agree.ts'
 import { troubleIn } from '../peers.ts'
-import type { ConsoleLook, WatchedLook } from '../probes/console.ts'
+import type { ConsoleSample, WatchedSample } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'
 
 /** How long a surface may be silent and still mean what it said before, in ms: some periods of the slower probe. */
 export const gapMs = 20_000
 
 /** Consoles say how much of the settings has come, pages what the cluster's configuration is. */
-type Seen = ConsoleLook & Partial<WatchedLook & WatchedPage>
+type Seen = ConsoleSample & Partial<WatchedSample & WatchedPage>
 
-export interface Surface extends Readings<Seen> {
+export interface PeerSurface extends Readings<Seen> {
   node: string
   /** as verdicts call it: `the console of expc01` */
   name: string
 }
 
 const surfacesBy = (probe: 'console' | 'page') =>
-  once((view: ScenarioView): Surface[] =>
+  memoized((view: ScenarioView): PeerSurface[] =>
     nodesOf(view).map(node => ({
       node,
       name: `the ${probe} of ${node}`,
-      ...readingsOf(view, { probe, node }, readLook),
+      ...readingsOf(view, { probe, node }, readSample),
     })),
   )
 
 export const consolesOf = surfacesBy('console')
 export const pagesOf = surfacesBy('page')
-export const surfacesOf = (view: ScenarioView): Surface[] => [...consolesOf(view), ...pagesOf(view)]
+export const surfacesOf = (view: ScenarioView): PeerSurface[] => [...consolesOf(view), ...pagesOf(view)]
 
 /** Of a cluster whose pages could not be read when it was healthy, they tell nothing later either. */
 export function pagesAreRead(view: ScenarioView): boolean {
@@ -50,15 +50,15 @@ export function pagesAreRead(view: ScenarioView): boolean {
  * What a look says of the peers that this one has lost: their names, or how many they are where one of the surfaces has
  * another name or address for them. A peer need not list itself.
  */
-export function lostBy(view: ScenarioView, own: string, surfaces: Surface[]): (look: ConsoleLook) => string {
-  const lost = ({ peers }: ConsoleLook): string[] =>
+export function lostBy(view: ScenarioView, own: string, surfaces: PeerSurface[]): (sample: ConsoleSample) => string {
+  const lost = ({ peers }: ConsoleSample): string[] =>
     Object.keys(peers).flatMap(address => {
       const node = nodeCalled(view, address)
       return peers[address] || node === own ? [] : [node ?? '?']
     })
   const isNamed = surfaces.every(({ readings }) => readings.every(({ value }) => !value || !lost(value).includes('?')))
-  return look => {
-    const names = lost(look).sort()
+  return sample => {
+    const names = lost(sample).sort()
     if (names.length === 0) return 'nobody'
     return isNamed ? names.join(' and ') : `${names.length} of the others`
   }
@@ -71,7 +71,7 @@ export function lostBy(view: ScenarioView, own: string, surfaces: Surface[]): (l
 export function isHalfApart(
   view: ScenarioView,
   pair: string[],
-  { t, end }: Pick<Reading<unknown>, 't' | 'end'>,
+  { t, end }: Pick<ProbeReading<unknown>, 't' | 'end'>,
 ): boolean {
   return faultsOf(view).some(
     fault => pair.includes(fault.node) && fault.began <= end && t <= ended(fault) && sparesGatekeepers(fault),
@@ -79,18 +79,20 @@ export function isHalfApart(
 }
 
 /** Half a link; or the databases' port is closed, and the gatekeepers' is not. */
-function sparesGatekeepers({ drops }: FaultStory): boolean {
+function sparesGatekeepers({ drops }: FaultTimeline): boolean {
   if (!drops) return false
   const { direction, ports } = drops
   return ports ? ports.includes('tcp 4372') && !ports.includes('udp 1719') : direction !== 'both'
 }
 
 /** What a surface says of the peers that its own has lost; a console says nothing while one is half apart. */
-export function lossesShownBy(view: ScenarioView, surface: Surface, says: (look: ConsoleLook) => string): View {
+export function lossesShownBy(view: ScenarioView, surface: PeerSurface, says: (sample: ConsoleSample) => string): View {
   const shown = viewOf(surface.name, surface.readings, gapMs, says)
   if (!consolesOf(view).includes(surface)) return shown
-  const looks = shown.looks.map(look => (isHalfApart(view, nodesOf(view), look) ? { ...look, says: null } : look))
-  return { ...shown, looks }
+  const samples = shown.looks.map(sample =>
+    isHalfApart(view, nodesOf(view), sample) ? { ...sample, says: null } : sample,
+  )
+  return { ...shown, looks: samples }
 }
 
 /** By its name, its name with a domain, or one of its addresses. */
@@ -102,13 +104,13 @@ export function nodeCalled(view: ScenarioView, address: string): string | undefi
 }
 
 /** Why the cluster is not whole by what this peer says; undefined where it is. */
-export function complaintOf(node: string, look: ConsoleLook | undefined): string | undefined {
-  if (look === undefined) return `${node} did not answer`
-  const trouble = troubleIn(look)
+export function complaintOf(node: string, sample: ConsoleSample | undefined): string | undefined {
+  if (sample === undefined) return `${node} did not answer`
+  const trouble = troubleIn(sample)
   return trouble === undefined ? undefined : `${node}: ${trouble}`
 }
 
-function readLook(value: unknown): Seen | undefined {
+function readSample(value: unknown): Seen | undefined {
   return isRecord(value) &&
     Array.isArray(value.alarms) &&
     value.alarms.every(alarm => typeof alarm === 'string') &&

@@ -1,9 +1,9 @@
 // A call through one peer is no concern of the others: it goes on when they are lost, and when they come back.
 import type { Check } from '../../../check.ts'
-import { evidenceOf, isRecord, nodesOf, readingsOf } from '../../../checks/reading/evidence.ts'
-import { sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding } from '../../../checks/reading/findings.ts'
-import { atTime } from '../../../checks/reading/say.ts'
+import { evidenceOf, isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
+import { sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding } from '../../../checks/analysis/findings.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
 import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
 
 export const runningCallsGoOn: Check = {

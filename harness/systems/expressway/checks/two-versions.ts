@@ -1,9 +1,9 @@
 // A scenario that ends in the middle of an upgrade leaves peers of two versions, which copy nothing: what the others
 // lack then is not lost, and only the primary's word counts.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { nodesOf } from '../../../checks/reading/evidence.ts'
-import { faultsOf } from '../../../checks/reading/faults.ts'
-import { withTolerance } from '../../../checks/with-tolerance.ts'
+import { nodesOf } from '../../../checks/analysis/evidence.ts'
+import { faultsOf } from '../../../checks/analysis/faults.ts'
+import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { settings } from '../writes.ts'
 

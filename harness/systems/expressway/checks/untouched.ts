@@ -1,7 +1,7 @@
 // What a peer may not do while nothing is done to it.
 import type { ScenarioView } from '../../../check.ts'
-import { wasHit } from '../../../checks/reading/faults.ts'
-import { sayMs } from '../../../duration.ts'
+import { wasHit } from '../../../checks/analysis/faults.ts'
+import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 
 /** So long after a heal the peer that was hit may still restart, or find out what it missed, in ms. */

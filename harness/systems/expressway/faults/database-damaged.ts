@@ -4,8 +4,8 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { patienceWith } from '../bounds.ts'
-import { ExpresswayConsole, lookWhetherAway } from '../console.ts'
+import { timeoutsFor } from '../limits.ts'
+import { ExpresswayConsole, observeWhetherAway } from '../console.ts'
 import { restartedKind } from './restarted.ts'
 
 /** Mnesia, the database of these peers, calls it that wherever it lies. */
@@ -47,8 +47,8 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   async heal(parameters, node, context) {
     // Only where its folder is still the one that was damaged: a reset deletes it, and a repair is not undone. The copy
     // goes last: until then whoever heals again does all of it.
-    const mend = `${places(kept)} | while read -r it; do to="\${it%.undamaged}"; if [ "$(head -c 7 "$to")" = damaged ] || cmp -s "$it" "$to"; then cp -p "$it" "$to" && echo mended; fi; done`
-    if ((await asRoot(node, mend, context)).trim() !== '') {
+    const restore = `${places(kept)} | while read -r it; do to="\${it%.undamaged}"; if [ "$(head -c 7 "$to")" = damaged ] || cmp -s "$it" "$to"; then cp -p "$it" "$to" && echo mended; fi; done`
+    if ((await asRoot(node, restore, context)).trim() !== '') {
       // The restart that followed the damage may still be under way, and the console refuses commands meanwhile.
       await untilConsoleAnswers(node, context)
       await restartedKind.inject(parameters, node, context)
@@ -67,9 +67,9 @@ async function untilConsoleAnswers(node: string, { access, signal }: FaultContex
   await eventually(
     `the console of ${node} answers`,
     async until => {
-      const away = await lookWhetherAway(console, node, until)
+      const away = await observeWhetherAway(console, node, until)
       return { ...away, satisfied: !away.satisfied }
     },
-    { within: patienceWith(access.target).whole, signal },
+    { within: timeoutsFor(access.target).whole, signal },
   )
 }

@@ -3,7 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import type { SoftwarePackage } from '../../../target.ts'
-import { patienceWith } from '../bounds.ts'
+import { timeoutsFor } from '../limits.ts'
 import type { PeerPages } from '../pages.ts'
 import { proveAway, proveBack } from './restarted.ts'
 import { withPages } from './with-pages.ts'
@@ -39,9 +39,9 @@ export const newSoftwareKind: FaultKind<SoftwarePackage> = {
       await pages.leavePage()
     }),
 
-  prove: (_parameters, node, context) => proveAway(node, patienceWith(context.access.target).whole, context),
+  prove: (_parameters, node, context) => proveAway(node, timeoutsFor(context.access.target).whole, context),
   heal: () => Promise.resolve(),
-  proveHealed: (_parameters, node, context) => proveBack(node, patienceWith(context.access.target).whole, context),
+  proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).whole, context),
   by: ({ file }) => `Maintenance > Upgrade, with ${file}`,
   undo: ({ version }, node) => `nothing undoes it: ${node} keeps ${version}`,
 }

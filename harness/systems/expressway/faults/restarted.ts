@@ -2,13 +2,13 @@
 // login page is.
 import { AccessError } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import type { Duration } from '../../../duration.ts'
+import type { Duration } from '../../../time/duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { commandOn } from '../../titles.ts'
-import { patienceWith } from '../bounds.ts'
-import { ExpresswayConsole, lookWhetherAway } from '../console.ts'
+import { timeoutsFor } from '../limits.ts'
+import { ExpresswayConsole, observeWhetherAway } from '../console.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { showsLogin } from '../wire.ts'
 
@@ -38,13 +38,13 @@ export const restartedKind: FaultKind<Restarted> = {
 
   prove: (_parameters, node, context) => proveAway(node, goneWithin, context),
   heal: () => Promise.resolve(),
-  proveHealed: (_parameters, node, context) => proveBack(node, patienceWith(context.access.target).outage, context),
+  proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).outage, context),
   undo: (_parameters, node) => `wait until ${node} shows its login page`,
 }
 
 export function proveAway(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {
   const console = new ExpresswayConsole(access)
-  return proofOf(eventually(`${node} is away`, until => lookWhetherAway(console, node, until), { within, signal }))
+  return proofOf(eventually(`${node} is away`, until => observeWhetherAway(console, node, until), { within, signal }))
 }
 
 export function proveBack(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {

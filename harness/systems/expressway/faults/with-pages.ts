@@ -6,7 +6,7 @@ import { PeerPages } from '../pages.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 /** What is healed late, beside other programs on this machine, is healed all the same. */
-const patience = 5
+const timeoutFactor = 5
 /** After the last use, in ms. Until then the process does not end. */
 const keptForMs = 5000
 
@@ -29,7 +29,7 @@ export async function withPages<T>(
   clearTimeout(own.closing)
   const target = access.target as ExpresswayTarget
   const key = `${target.name} ${node}`
-  const pages = own.pages.get(key) ?? new PeerPages(target, node, own.browser, patience)
+  const pages = own.pages.get(key) ?? new PeerPages(target, node, own.browser, timeoutFactor)
   own.pages.set(key, pages)
   own.users += 1
   try {

@@ -1,10 +1,10 @@
 // Whether endpoints are served: each refreshes its registration and calls another one, every few seconds.
-import { lookEvery, type Looking } from '../../../probes/looks.ts'
+import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { SlowProbe } from '../../system.ts'
-import { endpointsOf, type CallLook, type Endpoint } from '../endpoints.ts'
+import { endpointsOf, type CallSample, type SipEndpoint } from '../sip-endpoints.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
-export interface RegistrationLook {
+export interface RegistrationSample {
   /** the peer with which the endpoint is registered */
   at: string
   /** the peer that had lost its registration since the last look */
@@ -23,38 +23,38 @@ export function endpointProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTa
       probe: 'registration',
       node: endpoint.home,
       awaited: true,
-      start: ({ looking }) => watchRegistration(endpoint, looking),
+      start: ({ looking: sampling }) => watchRegistration(endpoint, sampling),
     },
     {
       probe: 'call',
       node: endpoint.home,
       awaited: true,
       // Whom it calls changes with each look.
-      fact: value => (value as CallLook).status,
-      start: ({ looking }) => watchCalls(endpoint, endpoints, looking),
+      fact: value => (value as CallSample).status,
+      start: ({ looking: sampling }) => watchCalls(endpoint, endpoints, sampling),
     },
   ])
 }
 
-function watchRegistration(endpoint: Endpoint, looking: Looking): void {
-  lookEvery(
+function watchRegistration(endpoint: SipEndpoint, sampling: Sampling): void {
+  sampleEvery(
     periodMs,
     { probe: 'registration', node: endpoint.home },
-    async (signal): Promise<RegistrationLook> => {
+    async (signal): Promise<RegistrationSample> => {
       const at = await endpoint.register(signal)
       const { forgottenBy } = endpoint
       return { at, ...(forgottenBy === undefined ? {} : { forgottenBy }) }
     },
-    looking,
+    sampling,
     whileFailingMs,
   )
-  looking.signal.addEventListener('abort', () => void endpoint.leave(), { once: true })
+  sampling.signal.addEventListener('abort', () => void endpoint.leave(), { once: true })
 }
 
 /** One after the other; an endpoint that has no peer is not called, and one that is alone calls itself. */
-function watchCalls(endpoint: Endpoint, all: readonly Endpoint[], looking: Looking): void {
+function watchCalls(endpoint: SipEndpoint, all: readonly SipEndpoint[], sampling: Sampling): void {
   let turn = all.indexOf(endpoint)
-  lookEvery(
+  sampleEvery(
     periodMs,
     { probe: 'call', node: endpoint.home },
     async signal => {
@@ -62,7 +62,7 @@ function watchCalls(endpoint: Endpoint, all: readonly Endpoint[], looking: Looki
       turn += 1
       return endpoint.call(others[turn % others.length] ?? endpoint, signal)
     },
-    looking,
+    sampling,
     whileFailingMs,
   )
 }

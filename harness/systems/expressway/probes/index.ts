@@ -13,14 +13,14 @@ export function slowProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTarget
       probe: 'console',
       node: name,
       awaited: true,
-      start: ({ access, looking }) => watchConsole(access, name, looking),
+      start: ({ access, looking: sampling }) => watchConsole(access, name, sampling),
     },
     {
       probe: 'page',
       node: name,
       awaited: true,
-      start: ({ browser, looking }) =>
-        watchPages(name, target, { pages: new PeerPages(target, name, browser), turn: { is, of } }, looking),
+      start: ({ browser, looking: sampling }) =>
+        watchPages(name, target, { pages: new PeerPages(target, name, browser), turn: { is, of } }, sampling),
     },
   ])
   return [...surfaces, ...endpointProbes(target), ...longCallProbes(target)]

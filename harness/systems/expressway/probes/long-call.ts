@@ -1,7 +1,7 @@
 // Whether a call through each peer goes on.
-import { lookEvery, type Looking } from '../../../probes/looks.ts'
+import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { SlowProbe } from '../../system.ts'
-import { LongCall, type LongCallLook } from '../long-call.ts'
+import { LongCall, type LongCallSample } from '../long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 const periodMs = 2000
@@ -12,12 +12,12 @@ export function longCallProbes({ nodes, sip, alone }: ExpresswayTarget): SlowPro
     probe: 'long-call',
     node: node.name,
     awaited: true,
-    fact: value => (value as LongCallLook).state === 'over',
-    start: ({ looking }) => watch(new LongCall(node, sip), node.name, looking),
+    fact: value => (value as LongCallSample).state === 'over',
+    start: ({ looking: sampling }) => watch(new LongCall(node, sip), node.name, sampling),
   }))
 }
 
-function watch(call: LongCall, node: string, looking: Looking): void {
-  lookEvery(periodMs, { probe: 'long-call', node }, signal => call.look(signal), looking)
-  looking.signal.addEventListener('abort', () => void call.leave(), { once: true })
+function watch(call: LongCall, node: string, sampling: Sampling): void {
+  sampleEvery(periodMs, { probe: 'long-call', node }, signal => call.look(signal), sampling)
+  sampling.signal.addEventListener('abort', () => void call.leave(), { once: true })
 }

@@ -1,18 +1,18 @@
 // What a peer's pages say of its alarms and of the other peers, read by a browser every few seconds.
 import { AccessError } from '../../../access.ts'
-import { lookEvery, type Looking } from '../../../probes/looks.ts'
+import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { PeerPages } from '../pages.ts'
 import { inTouchBy } from '../peers.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import type { ConsoleLook } from './console.ts'
+import type { ConsoleSample } from './console.ts'
 
 /** As the console has it, and whether the page calls the cluster's database active. */
-export interface PageLook extends ConsoleLook {
+export interface PageSample extends ConsoleSample {
   database: boolean
 }
 
 /** Also its cluster configuration, as a digest. */
-export interface WatchedPage extends PageLook {
+export interface WatchedPage extends PageSample {
   cluster: string
 }
 
@@ -31,25 +31,25 @@ export function watchPages(
   node: string,
   target: ExpresswayTarget,
   { pages, turn }: { pages: PeerPages; turn: { is: number; of: number } },
-  looking: Looking,
+  sampling: Sampling,
 ): void {
-  const look = async (signal: AbortSignal): Promise<WatchedPage> => ({
-    ...(await lookAt(pages, node, target, signal).catch(notTheProduct)),
+  const sample = async (signal: AbortSignal): Promise<WatchedPage> => ({
+    ...(await samplePage(pages, node, target, signal).catch(notTheProduct)),
     cluster: await pages.clusterDigest(signal),
   })
   const period = Math.max(periodMs, turn.of * periodForEachMs)
   setTimeout(
-    () => lookEvery(period, { probe: 'page', node }, look, looking, whileFailingMs),
+    () => sampleEvery(period, { probe: 'page', node }, sample, sampling, whileFailingMs),
     turn.is * opensAfterMs,
   ).unref()
 }
 
-export async function lookAt(
+export async function samplePage(
   pages: PeerPages,
   node: string,
   target: ExpresswayTarget,
   signal: AbortSignal,
-): Promise<PageLook> {
+): Promise<PageSample> {
   const { peers, database } = await pages.clustering(signal)
   return {
     alarms: await pages.alarms(signal),

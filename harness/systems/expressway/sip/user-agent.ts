@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { asEvidence } from '../../../access/secrets-in-text.ts'
-import { note } from '../../../notes.ts'
-import { either, limited } from '../../../time/limit.ts'
+import { note } from '../../../steps/notes.ts'
+import { either, limited } from '../../../time/deadline.ts'
 import { openConnection, type PeerPort } from './connection.ts'
 import {
   acknowledgement,

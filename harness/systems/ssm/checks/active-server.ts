@@ -1,13 +1,13 @@
 // Only one SSM server is active: by its own record, by SQL, on the wire and to clients.
-import type { HolderFacts } from '../../../checks/one-holder-at-a-time.ts'
-import { evidenceOf, lacks } from '../../../checks/reading/evidence.ts'
-import { attemptsOf } from '../../../checks/reading/ledger.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { heldBy } from '../../../checks/reading/roles.ts'
+import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
+import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { heldBy } from '../../../checks/analysis/roles.ts'
 import { accounts } from '../writes.ts'
 import { activeServers, databasesOf, gapMs, vipAnswersOf, vipClaimsOf } from './readings.ts'
 
-export const activeServer: HolderFacts = {
+export const activeServer: PrimaryFacts = {
   name: 'one-active-at-a-time',
   statement:
     'At most one server is active at any moment, by its own record, by SQL, on the wire and to clients. One that was frozen may claim to be for a moment after its thaw, and acknowledges nothing.',

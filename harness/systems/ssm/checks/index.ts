@@ -7,7 +7,7 @@ import { givesUpBeforeTakeover } from '../../../checks/gives-up-before-takeover.
 import { guiAsDocumented } from '../../../checks/gui-as-documented.ts'
 import { loadHighEnough } from '../../../checks/load-high-enough.ts'
 import { lastFailoverIsLikeTheFirst } from '../../../checks/last-failover-is-like-the-first.ts'
-import { logsTellNoBadNews } from '../../../checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../../checks/logs-tell-no-bad-news.ts'
 import { noAutomaticFailback } from '../../../checks/no-automatic-failback.ts'
 import { lostNodesAreTold } from '../../../checks/lost-nodes-are-told.ts'
 import { serviceClockIsRight } from '../../../checks/service-clock-is-right.ts'
@@ -17,32 +17,32 @@ import { noWriteFails } from '../../../checks/no-write-fails.ts'
 import { noWriteRefusedInService } from '../../../checks/no-write-refused-in-service.ts'
 import { nothingAcknowledgedLost } from '../../../checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind } from '../../../checks/nothing-left-behind.ts'
-import { oneHolderAtATime } from '../../../checks/one-holder-at-a-time.ts'
-import { outageShorterThanBound } from '../../../checks/outage-shorter-than-bound.ts'
-import { lacks, targetNodes } from '../../../checks/reading/evidence.ts'
-import { recordGapMs } from '../../../checks/reading/watch.ts'
-import { assertedCheck } from '../../../checks/reading/steps.ts'
+import { onePrimaryAtATime } from '../../../checks/one-holder-at-a-time.ts'
+import { outageShorterThanLimit } from '../../../checks/outage-shorter-than-bound.ts'
+import { lacks, targetNodes } from '../../../checks/analysis/evidence.ts'
+import { recordGapMs } from '../../../checks/analysis/watch.ts'
+import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { showsTheSameAsBefore } from '../../../checks/shows-the-same-as-before.ts'
 import { viewsAgree } from '../../../checks/views-agree.ts'
-import { writesStallShorterThanBound } from '../../../checks/writes-stall-shorter-than-bound.ts'
+import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import { accounts, registrations } from '../writes.ts'
 import { activeServer } from './active-server.ts'
-import { vip } from './doors.ts'
+import { vip } from './endpoints.ts'
 import { nothingStalePromoted } from './nothing-stale-promoted.ts'
 import { activeServers, readHaPage, stoppedServers, vipOwners } from './readings.ts'
 import { recordChecks } from './records.ts'
 import { replicationRunsFromActiveToStandby } from './replication-runs-from-active-to-standby.ts'
-import { residue } from './residue.ts'
+import { leakedState } from './leaked-state.ts'
 import { trialsOf } from './stale-standby.ts'
 import { standbyServesNoGui } from './standby-serves-no-gui.ts'
 import { views } from './views.ts'
 import { vipAnnouncedAfterTakeover } from './vip-announced-after-takeover.ts'
-import { clusterIsWhole } from './wholeness.ts'
+import { clusterIsHealthy } from './health.ts'
 import { lostServer } from './lost-server.ts'
 
-const door = 'the VIP'
+const endpoint = 'the VIP'
 /** Everything is read back at the VIP, and in the database of each server where that may be asked. */
 const readers = (view: ScenarioView): string[] => [
   'vip',
@@ -50,7 +50,7 @@ const readers = (view: ScenarioView): string[] => [
 ]
 
 export const ssmChecks: Check[] = [
-  oneHolderAtATime(activeServer),
+  onePrimaryAtATime(activeServer),
   nothingAcknowledgedLost({
     name: 'no-acknowledged-account-lost',
     statement:
@@ -66,14 +66,14 @@ export const ssmChecks: Check[] = [
     writes: registrations,
     readers,
   }),
-  outageShorterThanBound({
+  outageShorterThanLimit({
     statement: 'The VIP answers again within the bound, by TCP and HTTPS, from wherever it is watched.',
     doors: vip,
     writes: accounts,
   }),
-  recoveryInterruptsNobody({ door, doors: vip, writes: accounts }),
-  noReadRefusedInService({ door, doors: vip }),
-  writesStallShorterThanBound({
+  recoveryInterruptsNobody({ door: endpoint, doors: vip, writes: accounts }),
+  noReadRefusedInService({ door: endpoint, doors: vip }),
+  writesStallShorterThanLimit({
     statement:
       'While clients try to write and a server that may serve is up, some account is acknowledged within every stretch of the bound.',
     writes: accounts,
@@ -90,7 +90,7 @@ export const ssmChecks: Check[] = [
     doors: vip,
   }),
   readsSeeNoGap({
-    door,
+    door: endpoint,
     doors: vip,
     page: { probe: 'gui', called: 'High Availability Status', read: readHaPage },
   }),
@@ -123,7 +123,7 @@ export const ssmChecks: Check[] = [
       },
     },
   }),
-  clusterIsWhole,
+  clusterIsHealthy,
   lastFailoverIsLikeTheFirst({ doors: vip }),
   ...recordChecks,
   lostNodesAreTold(lostServer),
@@ -131,8 +131,8 @@ export const ssmChecks: Check[] = [
   serviceClockIsRight,
   everyFaultProvenAndHealed,
   showsTheSameAsBefore,
-  nothingLeftBehind(residue),
-  logsTellNoBadNews,
+  nothingLeftBehind(leakedState),
+  noFatalLogLines,
   loadHighEnough({
     statement:
       'Accounts are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',

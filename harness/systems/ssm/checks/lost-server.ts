@@ -1,6 +1,6 @@
 // Which servers the High Availability page and the consoles of an SSM cluster show as working.
 import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
-import { isRecord, nodesOf, readingsOf } from '../../../checks/reading/evidence.ts'
+import { isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { haPagesOf } from './readings.ts'
 
 export const lostServer: TellersFacts = {

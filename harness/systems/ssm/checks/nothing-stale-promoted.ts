@@ -1,14 +1,14 @@
 // A standby that is behind never becomes active, even when it is the only server left: no service is better than one
 // that has forgotten.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { sayMs } from '../../../duration.ts'
-import { evidenceOf, nodesOf } from '../../../checks/reading/evidence.ts'
-import { named } from '../../../checks/reading/faults.ts'
-import { conclude, finding, type Finding } from '../../../checks/reading/findings.ts'
-import { attemptsOf } from '../../../checks/reading/ledger.ts'
-import type { Held } from '../../../checks/reading/roles.ts'
-import { atTime, fromTo } from '../../../checks/reading/say.ts'
-import { missingFrom, notRunning, recordGapMs } from '../../../checks/reading/watch.ts'
+import { sayMs } from '../../../time/duration.ts'
+import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { named } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
+import type { RoleSamples } from '../../../checks/analysis/roles.ts'
+import { atTime, fromTo } from '../../../checks/analysis/say.ts'
+import { missingFrom, notRunning, recordGapMs } from '../../../checks/analysis/watch.ts'
 import { accounts } from '../writes.ts'
 import { activeServers, databasesOf, vipAnswersOf } from './readings.ts'
 import { trialsOf, type Trial } from './stale-standby.ts'
@@ -61,10 +61,10 @@ export const nothingStalePromoted: Check = {
   },
 }
 
-function promotions(view: ScenarioView, { active, window, fault }: Trial, held: Held): Finding[] {
+function promotions(view: ScenarioView, { active, window, fault }: Trial, held: RoleSamples): Finding[] {
   const { from, to } = window
-  const during = <T extends { t: number; end: number }>(looks: T[]): T[] =>
-    looks.filter(({ t, end }) => t > from && end < to)
+  const during = <T extends { t: number; end: number }>(samples: T[]): T[] =>
+    samples.filter(({ t, end }) => t > from && end < to)
   const others = nodesOf(view).filter(node => node !== active)
   const shown: { t: number; who: string; what: string }[] = [
     ...others.flatMap(node =>

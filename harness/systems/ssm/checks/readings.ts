@@ -1,10 +1,10 @@
 // What the probes of an SSM cluster report, as far as its checks rely on it; anything else is not understood and counts as
 // not seen.
 import type { ScenarioView } from '../../../check.ts'
-import { readAnswer, readClaim, textOf, type Answer, type Claim } from '../../../checks/reading/answers.ts'
-import { isRecord, nodesOf, once, readingsOf, sourcesOf, type Readings } from '../../../checks/reading/evidence.ts'
-import { holdersBy, holdsOr, type Asked } from '../../../checks/reading/holders.ts'
-import { heldBy, recordsOf, type Held } from '../../../checks/reading/roles.ts'
+import { readAnswer, readClaim, textOrNull, type EndpointAnswer, type Claim } from '../../../checks/analysis/answers.ts'
+import { isRecord, nodesOf, memoized, readingsOf, sourcesOf, type Readings } from '../../../checks/analysis/evidence.ts'
+import { primariesBy, holdsOr, type PrimaryProbe } from '../../../checks/analysis/primaries.ts'
+import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
 
 /** What each probe may leave out, in ms: some ten of its periods, so that one slow look is no gap. */
 export const gapMs = {
@@ -17,32 +17,37 @@ export const gapMs = {
 } as const
 
 /** Who serves clients is also seen at each server's own address: the web application is where the VIP is. */
-const asked: Asked = { probe: 'own-tcp', gapMs: gapMs['own-tcp'], says: value => value.connected, silenceSaysNo: true }
+const asked: PrimaryProbe = {
+  probe: 'own-tcp',
+  gapMs: gapMs['own-tcp'],
+  says: value => value.connected,
+  silenceSaysNo: true,
+}
 
-export const activeServers = holdersBy({ recorded: holdsOr(heldEarlier), asked })
+export const activeServers = primariesBy({ recorded: holdsOr(heldEarlier), asked })
 /** Clients follow the VIP; the database of a server that takes over is primary before it has that. */
-export const vipOwners = holdersBy({ recorded: ({ vip }) => vip, asked })
+export const vipOwners = primariesBy({ recorded: ({ vip }) => vip, asked })
 
 /** Which servers had nothing of the cluster, by their own records. */
-export function stoppedServers(view: ScenarioView): Held {
+export function stoppedServers(view: ScenarioView): RoleSamples {
   return heldBy(recordsOf(view, readFlight).records, ({ vip, role }) => !vip && role === 'down')
 }
 
 /** What each server's database said. */
-export const databasesOf = once((view): (Readings<Sql> & { node: string })[] =>
+export const databasesOf = memoized((view): (Readings<Sql> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'sql', node }, readSql) })),
 )
 
 /** What each server's console said. */
-export const consolesOf = once((view): (Readings<ConsoleClaim> & { node: string })[] =>
+export const consolesOf = memoized((view): (Readings<ConsoleClaim> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
 )
 
 /** What the page High Availability Status said. */
-export const haPagesOf = once((view): Readings<HaPageClaim> => readingsOf(view, { probe: 'gui' }, readHaPage))
+export const haPagesOf = memoized((view): Readings<HaPageClaim> => readingsOf(view, { probe: 'gui' }, readHaPage))
 
 /** Answers at the VIP, from each place that asked. */
-export const vipAnswersOf = once((view): (Readings<Answer> & { from: string })[] =>
+export const vipAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from: string })[] =>
   sourcesOf(view, 'vip-https', 'from').map(from => ({
     from,
     ...readingsOf(view, { probe: 'vip-https', from }, readAnswer),
@@ -50,7 +55,7 @@ export const vipAnswersOf = once((view): (Readings<Answer> & { from: string })[]
 )
 
 /** Who claimed the VIP on the clients' wire. */
-export const vipClaimsOf = once((view): Readings<Claim> => readingsOf(view, { probe: 'vip-arp' }, readClaim))
+export const vipClaimsOf = memoized((view): Readings<Claim> => readingsOf(view, { probe: 'vip-arp' }, readClaim))
 
 export interface Flight {
   vip: boolean
@@ -89,7 +94,11 @@ export function readSql(value: unknown): Sql | undefined {
   if (!isRecord(value) || typeof value.inRecovery !== 'boolean' || !Array.isArray(value.senders)) return undefined
   const senders = value.senders.map((sender: unknown) =>
     isRecord(sender)
-      ? { clientAddr: textOf(sender.clientAddr), state: textOf(sender.state), syncState: textOf(sender.syncState) }
+      ? {
+          clientAddr: textOrNull(sender.clientAddr),
+          state: textOrNull(sender.state),
+          syncState: textOrNull(sender.syncState),
+        }
       : undefined,
   )
   if (senders.includes(undefined)) return undefined
@@ -100,7 +109,7 @@ export function readSql(value: unknown): Sql | undefined {
     timeline: typeof timeline === 'number' ? timeline : null,
     lsn: readLsn(value.lsn),
     senders: senders.filter(sender => sender !== undefined),
-    receiver: receiver && { status: textOf(receiver.status), senderHost: textOf(receiver.senderHost) },
+    receiver: receiver && { status: textOrNull(receiver.status), senderHost: textOrNull(receiver.senderHost) },
   }
 }
 
@@ -109,7 +118,7 @@ export function readSql(value: unknown): Sql | undefined {
  * (https://www.postgresql.org/docs/15/datatype-pg-lsn.html).
  */
 function readLsn(value: unknown): bigint | null {
-  const [, high, low] = /^([0-9A-F]{1,8})\/([0-9A-F]{1,8})$/.exec(textOf(value) ?? '') ?? []
+  const [, high, low] = /^([0-9A-F]{1,8})\/([0-9A-F]{1,8})$/.exec(textOrNull(value) ?? '') ?? []
   return high === undefined || low === undefined ? null : (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`)
 }
 
@@ -136,7 +145,7 @@ export interface HaPageClaim {
 export function readHaPage(value: unknown): HaPageClaim | undefined {
   if (!isRecord(value) || (value.cluster !== 'Normal' && value.cluster !== 'Degraded') || !isRecord(value.active))
     return undefined
-  return { cluster: value.cluster, active: textOf(value.active.node) }
+  return { cluster: value.cluster, active: textOrNull(value.active.node) }
 }
 
 export interface ConsoleClaim {
@@ -156,7 +165,7 @@ export function readConsole(value: unknown): ConsoleClaim | undefined {
   const rows: unknown[] = replication.toStandby
   return {
     role,
-    peer: isRecord(peer) ? textOf(peer.name) : null,
+    peer: isRecord(peer) ? textOrNull(peer.name) : null,
     streaming: rows.some(row => isRecord(row) && row.state === 'streaming'),
   }
 }

@@ -2,11 +2,11 @@
 // the heartbeat network.
 import type { Tolerance } from '../../../tolerance.ts'
 import type { Check, ScenarioView } from '../../../check.ts'
-import { evidenceOf, nodesOf, readingsOf, targetNodes, type Reading } from '../../../checks/reading/evidence.ts'
-import { calms, faultsOf, sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding, type Finding } from '../../../checks/reading/findings.ts'
-import { atTime } from '../../../checks/reading/say.ts'
-import { watchOf } from '../../../checks/reading/watch.ts'
+import { evidenceOf, nodesOf, readingsOf, targetNodes, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { faultFreePeriods, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
+import { watchOf } from '../../../checks/analysis/watch.ts'
 import { databasesOf, gapMs, readConsole, type Sql } from './readings.ts'
 
 /**
@@ -41,10 +41,10 @@ export const replicationRunsFromActiveToStandby: Check = {
       nodes.length > 0 ? Math.min(...nodes.map(node => sql.get(node)?.readings.at(-1)?.end ?? -Infinity)) : -Infinity
     // Where the history stops in the middle nobody has waited for the standby yet: only a fault makes that a moment to
     // judge at.
-    const moments = calms(view, Math.max(watchOf(view).to, lastWord))
+    const moments = faultFreePeriods(view, Math.max(watchOf(view).to, lastWord))
       .map(({ to }) => to)
       .filter(to => view.end !== undefined || faultsOf(view).some(({ began }) => began === to))
-    const looked = moments.map(moment => {
+    const observed = moments.map(moment => {
       const { said, missing } = lastWords(
         view,
         moment,
@@ -54,19 +54,19 @@ export const replicationRunsFromActiveToStandby: Check = {
     })
     const networks = new Set(targetNodes(view).flatMap(({ addresses }) => Object.keys(addresses)))
     return conclude({
-      tolerated: [looked.some(({ replayed }) => replayed?.lags) && replayLag],
+      tolerated: [observed.some(({ replayed }) => replayed?.lags) && replayLag],
       broken: [
-        ...looked.flatMap(({ moment, said, missing }) =>
+        ...observed.flatMap(({ moment, said, missing }) =>
           missing.length > 0 || said.length < 2 ? [] : direction(view, said, moment),
         ),
-        ...looked.flatMap(({ replayed }) => replayed?.broken ?? []),
+        ...observed.flatMap(({ replayed }) => replayed?.broken ?? []),
         ...wrongNetworks(view, sql),
       ],
       missing: [
         ...[...sql.values()].flatMap(({ odd }) => odd),
-        ...looked.flatMap(({ missing }) => missing),
+        ...observed.flatMap(({ missing }) => missing),
         ...(nodes.length < 2 ? [finding('sql samples of at least two nodes are needed')] : []),
-        ...(moments.length > 0 && !looked.some(({ replayed }) => replayed)
+        ...(moments.length > 0 && !observed.some(({ replayed }) => replayed)
           ? [
               finding(
                 `what is replayed could not be compared with what was written ${replayedWithinMs / 1000} s before, at none of ${moments.length} moments`,
@@ -86,7 +86,7 @@ export const replicationRunsFromActiveToStandby: Check = {
       ],
       seen: () =>
         finding(
-          `the active server streamed to the standby over the heartbeat network at all ${moments.length} moments without a fault: ${looked.map(({ said, moment }) => `${activeOf(said)} ${atTime(moment)}`).join(', ')}`,
+          `the active server streamed to the standby over the heartbeat network at all ${moments.length} moments without a fault: ${observed.map(({ said, moment }) => `${activeOf(said)} ${atTime(moment)}`).join(', ')}`,
           ...moments,
         ),
     })
@@ -97,7 +97,7 @@ export const replicationRunsFromActiveToStandby: Check = {
 function lastWords(
   view: ScenarioView,
   moment: number,
-  nodes: { node: string; readings: Reading<Sql>[] }[],
+  nodes: { node: string; readings: ProbeReading<Sql>[] }[],
 ): { said: Said[]; missing: Finding[] } {
   const said: Said[] = []
   const missing: Finding[] = []
@@ -186,7 +186,7 @@ function replay(
   view: ScenarioView,
   said: Said[],
   moment: number,
-  sql: Map<string, { readings: Reading<Sql>[] }>,
+  sql: Map<string, { readings: ProbeReading<Sql>[] }>,
 ): { broken: Finding[]; lags: boolean } | undefined {
   const primary = said.find(({ sql: { inRecovery } }) => !inRecovery)
   const standby = said.find(({ sql: { inRecovery } }) => inRecovery)
@@ -226,7 +226,7 @@ function endsInARecord(lsn: bigint | null): boolean {
 }
 
 /** A stream to or from a node's address on any other network, at whatever moment. */
-function wrongNetworks(view: ScenarioView, sql: Map<string, { readings: Reading<Sql>[] }>): Finding[] {
+function wrongNetworks(view: ScenarioView, sql: Map<string, { readings: ProbeReading<Sql>[] }>): Finding[] {
   const others = new Map(
     targetNodes(view).flatMap(({ name, addresses }) =>
       Object.entries(addresses)

@@ -1,13 +1,13 @@
 // Times in which the only server that is up is a standby that is behind: nobody may serve then.
 import type { ScenarioView } from '../../../check.ts'
-import { evidenceOf, once, readingsOf } from '../../../checks/reading/evidence.ts'
-import { ended, faultsOf, named, type FaultStory } from '../../../checks/reading/faults.ts'
-import { finding, type Finding } from '../../../checks/reading/findings.ts'
-import { attemptsOf } from '../../../checks/reading/ledger.ts'
-import { atTime } from '../../../checks/reading/say.ts'
+import { evidenceOf, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf, named, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
 import { accounts } from '../writes.ts'
 import { readFlight, readSql, streaming } from './readings.ts'
-import { recordGapMs, type Watch } from '../../../checks/reading/watch.ts'
+import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
 
 /**
  * A database that was asked longer ago says nothing of the moment in which it is lost, in ms: four of its probe's
@@ -17,21 +17,21 @@ const justBeforeMs = 1000
 
 /** The active server without power, or stopped, while the other is behind. */
 export interface Trial {
-  fault: FaultStory
+  fault: FaultTimeline
   active: string
   /** accounts acknowledged since the standby last streamed */
   behind: number
-  window: Watch
+  window: TimeWindow
 }
 
 /** A loss of a server of which it is not known that it happened, or whether the other server was behind. */
-export type Doubt = Finding & { fault: FaultStory }
+export type Doubt = Finding & { fault: FaultTimeline }
 
 /**
  * Every loss of an active server whose standby was shown to be behind, by power or by a planned stop, and those of
  * which that is not known.
  */
-export const trialsOf = once((view): { trials: Trial[]; doubts: Doubt[] } => {
+export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } => {
   const trials: Trial[] = []
   const doubts: Doubt[] = []
   for (const fault of faultsOf(view).filter(({ effect }) => effect === 'off' || effect === 'stopped')) {
@@ -90,7 +90,7 @@ export const trialsOf = once((view): { trials: Trial[]; doubts: Doubt[] } => {
  * The first sign of life of a server that had lost power, or of the database of one that was stopped: from then on it
  * may rightly be active again.
  */
-function backAt(view: ScenarioView, { effect, node }: FaultStory, proven: number): number {
+function backAt(view: ScenarioView, { effect, node }: FaultTimeline, proven: number): number {
   const flights = readingsOf(view, { probe: 'flight', node }, readFlight).readings
   if (effect === 'stopped')
     return flights.find(({ t, value }) => t > proven && value !== undefined && value.role !== 'down')?.t ?? Infinity

@@ -1,14 +1,14 @@
 // Only the active server serves the GUI: a standby refuses on its own address, not at one moment but all the time.
 import type { Tolerance } from '../../../tolerance.ts'
 import type { Check, ScenarioView } from '../../../check.ts'
-import { readConnected } from '../../../checks/reading/answers.ts'
-import { evidenceOf, nodesOf, readingsOf, type Reading } from '../../../checks/reading/evidence.ts'
-import { sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding, type Finding } from '../../../checks/reading/findings.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { fromTo } from '../../../checks/reading/say.ts'
-import { countBelow } from '../../../checks/reading/sorted.ts'
-import { missingFrom } from '../../../checks/reading/watch.ts'
+import { readConnected } from '../../../checks/analysis/answers.ts'
+import { evidenceOf, nodesOf, readingsOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { fromTo } from '../../../checks/analysis/say.ts'
+import { countBelow } from '../../../checks/analysis/sorted.ts'
+import { missingFrom } from '../../../checks/analysis/watch.ts'
 import { activeServers, gapMs } from './readings.ts'
 
 /**
@@ -35,30 +35,30 @@ export const standbyServesNoGui: Check = {
   judge(view) {
     const { held, missing } = activeServers(view)
     const skewMs = clockSkew(view)
-    const doors = nodesOf(view).map(node => ({
+    const endpoints = nodesOf(view).map(node => ({
       node,
       ...readingsOf(view, { probe: 'own-tcp', node }, readConnected),
       flight: recordOf(held.get(node) ?? []),
     }))
-    const served = doors.flatMap(({ readings }) => readings.filter(({ value }) => value?.ok))
-    const refusals = doors.map(({ node, readings, flight }) => ({
+    const served = endpoints.flatMap(({ readings }) => readings.filter(({ value }) => value?.ok))
+    const refusals = endpoints.map(({ node, readings, flight }) => ({
       node,
       count: readings.filter(reading => heard(reading) && notActive(reading, flight, skewMs)).length,
     }))
-    const inHandover = doors.some(({ readings, flight }) =>
+    const inHandover = endpoints.some(({ readings, flight }) =>
       readings.some(({ t, value }) => value?.ok && flight.looks[countBelow(flight.times, t) - 1]?.value === false),
     )
     return conclude({
       tolerated: [inHandover && webOutlastsVip],
-      broken: doors.flatMap(({ node, readings, flight }) => servedAsStandby(view, node, readings, flight, skewMs)),
+      broken: endpoints.flatMap(({ node, readings, flight }) => servedAsStandby(view, node, readings, flight, skewMs)),
       missing: [
         ...missing,
-        ...doors.flatMap(({ odd }) => odd),
-        ...doors.flatMap(({ node, readings }) =>
+        ...endpoints.flatMap(({ odd }) => odd),
+        ...endpoints.flatMap(({ node, readings }) =>
           missingFrom(view, `look at the web port of ${node}'s own address`, readings, gapMs['own-tcp']),
         ),
         // Silence means something only where an answer would have been heard.
-        ...doors
+        ...endpoints
           .filter(({ readings }) => readings.length > 0 && !readings.some(heard))
           .map(({ node }) =>
             finding(
@@ -85,25 +85,25 @@ export const standbyServesNoGui: Check = {
 }
 
 interface FlightRecord {
-  looks: Reading<boolean>[]
+  looks: ProbeReading<boolean>[]
   /** when each began */
   times: number[]
   /** the longest that a look took */
   longestMs: number
 }
 
-function recordOf(looks: Reading<boolean>[]): FlightRecord {
+function recordOf(samples: ProbeReading<boolean>[]): FlightRecord {
   return {
-    looks,
-    times: looks.map(({ t }) => t),
-    longestMs: looks.reduce((longest, { t, end }) => Math.max(longest, end - t), 0),
+    looks: samples,
+    times: samples.map(({ t }) => t),
+    longestMs: samples.reduce((longest, { t, end }) => Math.max(longest, end - t), 0),
   }
 }
 
 function servedAsStandby(
   view: ScenarioView,
   node: string,
-  readings: Reading<{ ok: boolean }>[],
+  readings: ProbeReading<{ ok: boolean }>[],
   flight: FlightRecord,
   skewMs: number,
 ): Finding[] {
@@ -121,21 +121,21 @@ function servedAsStandby(
 }
 
 /** The server itself answered, one way or the other; a time-out may come from anywhere between. */
-function heard({ value, error }: Reading<{ ok: boolean }>): boolean {
+function heard({ value, error }: ProbeReading<{ ok: boolean }>): boolean {
   return value?.ok === true || error === 'refused' || error === 'reset'
 }
 
 /** By its own record, before and after that look, it was up and held nothing, and so for a moment on either side. */
-function notActive({ t, end }: Reading<unknown>, flight: FlightRecord, skewMs: number): boolean {
+function notActive({ t, end }: ProbeReading<unknown>, flight: FlightRecord, skewMs: number): boolean {
   const [from, to] = [t - handingOverMs - skewMs, end + handingOverMs + skewMs]
   const around = flight.looks
     .slice(countBelow(flight.times, from - flight.longestMs), countBelow(flight.times, to, true))
-    .filter(look => look.end >= from)
+    .filter(sample => sample.end >= from)
   // One that was frozen has no record of that moment's beginning: it held then what it held when it was last looked at.
   const before = flight.looks[countBelow(flight.times, from) - 1]
   return (
-    around.some(look => look.end <= t) &&
-    around.some(look => look.t >= end) &&
+    around.some(sample => sample.end <= t) &&
+    around.some(sample => sample.t >= end) &&
     [...around, ...(before ? [before] : [])].every(({ value }) => value === false)
   )
 }

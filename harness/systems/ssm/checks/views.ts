@@ -1,10 +1,17 @@
 // Who tells what of an SSM cluster: the GUI, the servers' consoles and databases, and the wire.
 import type { ScenarioView } from '../../../check.ts'
-import { evidenceOf, lacks, nodesOf, once, targetNodes, type Reading } from '../../../checks/reading/evidence.ts'
-import { calms } from '../../../checks/reading/faults.ts'
-import { finding } from '../../../checks/reading/findings.ts'
-import { boundOf } from '../../../checks/reading/say.ts'
-import { outOfReach, watchOf } from '../../../checks/reading/watch.ts'
+import {
+  evidenceOf,
+  lacks,
+  nodesOf,
+  memoized,
+  targetNodes,
+  type ProbeReading,
+} from '../../../checks/analysis/evidence.ts'
+import { faultFreePeriods } from '../../../checks/analysis/faults.ts'
+import { finding } from '../../../checks/analysis/findings.ts'
+import { limitOf } from '../../../checks/analysis/say.ts'
+import { outOfReach, watchOf } from '../../../checks/analysis/watch.ts'
 import { silentPage, unspoken, viewOf, within, type View, type ViewsFacts } from '../../../checks/views-agree.ts'
 import {
   databasesOf,
@@ -66,8 +73,8 @@ export const views: ViewsFacts = {
       ),
     ])
     // Under a fault, and until it has rejoined, a standby goes on saying whom it follows; else it must be true.
-    const rejoinMs = boundOf(view, 'convergenceMs')?.limit ?? 0
-    const calm = calms(view, watchOf(view).to).map(({ from, to }) => ({
+    const rejoinMs = limitOf(view, 'convergenceMs')?.limit ?? 0
+    const calm = faultFreePeriods(view, watchOf(view).to).map(({ from, to }) => ({
       from: from === undefined ? -Infinity : from + rejoinMs,
       to,
     }))
@@ -114,7 +121,7 @@ export const views: ViewsFacts = {
       { what: 'on which timelines the databases are', views: timelines },
     ]
   },
-  missing(view, bound) {
+  missing(view, limit) {
     const { nodes, gui, consoles, sql, wire, arp } = surfacesOf(view)
     const spoke = wire.some(({ readings }) => readings.some(({ value }) => value !== undefined))
     return [
@@ -131,7 +138,7 @@ export const views: ViewsFacts = {
         silentPage(gui.readings, readings, {
           door: 'the VIP',
           watch: watchOf(view),
-          limitMs: bound.limit + gapMs.gui,
+          limitMs: limit.limit + gapMs.gui,
         }),
       ),
       ...(nodes.length < 2 ? [finding('views of at least two nodes are needed')] : []),
@@ -139,7 +146,7 @@ export const views: ViewsFacts = {
   },
 }
 
-const surfacesOf = once(view => {
+const surfacesOf = memoized(view => {
   const nodes = nodesOf(view)
   return {
     nodes,
@@ -161,9 +168,9 @@ function senderOf(view: ScenarioView, value: Sql): string | null {
 }
 
 /** What one database writes and the other receives, look by look; a look counts with the other's last one. */
-function timelinesOf(sql: { node: string; readings: Reading<Sql>[] }[]): View {
-  const last = new Map<string, Reading<Sql>>()
-  const looks = sql
+function timelinesOf(sql: { node: string; readings: ProbeReading<Sql>[] }[]): View {
+  const last = new Map<string, ProbeReading<Sql>>()
+  const samples = sql
     .flatMap(({ node, readings }) => readings.map(reading => ({ node, reading })))
     .sort((a, b) => a.reading.t - b.reading.t)
     .map(({ node, reading }) => {
@@ -175,7 +182,7 @@ function timelinesOf(sql: { node: string; readings: Reading<Sql>[] }[]): View {
       ]
       return { t, end, says: together(fresh.flatMap(([name, { value }]) => (value ? [{ name, value }] : []))) }
     })
-  return { surface: 'the databases', limitMs: meantMs.sql, looks }
+  return { surface: 'the databases', limitMs: meantMs.sql, looks: samples }
 }
 
 function together(databases: { name: string; value: Sql }[]): string | null {

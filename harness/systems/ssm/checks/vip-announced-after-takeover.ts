@@ -2,15 +2,15 @@
 // is silent.
 import type { Tolerance } from '../../../tolerance.ts'
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import { sayMs } from '../../../duration.ts'
-import { evidenceOf, type Reading } from '../../../checks/reading/evidence.ts'
-import { faultsOf, named, sinceFault } from '../../../checks/reading/faults.ts'
-import { conclude, finding, tooLate, type Finding } from '../../../checks/reading/findings.ts'
-import { spansOf, takeoversIn, type Takeover } from '../../../checks/reading/roles.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { atTime, boundOf, fromTo, noBound, type Bound } from '../../../checks/reading/say.ts'
-import type { Claim } from '../../../checks/reading/answers.ts'
-import { gapsIn } from '../../../checks/reading/watch.ts'
+import { sayMs } from '../../../time/duration.ts'
+import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { faultsOf, named, sinceFault } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
+import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { atTime, limitOf, fromTo, missingLimit, type AppliedLimit } from '../../../checks/analysis/say.ts'
+import type { Claim } from '../../../checks/analysis/answers.ts'
+import { gapsIn } from '../../../checks/analysis/watch.ts'
 import { gapMs, vipClaimsOf, vipOwners } from './readings.ts'
 
 /** A new owner may announce itself a look before its record says that it has the address, in ms. */
@@ -37,18 +37,18 @@ export const vipAnnouncedAfterTakeover: Check = {
   tolerances: [withTheTakeover],
   needs: ['client'],
   applies: view =>
-    boundOf(view, 'outageMs') !== undefined &&
+    limitOf(view, 'outageMs') !== undefined &&
     evidenceOf(view).samples.has('vip-arp') &&
     evidenceOf(view).samples.has('flight'),
   judge(view) {
-    const bound = boundOf(view, 'outageMs')
-    if (!bound) return unknown(noBound('outageMs'))
+    const limit = limitOf(view, 'outageMs')
+    if (!limit) return unknown(missingLimit('outageMs'))
     const { held, limitMs, missing } = vipOwners(view)
     const { readings, odd } = vipClaimsOf(view)
     const takeovers = takeoversIn(spansOf(held, limitMs))
     const judged = takeovers.map((takeover, index) => ({
       takeover,
-      ...announcement(view, takeover, takeovers[index + 1], readings, bound, clockSkew(view)),
+      ...announcement(view, takeover, takeovers[index + 1], readings, limit, clockSkew(view)),
     }))
     return conclude({
       tolerated: [judged.some(({ afterLimit }) => afterLimit) && withTheTakeover],
@@ -80,13 +80,13 @@ function announcement(
   view: ScenarioView,
   { from, to, until }: Takeover,
   next: Takeover | undefined,
-  readings: Reading<Claim>[],
-  bound: Bound,
+  readings: ProbeReading<Claim>[],
+  limit: AppliedLimit,
   skewMs: number,
-): { announced: Reading<Claim> | undefined; broken: Finding[]; unheard: Finding[]; afterLimit?: boolean } {
+): { announced: ProbeReading<Claim> | undefined; broken: Finding[]; unheard: Finding[]; afterLimit?: boolean } {
   const fault = faultsOf(view).findLast(({ began }) => began <= to.first.t)
   const earliest = Math.min(to.notYet?.t ?? to.first.t, to.first.t) - recordLagMs - skewMs
-  const deadline = Math.max((fault?.began ?? 0) + bound.limit, to.first.end + atOnceMs)
+  const deadline = Math.max((fault?.began ?? 0) + limit.limit, to.first.end + atOnceMs)
   const announced = readings.find(
     ({ t, value }) => t >= earliest && t < until && value?.kind === 'gratuitous' && value.owner === to.node,
   )
@@ -136,7 +136,7 @@ function announcement(
       announced,
       broken: [
         finding(
-          `expected a gratuitous ARP from ${to.node} to all within ${bound.said}; ${told ? `the client alone was told, ${atTime(told.t)},` : 'none was heard'} after it took the VIP ${atTime(to.first.t)}, ${since}`,
+          `expected a gratuitous ARP from ${to.node} to all within ${limit.said}; ${told ? `the client alone was told, ${atTime(told.t)},` : 'none was heard'} after it took the VIP ${atTime(to.first.t)}, ${since}`,
           to.first.t,
         ),
       ],
@@ -146,7 +146,7 @@ function announcement(
   const broken: Finding[] = []
   if (announced.t > deadline) {
     const late = finding(
-      `expected a gratuitous ARP from ${to.node} within ${bound.said}; the first came ${atTime(announced.t)}, ${sayMs(announced.t - (fault?.began ?? to.first.t))} ${since}`,
+      `expected a gratuitous ARP from ${to.node} within ${limit.said}; the first came ${atTime(announced.t)}, ${sayMs(announced.t - (fault?.began ?? to.first.t))} ${since}`,
       to.first.t,
       announced.t,
     )
@@ -169,6 +169,6 @@ function announcement(
     announced,
     broken,
     unheard,
-    afterLimit: announced.t <= deadline && announced.t > (fault?.began ?? 0) + bound.limit,
+    afterLimit: announced.t <= deadline && announced.t > (fault?.began ?? 0) + limit.limit,
   }
 }

@@ -1,8 +1,8 @@
 // The certificate that products see, and the name that it is for.
 import { NoPage } from '../../../access/tab.ts'
-import { say, shows, type Partially } from '../../../matching.ts'
+import { say, shows, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
-import type { Promised } from '../../expectations.ts'
+import type { ExpectOptions } from '../../expectations.ts'
 import { pageTitle } from '../../titles.ts'
 import { readSecurityPage, security, setHostCommonName, type SecurityPage } from '../pages/security.ts'
 import { check, LicensingShown } from './shown.ts'
@@ -15,7 +15,7 @@ export class Certificates extends LicensingShown {
   }
 
   /** The form says no, and why. */
-  async expectCommonNameRefused(name: string, complaint: RegExp, wait: Promised = {}): Promise<void> {
+  async expectCommonNameRefused(name: string, complaint: RegExp, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
       message('step.host-common-name-refused', 'Host Common Name {name} is refused', { name }),
       {
@@ -38,13 +38,13 @@ export class Certificates extends LicensingShown {
     )
   }
 
-  async expectCertificate(promised: Partially<SecurityPage>, wait: Promised = {}): Promise<void> {
+  async expectCertificate(expected: Partially<SecurityPage>, wait: ExpectOptions = {}): Promise<void> {
     await this.expectPage(
       pageTitle('Security, Certificates'),
       security,
       readSecurityPage,
-      page => shows(page, promised),
-      say(promised),
+      page => shows(page, expected),
+      say(expected),
       wait,
     )
   }

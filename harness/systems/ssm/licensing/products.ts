@@ -1,16 +1,16 @@
 // Products register with a token, by their consoles or their own pages, and report in from then on.
 import { brisk } from '../../../access/exchange.ts'
-import { say, shows, unlike, type Partially } from '../../../matching.ts'
+import { say, shows, unlike, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
-import type { Look } from '../../../time/eventually.ts'
-import type { Promised } from '../../expectations.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import type { ExpectOptions } from '../../expectations.ts'
 import type { Load } from '../../system.ts'
 import { commandOn } from '../../titles.ts'
 import { newToken, showAccount, smartLicensing } from '../pages/licensing.ts'
 import { timeOf } from '../pages/synchronization.ts'
 import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { ProductPage, TransportForm } from '../products.ts'
-import { devicePaths, productsDoor, Registrations } from '../registrations.ts'
+import { devicePaths, productsEndpoint, Registrations } from '../registrations.ts'
 import type { TargetProduct } from '../target.ts'
 import { exchange } from '../web.ts'
 import { check, rowOf } from './shown.ts'
@@ -20,7 +20,7 @@ import { Synchronizations } from './synchronizations.ts'
 const reportSent = /^Report sent, contact (\S+ \S+)$/
 
 /** A registration that was tried: when, by this host's clock, which a twin's products share; and where. */
-export interface Attempt {
+export interface RegistrationAttempt {
   began: number
   url: string
 }
@@ -72,7 +72,7 @@ export class Products extends Synchronizations {
     product: TargetProduct,
     token: string,
     { url = this.registrationUrl(), again = false } = {},
-  ): Promise<Attempt> {
+  ): Promise<RegistrationAttempt> {
     const title = again
       ? message('step.register-again', 'register {product} again at {url}', { product: product.name, url })
       : message('step.register', 'register {product} at {url}', { product: product.name, url })
@@ -109,7 +109,7 @@ export class Products extends Synchronizations {
     product: TargetProduct,
     token: string,
     said: { transport?: string; registration: string },
-    wait: Promised = {},
+    wait: ExpectOptions = {},
   ): Promise<void> {
     const { transport, registration } = said
     await this.parts.story.expect(
@@ -138,8 +138,8 @@ export class Products extends Synchronizations {
    */
   async expectNotRegistered(
     product: TargetProduct,
-    attempt: Attempt,
-    { why = notFor(attempt), ...wait }: Promised & { why?: RegExp } = {},
+    attempt: RegistrationAttempt,
+    { why = notFor(attempt), ...wait }: ExpectOptions & { why?: RegExp } = {},
   ): Promise<void> {
     await this.parts.story.expect(
       message('step.not-registered', '{product} is not registered', { product: product.name }),
@@ -170,16 +170,16 @@ export class Products extends Synchronizations {
   /** `show license all` on the product says so. */
   async expectProduct(
     product: TargetProduct,
-    promised: Partially<ProductLicensing>,
-    wait: Promised = {},
+    expected: Partially<ProductLicensing>,
+    wait: ExpectOptions = {},
   ): Promise<ProductLicensing | undefined> {
     return this.parts.story.expect(commandOn('show license all', product.name), {
       check,
-      expected: say(promised),
+      expected: say(expected),
       ...wait,
       look: async signal => {
         const { shown } = await this.parts.around.licensing(product, signal)
-        return shows(shown, promised)
+        return shows(shown, expected)
       },
     })
   }
@@ -188,7 +188,7 @@ export class Products extends Synchronizations {
    * It reports in by itself, and a report was answered after this call. One that a failover cut off takes 30 s to be
    * given up.
    */
-  async expectReports(product: TargetProduct, wait: Promised = {}): Promise<void> {
+  async expectReports(product: TargetProduct, wait: ExpectOptions = {}): Promise<void> {
     let began: number | undefined
     await this.parts.story.expect(
       message('step.reports-in-by-itself', '{product} reports in by itself', { product: product.name }),
@@ -211,7 +211,7 @@ export class Products extends Synchronizations {
   }
 
   /** The product reports in now, and says that. */
-  async expectReport(product: TargetProduct, said: RegExp, wait: Promised = {}): Promise<void> {
+  async expectReport(product: TargetProduct, said: RegExp, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(message('step.report', 'a report of {product}', { product: product.name }), {
       check,
       expected: String(said),
@@ -233,7 +233,7 @@ export class Products extends Synchronizations {
   async expectContactRenewed(
     account: string,
     product: TargetProduct,
-    { after, ...wait }: Promised & { after: string },
+    { after, ...wait }: ExpectOptions & { after: string },
   ): Promise<void> {
     await this.expectOnPage(
       message('step.contact', 'a contact of {product}', { product: product.name }),
@@ -253,14 +253,14 @@ export class Products extends Synchronizations {
   }
 
   /** The products' door at the VIP is open, by that server, and sends who comes with a browser on to the VIP. */
-  async expectDoor(server: { name: string }, wait: Promised = {}): Promise<void> {
+  async expectDoor(server: { name: string }, wait: ExpectOptions = {}): Promise<void> {
     const url = `https://${this.parts.target.vip}/`
     await this.parts.story.expect(message('step.endpoint-of-products-at-vip', 'the door of the products at the VIP'), {
       check,
       expected: `${url} answered by ${server.name}, and the way to the GUI at the VIP`,
       ...wait,
-      look: async (signal): Promise<Look<string | undefined>> => {
-        const outcome = await exchange(productsDoor(this.parts.target), { method: 'GET', path: '/' }, brisk, signal)
+      look: async (signal): Promise<PollResult<string | undefined>> => {
+        const outcome = await exchange(productsEndpoint(this.parts.target), { method: 'GET', path: '/' }, brisk, signal)
         if ('error' in outcome) return unlike(outcome.error, `${url}: ${outcome.error}`)
         const { status, location, server: answeredBy } = outcome.answer
         return {
@@ -278,25 +278,25 @@ export class Products extends Synchronizations {
 
   async expectProductPage(
     product: TargetProduct,
-    promised: Partially<ProductPage>,
-    wait: Promised = {},
+    expected: Partially<ProductPage>,
+    wait: ExpectOptions = {},
   ): Promise<void> {
     await this.parts.story.expect(message('step.page', 'the page of {product}', { product: product.name }), {
       check,
-      expected: say(promised),
+      expected: say(expected),
       ...wait,
-      look: async signal => shows(await this.parts.around.page(product, signal), promised),
+      look: async signal => shows(await this.parts.around.page(product, signal), expected),
     })
   }
 
-  async expectTransportForm(product: TargetProduct, promised: TransportForm, wait: Promised = {}): Promise<void> {
+  async expectTransportForm(product: TargetProduct, expected: TransportForm, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
       message('step.transports-that-offers', 'the transports that {product} offers', { product: product.name }),
       {
         check,
-        expected: say(promised),
+        expected: say(expected),
         ...wait,
-        look: async signal => shows(await this.parts.around.transportForm(product, signal), promised),
+        look: async signal => shows(await this.parts.around.transportForm(product, signal), expected),
       },
     )
   }
@@ -326,7 +326,7 @@ export class Products extends Synchronizations {
   }
 
   /** So many with a token that nobody gave them: each is refused, and none takes anything from who comes after. */
-  async expectRefused(count: number, wait: Promised = {}): Promise<void> {
+  async expectRefused(count: number, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
       message('step.products-with-wrong-token', '{number} products with a wrong token', { number: count }),
       {
@@ -348,7 +348,7 @@ export class Products extends Synchronizations {
   }
 
   /** A product of theirs that asks from now on is let in. */
-  async expectRegistering(load: Load, wait: Promised = {}): Promise<void> {
+  async expectRegistering(load: Load, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
       message('step.products-that-ask-now-registered', 'products that ask now are registered'),
       {
@@ -368,7 +368,7 @@ export class Products extends Synchronizations {
 }
 
 /** As OpenSSL words it. */
-function notFor({ url }: Attempt): RegExp {
+function notFor({ url }: RegistrationAttempt): RegExp {
   return new RegExp(
     `certificate verify failed.*not valid for '${new URL(url).hostname.replaceAll('.', String.raw`\.`)}'`,
   )

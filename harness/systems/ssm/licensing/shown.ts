@@ -2,11 +2,11 @@
 // around the cluster, and the scenario's story.
 import type { Access } from '../../../access.ts'
 import type { Seen } from '../../../access/seen.ts'
-import { shows, unlike, type Partially } from '../../../matching.ts'
-import type { Story } from '../../../story.ts'
-import type { Look } from '../../../time/eventually.ts'
-import type { Writer } from '../../../workload.ts'
-import type { Promised } from '../../expectations.ts'
+import { shows, unlike, type Partially } from '../../../steps/matching.ts'
+import type { Story } from '../../../steps/story.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import type { Writer } from '../../../workload/workload.ts'
+import type { ExpectOptions } from '../../expectations.ts'
 import type { Load } from '../../system.ts'
 import type { SsmGui, Way } from '../gui.ts'
 import {
@@ -17,8 +17,8 @@ import {
   type Instance,
   type Licence,
 } from '../pages/licensing.ts'
-import type { Surroundings } from '../products.ts'
-import type { Rest } from '../rest.ts'
+import type { SsmEnvironment } from '../products.ts'
+import type { SsmRest } from '../rest.ts'
 import type { SsmTarget, TargetProduct } from '../target.ts'
 
 export const check = 'licensing-as-documented'
@@ -28,8 +28,8 @@ export interface LicensingParts {
   access: Access
   story: Story
   gui: SsmGui
-  around: Surroundings
-  rest: Rest
+  around: SsmEnvironment
+  rest: SsmRest
   alsoWrite: (writer: () => Writer, perSecond: number) => Promise<Load>
 }
 
@@ -79,25 +79,30 @@ export class LicensingShown {
     title: string,
     way: Way,
     find: (seen: Seen) => Shown | undefined,
-    look: (shown: Shown) => Look<T>,
+    observe: (shown: Shown) => PollResult<T>,
     expected: string,
-    wait: Promised,
+    wait: ExpectOptions,
   ): Promise<T | undefined> {
-    return this.expectOnPage(title, async signal => look(await this.parts.gui.read(way, find, signal)), expected, wait)
+    return this.expectOnPage(
+      title,
+      async signal => observe(await this.parts.gui.read(way, find, signal)),
+      expected,
+      wait,
+    )
   }
 
   protected async expectOnPage<T>(
     title: string,
-    look: (signal: AbortSignal) => Promise<Look<T>>,
+    observe: (signal: AbortSignal) => Promise<PollResult<T>>,
     expected: string,
-    wait: Promised,
+    wait: ExpectOptions,
   ): Promise<T | undefined> {
     return this.parts.story.expect(title, {
       check,
       expected,
       every: '500ms',
       ...wait,
-      look,
+      look: observe,
     })
   }
 }
@@ -117,8 +122,8 @@ export function rowOf<T extends { name: string }>(rows: T[], name: string): T | 
 export function showsRow<T extends { name: string }>(
   rows: T[],
   name: string,
-  promised: Partially<T>,
-): Look<T | undefined> {
+  expected: Partially<T>,
+): PollResult<T | undefined> {
   const row = rowOf(rows, name)
-  return row ? shows(row, promised as never) : unlike(row, `${name} is not listed`)
+  return row ? shows(row, expected as never) : unlike(row, `${name} is not listed`)
 }

@@ -1,8 +1,8 @@
 // Accounts are synchronized with Cisco Software Central, which then knows their products and sells them licences.
 import { quote } from '../../../access.ts'
-import { say, shows, unlike, type Partially } from '../../../matching.ts'
+import { say, shows, unlike, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
-import type { Promised } from '../../expectations.ts'
+import type { ExpectOptions } from '../../expectations.ts'
 import { pageTitle } from '../../titles.ts'
 import {
   readSchedules,
@@ -62,7 +62,7 @@ export class Synchronizations extends Certificates {
   }
 
   /** After it has run once: due again that many days after the time that was set. */
-  async expectSchedule(account: string, everyDays: number, first: Date, wait: Promised = {}): Promise<void> {
+  async expectSchedule(account: string, everyDays: number, first: Date, wait: ExpectOptions = {}): Promise<void> {
     const next = Math.floor(first.getTime() / 1000) * 1000 + everyDays * dayMs
     await this.expectPage(
       pageTitle('Synchronization, Schedules'),
@@ -87,7 +87,7 @@ export class Synchronizations extends Certificates {
    */
   async expectDueAgain(
     account: string,
-    { after, withinMinutes, ...wait }: Promised & { after: Date; withinMinutes: number },
+    { after, withinMinutes, ...wait }: ExpectOptions & { after: Date; withinMinutes: number },
   ): Promise<void> {
     await this.expectPage(
       pageTitle('Synchronization, Schedules'),
@@ -115,7 +115,7 @@ export class Synchronizations extends Certificates {
    */
   async expectSynchronized(
     account: string,
-    { after, once = false, ...wait }: Promised & { after?: Synchronized | undefined; once?: boolean } = {},
+    { after, once = false, ...wait }: ExpectOptions & { after?: Synchronized | undefined; once?: boolean } = {},
   ): Promise<Synchronized | undefined> {
     return this.parts.story.expect(pageTitle('Synchronization'), {
       check,
@@ -150,18 +150,18 @@ export class Synchronizations extends Certificates {
   }
 
   /** What was reported at the last synchronization: these products, and what they use together. */
-  async expectCentralKnows(account: string, products: TargetProduct[], wait: Promised = {}): Promise<void> {
-    const promised = { usage: usageOf(products), instances: products.map(({ name }) => ({ name })) }
+  async expectCentralKnows(account: string, products: TargetProduct[], wait: ExpectOptions = {}): Promise<void> {
+    const expected = { usage: usageOf(products), instances: products.map(({ name }) => ({ name })) }
     await this.parts.story.expect(
       message('step.cisco-software-central-knows-instances', 'Cisco Software Central knows instances and usage'),
       {
         check,
-        expected: say(promised),
+        expected: say(expected),
         ...wait,
         look: async signal => {
           const found = (await this.parts.around.centralAccounts(signal)).find(each => each.account === account)
           return found
-            ? shows({ usage: found.usage, instances: found.instances }, promised)
+            ? shows({ usage: found.usage, instances: found.instances }, expected)
             : unlike(undefined, 'no such account')
         },
       },
@@ -188,15 +188,15 @@ export class Synchronizations extends Certificates {
   /** What the page shows of it, whatever that is worth. */
   async expectSynchronization(
     account: string,
-    promised: Partially<Synchronization>,
-    wait: Promised = {},
+    expected: Partially<Synchronization>,
+    wait: ExpectOptions = {},
   ): Promise<void> {
     await this.expectPage(
       pageTitle('Synchronization'),
       synchronization,
       readSynchronizations,
-      listed => showsRow(listed, account, promised),
-      `${account}: ${say(promised)}`,
+      listed => showsRow(listed, account, expected),
+      `${account}: ${say(expected)}`,
       wait,
     )
   }

@@ -1,6 +1,6 @@
 // The window Accounts: the list, a request for a new account and its approval, and the menu that takes one away.
 import type { PageReader } from '../../../access/page-reader.ts'
-import type { Words } from '../../../access/seen.ts'
+import type { TextPattern } from '../../../access/seen.ts'
 import { choose, openMenu, send } from './form.ts'
 import { readList } from './table.ts'
 import { anyOf, type SsmWord, type SsmWording } from '../words.ts'
@@ -81,7 +81,7 @@ export class AccountsPage {
     await send(this.#reader, this.#label('ok'), signal)
   }
 
-  #label(word: SsmWord): Words {
+  #label(word: SsmWord): TextPattern {
     return anyOf(this.#words[word])
   }
 }

@@ -2,7 +2,7 @@
 // meanwhile.
 import type { Page, Request } from 'playwright-core'
 import { AccessError } from '../../../access.ts'
-import { sayMs } from '../../../duration.ts'
+import { sayMs } from '../../../time/duration.ts'
 import { asLongAsItTakes, dropped, pageLimitMs } from '../../../access/tab.ts'
 
 /**

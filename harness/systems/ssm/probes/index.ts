@@ -12,14 +12,14 @@ export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
     {
       probe: 'gui',
       awaited: true,
-      start: ({ browser, looking }) => watchGui(new SsmGui(target, browser), looking),
+      start: ({ browser, looking: sampling }) => watchGui(new SsmGui(target, browser), sampling),
     },
     ...nodes.map(({ name }) => ({
       probe: 'console',
       node: name,
       // It says as much as the database, later.
       awaited: !capabilities.sql,
-      start: ({ access, looking }: Parameters<SlowProbe['start']>[0]) => watchConsole(access, name, looking),
+      start: ({ access, looking: sampling }: Parameters<SlowProbe['start']>[0]) => watchConsole(access, name, sampling),
     })),
     ...(capabilities.sql ? nodes : []).map(({ name }) => ({
       probe: 'sql',
@@ -28,7 +28,8 @@ export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
       // whole.
       awaited: true,
       fact: factOfDatabase,
-      start: ({ access, looking }: Parameters<SlowProbe['start']>[0]) => watchDatabase(access, name, looking),
+      start: ({ access, looking: sampling }: Parameters<SlowProbe['start']>[0]) =>
+        watchDatabase(access, name, sampling),
     })),
   ]
 }

@@ -2,7 +2,7 @@
 import type { Access, StreamHandle } from '../../../access.ts'
 import { now } from '../../../time/clock.ts'
 import { wal } from '../sql.ts'
-import { shortly, type Looking } from '../../../probes/looks.ts'
+import { shortly, type Sampling } from '../../../probes/sampling.ts'
 import { rounded } from '../../../probes/samples.ts'
 import { everyPeriod } from '../../../probes/schedule.ts'
 
@@ -49,36 +49,36 @@ export function psql(): string {
   return 'cd /; exec runuser -u postgres -- env LC_ALL=C psql -XAtq -d postgres 2>&1'
 }
 
-export function watchDatabase(access: Access, node: string, looking: Looking): void {
-  new DatabaseWatch(access, node, looking).start()
+export function watchDatabase(access: Access, node: string, sampling: Sampling): void {
+  new DatabaseWatch(access, node, sampling).start()
 }
 
 class DatabaseWatch {
   readonly #access: Access
   readonly #node: string
-  readonly #looking: Looking
+  readonly #sampling: Sampling
   #session: Session | undefined
   #triedAt = -Infinity
   /** the look under way; there is one at a time */
-  #look: { t: number; slipMs: number } | undefined
+  #sample: { t: number; slipMs: number } | undefined
 
-  constructor(access: Access, node: string, looking: Looking) {
+  constructor(access: Access, node: string, sampling: Sampling) {
     this.#access = access
     this.#node = node
-    this.#looking = looking
+    this.#sampling = sampling
   }
 
   start(): void {
-    const { clock, signal } = this.#looking
+    const { clock, signal } = this.#sampling
     everyPeriod(
       periodMs,
       tick => {
-        if (this.#look) {
-          if (now(clock) - this.#look.t >= limitMs) this.#lost('timeout')
+        if (this.#sample) {
+          if (now(clock) - this.#sample.t >= limitMs) this.#lost('timeout')
           return
         }
         if (!this.#session && now(clock) - this.#triedAt < againMs) return
-        this.#look = tick
+        this.#sample = tick
         this.#session ??= this.#open()
         this.#session.ask()
       },
@@ -88,7 +88,7 @@ class DatabaseWatch {
   }
 
   #open(): Session {
-    this.#triedAt = now(this.#looking.clock)
+    this.#triedAt = now(this.#sampling.clock)
     const session: Session = new Session(this.#access, this.#node, {
       answered: value => {
         if (this.#session === session) this.#tell({ value })
@@ -107,16 +107,16 @@ class DatabaseWatch {
   }
 
   #tell(seen: { value: SqlView } | { error: string }): void {
-    const { clock, emit, signal } = this.#looking
-    const look = this.#look ?? { t: now(clock), slipMs: 0 }
-    this.#look = undefined
+    const { clock, emit, signal } = this.#sampling
+    const sample = this.#sample ?? { t: now(clock), slipMs: 0 }
+    this.#sample = undefined
     if (!signal.aborted)
       emit({
-        t: look.t,
+        t: sample.t,
         probe: 'sql',
         node: this.#node,
-        tookMs: rounded(now(clock) - look.t),
-        slipMs: rounded(look.slipMs),
+        tookMs: rounded(now(clock) - sample.t),
+        slipMs: rounded(sample.slipMs),
         ...seen,
       })
   }

@@ -1,17 +1,17 @@
 // Business VMs run by their level of high availability, and never twice: by what the platform says of them, and by the
 // processes on their hosts.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import { oneHolderAtATime, type Claimed } from '../../../checks/one-holder-at-a-time.ts'
-import { evidenceOf, isRecord, once, readingsOf } from '../../../checks/reading/evidence.ts'
-import { sinceFault, wasHit } from '../../../checks/reading/faults.ts'
-import { conclude, finding, tooLate } from '../../../checks/reading/findings.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { recordsOf, spansOf, type Held } from '../../../checks/reading/roles.ts'
-import { atTime, boundOf, listed, noBound } from '../../../checks/reading/say.ts'
-import { recordGapMs, type Watch } from '../../../checks/reading/watch.ts'
-import { viewOf, type Question } from '../../../checks/views-agree.ts'
-import { withTolerance } from '../../../checks/with-tolerance.ts'
-import { sayMs } from '../../../duration.ts'
+import { onePrimaryAtATime, type Claimed } from '../../../checks/one-holder-at-a-time.ts'
+import { evidenceOf, isRecord, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
+import { sinceFault, wasHit } from '../../../checks/analysis/faults.ts'
+import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { recordsOf, spansOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
+import { atTime, limitOf, listed, missingLimit } from '../../../checks/analysis/say.ts'
+import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
+import { viewOf, type ViewQuestion } from '../../../checks/views-agree.ts'
+import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
+import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import type { BusinessVm, PlatformWord } from '../platform.ts'
 import { judgeStart, restartByHeal, startUnderWay, underWayMs } from './vm-starts.ts'
@@ -53,8 +53,8 @@ type VmsOfNode = Record<string, string>
 
 const neverTold = finding('the platform never told of a business VM')
 
-const wordsOf = once(view => readingsOf(view, { probe: 'platform' }, readWord))
-const recordsOfVms = once(view => recordsOf(view, readVms))
+const wordsOf = memoized(view => readingsOf(view, { probe: 'platform' }, readWord))
+const recordsOfVms = memoized(view => recordsOf(view, readVms))
 
 /** By uuid, the latest that the platform said of each. */
 function vmsIn(view: ScenarioView): BusinessVm[] {
@@ -63,23 +63,23 @@ function vmsIn(view: ScenarioView): BusinessVm[] {
 }
 
 /** Which hosts had a process of that VM. `waiting`: also one that may still wait for the VM to be moved there. */
-function holdersOf(view: ScenarioView, { uuid }: BusinessVm, { waiting }: { waiting: boolean }): Held {
+function primariesOf(view: ScenarioView, { uuid }: BusinessVm, { waiting }: { waiting: boolean }): RoleSamples {
   const withinMs = view.run?.target?.twin === false ? movedWithinMs.real : movedWithinMs.twin
   return new Map(
-    [...recordsOfVms(view).records].map(([node, looks]) => {
+    [...recordsOfVms(view).records].map(([node, samples]) => {
       let since: number | undefined
       let ranFrom = Infinity
       return [
         node,
-        looks.map(({ value, ...look }) => {
+        samples.map(({ value, ...sample }) => {
           const how = value?.[uuid]
           if (how === undefined) since = undefined
           else if (since === undefined) {
-            since = look.t
+            since = sample.t
             ranFrom = Math.min(since + withinMs, movedBy(view, { uuid, node, since }))
           }
-          const counts = how !== 'moved here' || waiting || look.t > ranFrom
-          return { ...look, value: how !== undefined && counts }
+          const counts = how !== 'moved here' || waiting || sample.t > ranFrom
+          return { ...sample, value: how !== undefined && counts }
         }),
       ]
     }),
@@ -97,7 +97,7 @@ function movedBy(view: ScenarioView, { uuid, node, since }: { uuid: string; node
 
 const applies = (view: ScenarioView): boolean => evidenceOf(view).samples.has('platform')
 
-const runOnce = oneHolderAtATime({
+const runOnce = onePrimaryAtATime({
   name: 'business-vms-run-once',
   title: 'No VM runs twice',
   statement: 'No business VM ever runs on two hosts at once, by the processes on the hosts.',
@@ -108,7 +108,7 @@ const runOnce = oneHolderAtATime({
   claimed: view =>
     vmsIn(view).map((vm): Claimed => ({
       what: `by their own flight records both ran ${vm.name}`,
-      held: holdersOf(view, vm, { waiting: false }),
+      held: primariesOf(view, vm, { waiting: false }),
       limitMs: recordGapMs,
       skewMs: clockSkew(view),
       missing: recordsOfVms(view).missing,
@@ -118,9 +118,9 @@ const runOnce = oneHolderAtATime({
 
 export const businessVmsRunOnce: Check = {
   ...withTolerance(runOnce, waitingCopy, view => {
-    const looksWith = (vm: BusinessVm, waiting: boolean): number =>
-      [...holdersOf(view, vm, { waiting }).values()].flat().filter(({ value }) => value).length
-    return vmsIn(view).some(vm => looksWith(vm, true) > looksWith(vm, false))
+    const samplesWith = (vm: BusinessVm, waiting: boolean): number =>
+      [...primariesOf(view, vm, { waiting }).values()].flat().filter(({ value }) => value).length
+    return vmsIn(view).some(vm => samplesWith(vm, true) > samplesWith(vm, false))
   }),
   needs: ['business-vms', 'recorder'],
 }
@@ -174,10 +174,10 @@ export const businessVmsByTheirLevel: Check = {
   bounds: ['vmRestartMs'],
   needs: ['business-vms', 'recorder'],
   tolerances: [startUnderWay, restartByHeal],
-  applies: view => applies(view) && boundOf(view, 'vmRestartMs') !== undefined,
+  applies: view => applies(view) && limitOf(view, 'vmRestartMs') !== undefined,
   judge(view) {
-    const bound = boundOf(view, 'vmRestartMs')
-    if (!bound) return unknown(noBound('vmRestartMs'))
+    const limit = limitOf(view, 'vmRestartMs')
+    if (!limit) return unknown(missingLimit('vmRestartMs'))
     const { odd, readings } = wordsOf(view)
     const vms = vmsIn(view)
     const starts = vms.flatMap(vm => startsOf(view, vm))
@@ -189,20 +189,20 @@ export const businessVmsByTheirLevel: Check = {
       broken: [
         ...judged.flatMap(({ broken }) => broken ?? []),
         ...idle
-          .filter(({ from, to }) => to - from > bound.limit)
+          .filter(({ from, to }) => to - from > limit.limit)
           .map(({ vm, from, to, ranAgain }) => {
             const idled = finding(
-              `expected ${vm.name} (NeverStop) to run again within ${bound.said}; it did not for ${sayMs(to - from)} ${atTime(to)}, with the HA switch on and a host in use (${sinceFault(view, to)})`,
+              `expected ${vm.name} (NeverStop) to run again within ${limit.said}; it did not for ${sayMs(to - from)} ${atTime(to)}, with the HA switch on and a host in use (${sinceFault(view, to)})`,
               from,
               to,
             )
-            return ranAgain ? tooLate({ byMs: to - from - bound.limit, from, to }, idled) : idled
+            return ranAgain ? tooLate({ byMs: to - from - limit.limit, from, to }, idled) : idled
           }),
       ],
       missing: [...odd, ...recordsOfVms(view).missing, ...(vms.length === 0 ? [neverTold] : [])],
       seen: () =>
         finding(
-          `${listed(vms.map(({ name, level }) => `${name} (${level})`))}: ${starts.length} starts, each as its level has it; the longest time that a NeverStop VM could have run and did not was ${sayMs(longest)}; allowed are ${bound.said}`,
+          `${listed(vms.map(({ name, level }) => `${name} (${level})`))}: ${starts.length} starts, each as its level has it; the longest time that a NeverStop VM could have run and did not was ${sayMs(longest)}; allowed are ${limit.said}`,
           ...starts.map(({ t }) => t),
         ),
     })
@@ -210,17 +210,17 @@ export const businessVmsByTheirLevel: Check = {
 }
 
 /** Whether a VM runs on a host, by the platform and by the host itself. */
-export function questionsOnVms(view: ScenarioView): Question[] {
+export function questionsOnVms(view: ScenarioView): ViewQuestion[] {
   const saying = (runs: boolean): string => (runs ? 'it runs' : 'it does not')
   return vmsIn(view).flatMap(({ uuid, name }) =>
-    [...recordsOfVms(view).records].map(([host, looks]) => ({
+    [...recordsOfVms(view).records].map(([host, samples]) => ({
       what: `whether ${name} runs on ${host}`,
       views: [
         viewOf('the platform', wordsOf(view).readings, platformMeantMs, ({ vms }) => {
           const { state, node } = vms.find(vm => vm.uuid === uuid) ?? {}
           return settled.includes(state ?? '') ? saying(state === 'Running' && node === host) : null
         }),
-        viewOf(`the record of ${host}`, looks, recordGapMs, vms => saying(uuid in vms)),
+        viewOf(`the record of ${host}`, samples, recordGapMs, vms => saying(uuid in vms)),
       ],
     })),
   )
@@ -235,7 +235,7 @@ interface Change {
 
 /** When its process had gone from a host, while none on another host went on with it. */
 function endsOf(view: ScenarioView, vm: BusinessVm): Change[] {
-  const held = holdersOf(view, vm, { waiting: true })
+  const held = primariesOf(view, vm, { waiting: true })
   const spans = spansOf(held)
   return spans.flatMap(({ node, last }) => {
     const next = held.get(node)?.find(({ t }) => t > last.t)
@@ -266,7 +266,7 @@ function hasNoOther(view: ScenarioView, { node, t }: Change): boolean {
 
 /** When it came to run that had run nowhere, by the hosts' own records; a move is no start. */
 function startsOf(view: ScenarioView, vm: BusinessVm): Change[] {
-  const spans = spansOf(holdersOf(view, vm, { waiting: true })).toSorted((a, b) => a.first.t - b.first.t)
+  const spans = spansOf(primariesOf(view, vm, { waiting: true })).toSorted((a, b) => a.first.t - b.first.t)
   return spans.flatMap(({ node, first, notYet }) => {
     const ranElsewhere = spans.some(other => other.first.t < first.t && other.last.end >= first.t - recordGapMs)
     // Of one that ran at the first look nobody knows how it came to.
@@ -274,7 +274,7 @@ function startsOf(view: ScenarioView, vm: BusinessVm): Change[] {
   })
 }
 
-interface Idle extends Watch {
+interface Idle extends TimeWindow {
   vm: BusinessVm
   /** it ended because the VM ran again */
   ranAgain?: true
@@ -285,7 +285,7 @@ function idleTimes(view: ScenarioView, vm: BusinessVm): Idle[] {
   const times: Idle[] = []
   let open: Idle | undefined
   // The platform does not know what runs on a host that it cannot reach.
-  const runs = spansOf(holdersOf(view, vm, { waiting: true }))
+  const runs = spansOf(primariesOf(view, vm, { waiting: true }))
   for (const { t, end, value } of wordsOf(view).readings) {
     const state = value?.vms.find(({ uuid }) => uuid === vm.uuid)?.state
     if (open && state === 'Running') open.ranAgain = true

@@ -1,7 +1,7 @@
 // The cluster has one configuration, whichever node shows it.
-import { evidenceOf, nodesOf } from '../../../checks/reading/evidence.ts'
+import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { viewOf, type ViewsFacts } from '../../../checks/views-agree.ts'
-import { finding } from '../../../checks/reading/findings.ts'
+import { finding } from '../../../checks/analysis/findings.ts'
 import { consolesOf } from './readings.ts'
 import { meantMs } from './views.ts'
 

@@ -8,50 +8,50 @@ import { givesUpBeforeTakeover } from '../../../checks/gives-up-before-takeover.
 import { guiAsDocumented } from '../../../checks/gui-as-documented.ts'
 import { loadHighEnough } from '../../../checks/load-high-enough.ts'
 import { lastFailoverIsLikeTheFirst } from '../../../checks/last-failover-is-like-the-first.ts'
-import { logsTellNoBadNews } from '../../../checks/logs-tell-no-bad-news.ts'
+import { noFatalLogLines } from '../../../checks/logs-tell-no-bad-news.ts'
 import { lostNodesAreTold } from '../../../checks/lost-nodes-are-told.ts'
 import { minorityHoldsNothing } from '../../../checks/minority-holds-nothing.ts'
 import { noAutomaticFailback } from '../../../checks/no-automatic-failback.ts'
-import { withoutMajority } from '../../../checks/reading/majority.ts'
+import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { serviceClockIsRight } from '../../../checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/survivors-answer.ts'
 import { noReadRefusedInService } from '../../../checks/no-read-refused-in-service.ts'
 import { noWriteRefusedInService } from '../../../checks/no-write-refused-in-service.ts'
 import { nothingAcknowledgedLost } from '../../../checks/nothing-acknowledged-lost.ts'
 import { nothingLeftBehind, sameList } from '../../../checks/nothing-left-behind.ts'
-import { oneHolderAtATime } from '../../../checks/one-holder-at-a-time.ts'
+import { onePrimaryAtATime } from '../../../checks/one-holder-at-a-time.ts'
 import { oneStartForEachFault } from '../../../checks/one-start-for-each-fault.ts'
-import { outageShorterThanBound } from '../../../checks/outage-shorter-than-bound.ts'
+import { outageShorterThanLimit } from '../../../checks/outage-shorter-than-bound.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { showsTheSameAsBefore } from '../../../checks/shows-the-same-as-before.ts'
 import { viewsAgree } from '../../../checks/views-agree.ts'
 import { whatRunsAnswers } from '../../../checks/what-runs-answers.ts'
-import { writesStallShorterThanBound } from '../../../checks/writes-stall-shorter-than-bound.ts'
+import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import { zones } from '../writes.ts'
 import { businessVmsByTheirLevel, businessVmsLeftAlone, businessVmsRunOnce } from './business-vms.ts'
-import { closed, managementVm } from './doors.ts'
+import { closed, managementVm } from './endpoints.ts'
 import { oneConfiguration } from './configuration.ts'
 import { oneManagementVm } from './one-vm.ts'
-import { startsThatAnswered, vmHolders } from './readings.ts'
+import { startsThatAnswered, vmPrimaries } from './readings.ts'
 import { recordChecks } from './records.ts'
 import { consoles, running, tellers } from './telling-the-truth.ts'
 import { views } from './views.ts'
-import { wholeness } from './wholeness.ts'
+import { health } from './health.ts'
 
-const door = "the management VM's address"
+const endpoint = "the management VM's address"
 
 export const zstackChecks: Check[] = [
-  oneHolderAtATime(oneManagementVm),
+  onePrimaryAtATime(oneManagementVm),
   minorityHoldsNothing({
     statement:
       'Without a majority of the nodes the management VM runs nowhere, but for as long as the bound allows at first.',
     what: 'the management VM',
-    holders: vmHolders,
+    holders: vmPrimaries,
   }),
   givesUpBeforeTakeover({
     statement:
       'A node that cannot renew the lock has ended its copy of the management VM within the bound, and before another node starts one.',
-    holders: vmHolders,
+    holders: vmPrimaries,
     writes: zones,
     hurtIsDeaf: true,
   }),
@@ -61,12 +61,12 @@ export const zstackChecks: Check[] = [
     writes: zones,
     readers: () => ['api'],
   }),
-  outageShorterThanBound({
+  outageShorterThanLimit({
     statement: 'API and web UI answer again within the bound, counted from when there is a majority of the nodes.',
     doors: managementVm,
     writes: zones,
   }),
-  outageShorterThanBound({
+  outageShorterThanLimit({
     name: 'planned-work-interrupts-nobody',
     title: 'No outage during maintenance',
     limit: 'plannedGapMs',
@@ -74,14 +74,14 @@ export const zstackChecks: Check[] = [
       'While the management VM is moved and hosts are maintained, API and web UI answer all the time, but for gaps shorter than the bound.',
     doors: managementVm,
   }),
-  recoveryInterruptsNobody({ door, doors: managementVm, writes: zones }),
-  writesStallShorterThanBound({
+  recoveryInterruptsNobody({ door: endpoint, doors: managementVm, writes: zones }),
+  writesStallShorterThanLimit({
     statement:
       'While clients try to make zones and there is a majority of the nodes, some zone is acknowledged within every stretch of the bound.',
     writes: zones,
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   }),
-  noReadRefusedInService({ door, doors: managementVm }),
+  noReadRefusedInService({ door: endpoint, doors: managementVm }),
   noWriteRefusedInService({
     statement: 'While zones are acknowledged, none that is asked for is refused.',
     allWrites: [zones],
@@ -113,10 +113,10 @@ export const zstackChecks: Check[] = [
     stays: 'where the management VM runs',
     what: 'the management VM',
     node: 'node',
-    holders: vmHolders,
+    holders: vmPrimaries,
     idle: withoutMajority,
   }),
-  clusterConverges(wholeness),
+  clusterConverges(health),
   ...recordChecks,
   survivorsAnswer,
   serviceClockIsRight,
@@ -128,7 +128,7 @@ export const zstackChecks: Check[] = [
       'Firewall, addresses, what a boot starts, clocks, power, processes and configuration of each node are as before, its folders have the same files, and nothing of ours is left.',
     sections: { configuration: sameList('the configuration') },
   }),
-  { ...logsTellNoBadNews, needs: [...(logsTellNoBadNews.needs ?? []), 'ha-logs'] },
+  { ...noFatalLogLines, needs: [...(noFatalLogLines.needs ?? []), 'ha-logs'] },
   loadHighEnough({
     statement:
       'Zones are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',

@@ -1,10 +1,10 @@
 // The management VM runs once or not at all: by the nodes' own records, and by who answers at its address.
-import type { HolderFacts } from '../../../checks/one-holder-at-a-time.ts'
-import { evidenceOf, lacks } from '../../../checks/reading/evidence.ts'
-import { clockSkew } from '../../../checks/reading/residue.ts'
-import { apiAnswersOf, secondCopies, startsTold, vmHolders } from './readings.ts'
+import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
+import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { apiAnswersOf, secondCopies, startsTold, vmPrimaries } from './readings.ts'
 
-export const oneManagementVm: HolderFacts = {
+export const oneManagementVm: PrimaryFacts = {
   name: 'one-management-vm-at-a-time',
   statement: 'At most one copy of the management VM runs at any moment, by the nodes and to clients.',
   holder: 'running management VM',
@@ -12,7 +12,7 @@ export const oneManagementVm: HolderFacts = {
   door: "the VM's address",
   applies: view => ['flight', 'api-http'].some(probe => evidenceOf(view).samples.has(probe)),
   claimed(view) {
-    const { held, ...more } = vmHolders(view)
+    const { held, ...more } = vmPrimaries(view)
     return [
       {
         what: `by their own ${lacks(view, 'recorder') ? 'consoles' : 'flight records'} both ran a copy`,

@@ -1,19 +1,19 @@
 // What the probes of a ZStack cluster report, as far as its checks rely on it; anything else is not understood and counts
 // as not seen.
 import type { ScenarioView } from '../../../check.ts'
-import { readAnswer, type Answer } from '../../../checks/reading/answers.ts'
+import { readAnswer, type EndpointAnswer } from '../../../checks/analysis/answers.ts'
 import {
   isRecord,
   lacks,
   nodesOf,
-  once,
+  memoized,
   readingsOf,
   sourcesOf,
-  type Reading,
+  type ProbeReading,
   type Readings,
-} from '../../../checks/reading/evidence.ts'
-import { holdersBy, holdsOr, type HeldBy } from '../../../checks/reading/holders.ts'
-import { heldBy, recordsOf, type Held } from '../../../checks/reading/roles.ts'
+} from '../../../checks/analysis/evidence.ts'
+import { primariesBy, holdsOr, type RoleHistory } from '../../../checks/analysis/primaries.ts'
+import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
 import type { ZshaWord } from '../console.ts'
 import { startProbe } from '../probes/start.ts'
 
@@ -28,26 +28,26 @@ interface Flight {
   worked?: number
 }
 
-const holders = holdersBy({
+const primaries = primariesBy({
   recorded: holdsOr(value => atWork(value)),
   asked: { probe: 'console', gapMs: gapMs.console, says: (value, node) => readConsole(value)?.runsOn.includes(node) },
 })
 
 /** Who ran the management VM, by the nodes' own records; where there are none, by their consoles. */
-export const vmHolders = once((view): HeldBy => {
-  const { held, ...more } = holders(view)
+export const vmPrimaries = memoized((view): RoleHistory => {
+  const { held, ...more } = primaries(view)
   return {
     ...more,
-    held: lacks(view, 'recorder') ? held : new Map([...held].map(([node, looks]) => [node, ran(looks)])),
+    held: lacks(view, 'recorder') ? held : new Map([...held].map(([node, samples]) => [node, ran(samples)])),
   }
 })
 
 /** Who ran a second copy beside the first, by the nodes' own records. */
-export function secondCopies(view: ScenarioView): Held {
+export function secondCopies(view: ScenarioView): RoleSamples {
   const { records } = recordsOf(view, value => atWork(value, 2))
   return new Map(
-    [...heldBy(records, value => value)].flatMap(([node, looks]) => {
-      const second = ran(looks)
+    [...heldBy(records, value => value)].flatMap(([node, samples]) => {
+      const second = ran(samples)
       return second.some(({ value }) => value) ? [[`a second copy on ${node}`, second] as const] : []
     }),
   )
@@ -68,29 +68,29 @@ function atWork(value: unknown, many = 1): boolean | null | undefined {
  * In a live migration one copy waits for the state of the other, which then does nothing more. So a copy ran at a look if
  * it had worked by then, and has worked after that.
  */
-function ran(looks: Reading<boolean>[]): Reading<boolean>[] {
-  const byThen = lastTold(looks, false)
+function ran(samples: ProbeReading<boolean>[]): ProbeReading<boolean>[] {
+  const byThen = lastTold(samples, false)
   // Nobody knows what came after the last look.
-  const since = [...lastTold(looks.toReversed(), true).toReversed(), true]
-  return looks.map((look, index) => ({ ...look, value: byThen[index] === true && since[index + 1] === true }))
+  const since = [...lastTold(samples.toReversed(), true).toReversed(), true]
+  return samples.map((sample, index) => ({ ...sample, value: byThen[index] === true && since[index + 1] === true }))
 }
 
 /** At each look what it says, or where it does not tell, what the one before said. */
-function lastTold(looks: Reading<boolean>[], atFirst: boolean): boolean[] {
+function lastTold(samples: ProbeReading<boolean>[], atFirst: boolean): boolean[] {
   let told = atFirst
-  return looks.map(({ value = told }) => {
+  return samples.map(({ value = told }) => {
     told = value
     return told
   })
 }
 
 /** What each node's console said. */
-export const consolesOf = once((view): (Readings<ZshaWord> & { node: string })[] =>
+export const consolesOf = memoized((view): (Readings<ZshaWord> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
 )
 
 /** Answers of the API, from each place that asked. */
-export const apiAnswersOf = once((view): (Readings<Answer> & { from: string })[] =>
+export const apiAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from: string })[] =>
   sourcesOf(view, 'api-http', 'from').map(from => ({
     from,
     ...readingsOf(view, { probe: 'api-http', from }, readAnswer),
@@ -101,7 +101,7 @@ export const apiAnswersOf = once((view): (Readings<Answer> & { from: string })[]
  * Which start of the management VM answered, at each answer: by the process that a node's record has then, else by what the
  * platform says of itself. Older histories have it in the answers.
  */
-export const startsThatAnswered = once((view): { t: number; end: number; who: string }[] => {
+export const startsThatAnswered = memoized((view): { t: number; end: number; who: string }[] => {
   const answers = apiAnswersOf(view).flatMap(({ readings }) => readings.filter(({ value }) => value?.ok))
   const named = answers.flatMap(({ t, end, value }) => (value?.server ? [{ t, end, who: value.server }] : []))
   if (named.length > 0) return named
@@ -115,14 +115,14 @@ export const startsThatAnswered = once((view): { t: number; end: number; who: st
 })
 
 /** What the platform said of its own start, at the VM's address. */
-export const startsTold = once((view): { t: number; end: number; who: string }[] =>
+export const startsTold = memoized((view): { t: number; end: number; who: string }[] =>
   readingsOf(view, { probe: startProbe }, readJoined).readings.flatMap(({ t, end, value }) =>
     value ? [{ t, end, who: `the start of ${value}` }] : [],
   ),
 )
 
 /** By process, when a copy that was started on a node was there. */
-const begunOn = once((view): { who: string; from: number; to: number }[] => {
+const begunOn = memoized((view): { who: string; from: number; to: number }[] => {
   const runs = new Map<string, { who: string; from: number; to: number }>()
   for (const node of nodesOf(view))
     for (const { t, end, value } of readingsOf(view, { probe: 'flight', node }, readFlight).readings)
@@ -167,7 +167,7 @@ function isNames(value: unknown): value is string[] {
 }
 
 /** By node, whether its host is connected, as the API and the web UI have it. */
-export const hostsShown = once((view): { surface: string; readings: Reading<Record<string, string>>[] }[] => [
+export const hostsShown = memoized((view): { surface: string; readings: ProbeReading<Record<string, string>>[] }[] => [
   { surface: 'the platform', readings: readingsOf(view, { probe: 'platform' }, readHosts).readings },
   { surface: 'the web UI', readings: readingsOf(view, { probe: 'web-ui' }, readHosts).readings },
 ])

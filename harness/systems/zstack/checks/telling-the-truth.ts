@@ -1,5 +1,5 @@
 // What an operator goes by at night: the words of consoles and platform on what runs and who is there.
-import { outOfReach } from '../../../checks/reading/watch.ts'
+import { outOfReach } from '../../../checks/analysis/watch.ts'
 import type { ConsoleFacts } from '../../../checks/console-answers-in-time.ts'
 import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
 import type { RunningFacts } from '../../../checks/what-runs-answers.ts'

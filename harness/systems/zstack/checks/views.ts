@@ -1,12 +1,12 @@
 // Who tells what of a ZStack cluster: each node's console, and the nodes' own records.
 import type { ScenarioView } from '../../../check.ts'
-import { evidenceOf, lacks, nodesOf } from '../../../checks/reading/evidence.ts'
-import { ended, faultsOf, unheard } from '../../../checks/reading/faults.ts'
-import { finding, type Finding } from '../../../checks/reading/findings.ts'
-import { outOfReach } from '../../../checks/reading/watch.ts'
+import { evidenceOf, lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf, unheard } from '../../../checks/analysis/faults.ts'
+import { finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { outOfReach } from '../../../checks/analysis/watch.ts'
 import { unspoken, viewOf, type View, type ViewsFacts } from '../../../checks/views-agree.ts'
 import { questionsOnVms } from './business-vms.ts'
-import { consolesOf, gapMs, hostsShown, vmHolders } from './readings.ts'
+import { consolesOf, gapMs, hostsShown, vmPrimaries } from './readings.ts'
 
 /** How long a surface may be silent and still mean what it said before, in ms: some periods of its probe. */
 export const meantMs = { console: 15_000, flight: 1000, hosts: 25_000 } as const
@@ -23,8 +23,8 @@ export const views: ViewsFacts = {
         ...consolesOf(view).map(({ node, readings }) =>
           viewOf(`the console of ${node}`, readings, meantMs.console, ({ runsOn }) => runsOn.join(' and ') || null),
         ),
-        ...(lacks(view, 'recorder') ? [] : [...vmHolders(view).held]).map(([node, looks]) =>
-          viewOf(`the record of ${node}`, looks, meantMs.flight, held => (held ? node : null)),
+        ...(lacks(view, 'recorder') ? [] : [...vmPrimaries(view).held]).map(([node, samples]) =>
+          viewOf(`the record of ${node}`, samples, meantMs.flight, held => (held ? node : null)),
         ),
       ],
     },
@@ -80,5 +80,5 @@ function webUiUnseen(view: ScenarioView): Finding[] {
 function whileHeard(view: ScenarioView, node: string, said: View): View {
   const cuts = faultsOf(view).filter(fault => fault.node === node && unheard(fault))
   const cutOff = ({ t, end }: { t: number; end: number }) => cuts.some(fault => end >= fault.began && t <= ended(fault))
-  return { ...said, looks: said.looks.map(look => (cutOff(look) ? { ...look, says: null } : look)) }
+  return { ...said, looks: said.looks.map(sample => (cutOff(sample) ? { ...sample, says: null } : sample)) }
 }

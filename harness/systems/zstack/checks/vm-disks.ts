@@ -1,9 +1,9 @@
 // A business VM that was restarted or moved runs from the same disks as before.
 import type { Check } from '../../../check.ts'
-import { isRecord } from '../../../checks/reading/evidence.ts'
-import { conclude, finding } from '../../../checks/reading/findings.ts'
-import { operationsOn, revisitedOf } from '../../../checks/reading/held.ts'
-import { atTime, listed } from '../../../checks/reading/say.ts'
+import { isRecord } from '../../../checks/analysis/evidence.ts'
+import { conclude, finding } from '../../../checks/analysis/findings.ts'
+import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
+import { atTime, listed } from '../../../checks/analysis/say.ts'
 
 export interface VmDisks {
   uuid: string

@@ -1,11 +1,11 @@
 // Whether the start of a business VM had a cause: the scenario, the heal of a fault, or the VM's HA level.
 import type { ScenarioView } from '../../../check.ts'
-import { evidenceOf, type Reading } from '../../../checks/reading/evidence.ts'
-import { faultsOf, sinceFault } from '../../../checks/reading/faults.ts'
-import { finding, type Finding } from '../../../checks/reading/findings.ts'
-import { atTime } from '../../../checks/reading/say.ts'
-import { sayMs } from '../../../duration.ts'
-import type { StepEvent } from '../../../history.ts'
+import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
+import { finding, type Finding } from '../../../checks/analysis/findings.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
+import { sayMs } from '../../../time/duration.ts'
+import type { StepEvent } from '../../../history/history.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import type { BusinessVm, PlatformWord } from '../platform.ts'
 
@@ -32,7 +32,7 @@ export const restartByHeal: Tolerance = {
 export function judgeStart(
   view: ScenarioView,
   { vm, node, t }: { vm: BusinessVm; node: string; t: number },
-  platform: Reading<PlatformWord>[],
+  platform: ProbeReading<PlatformWord>[],
 ): { broken?: Finding; tolerated?: Tolerance } {
   const byLevel = vm.level === 'NeverStop'
   if (isAskedFor(view, vm, t, 0) || (byLevel && !isSwitchedOff(platform, t, t))) return {}
@@ -69,7 +69,7 @@ function isPutBack(view: ScenarioView, t: number): boolean {
 }
 
 /** Whether the platform said so from before `from` until after `to`. */
-function isSwitchedOff(platform: Reading<PlatformWord>[], from: number, to: number): boolean {
+function isSwitchedOff(platform: ProbeReading<PlatformWord>[], from: number, to: number): boolean {
   const words = platform.filter(({ value }) => value)
   const first = words.findLastIndex(({ end }) => end <= from)
   const next = words.findIndex(({ t }) => t > to)

@@ -1,5 +1,5 @@
 // What an administrator is about to change in the web UI is put back afterwards, whatever ends the run.
-import { patient } from '../../../access/exchange.ts'
+import { longTimeouts } from '../../../access/exchange.ts'
 import type { Cluster } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
@@ -45,7 +45,7 @@ export const byHandKind: FaultKind<ByHand> = {
   needs: [],
   prepare: (_parameters, _node, context) =>
     loggedIn(context, async api => {
-      const before = await look(api, context)
+      const before = await inspect(api, context)
       return { ...before, vms: await runningOn(Object.keys(before.hosts), api, context.signal) }
     }),
   inject: async () => undefined,
@@ -59,10 +59,10 @@ export const byHandKind: FaultKind<ByHand> = {
       await eventually(
         'hosts, VMs and HA switch are as before',
         async () => {
-          const changes = changesTo(before, await look(api, context))
+          const changes = changesTo(before, await inspect(api, context))
           const failed: string[] = []
           for (const [path, body] of changes) {
-            const outcome = await api.change('PUT', `${path}/actions`, body, patient)
+            const outcome = await api.change('PUT', `${path}/actions`, body, longTimeouts)
             if (outcome.state !== 'done') failed.push(`${path}: ${outcome.why}`)
           }
           // VMs need a host.
@@ -86,7 +86,7 @@ export const byHandKind: FaultKind<ByHand> = {
         eventually(
           'hosts and HA switch are as before',
           async () => {
-            const left = changesTo(before, await look(api, context)).map(([path]) => path)
+            const left = changesTo(before, await inspect(api, context)).map(([path]) => path)
             return { value: left, satisfied: left.length === 0, observed: left.join(', ') || 'all are as before' }
           },
           { within: '5s', signal: context.signal },
@@ -112,7 +112,7 @@ function changesTo(before: ByHand, now: ByHand): [string, object][] {
   return [...hosts, [haSwitchPath, { updateGlobalConfig: { value: before.haSwitch } }]]
 }
 
-async function look(
+async function inspect(
   api: ZstackApi,
   { access, signal }: FaultContext,
 ): Promise<Required<Pick<ByHand, 'haSwitch' | 'hosts'>>> {

@@ -1,7 +1,7 @@
 // Root's password on some machine is another one for a while. Its old line of /etc/shadow waits beside that file: nothing
 // of a password may come into a run's folder.
 import { createHash, randomBytes } from 'node:crypto'
-import type { Duration } from '../../../duration.ts'
+import type { Duration } from '../../../time/duration.ts'
 import type { FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'

@@ -1,6 +1,6 @@
 // The cluster is given another configuration by its own console, and in the end its old one.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import type { Duration } from '../../../duration.ts'
+import type { Duration } from '../../../time/duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'

@@ -1,11 +1,11 @@
 // A host is in maintenance mode: the platform runs nothing on it, and whoever works on the machine may switch it off.
-import { patient } from '../../../access/exchange.ts'
+import { longTimeouts } from '../../../access/exchange.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
 import { message } from '../../../message.ts'
-import { eventually, type Look } from '../../../time/eventually.ts'
+import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { loggedIn, movingMs, type ZstackApi } from '../api.ts'
 import { hostAt, hostsIn, type Host, type HostInventory } from '../hosts.ts'
 import type { ZstackTarget } from '../target.ts'
@@ -92,7 +92,7 @@ async function stateIs(
   node: string,
   api: ZstackApi,
   context: FaultContext,
-): Promise<Look<undefined>> {
+): Promise<PollResult<undefined>> {
   const { state } = await hostOn(node, api, context)
   return { value: undefined, satisfied: state === wanted, observed: `the platform says that ${node} is ${state}` }
 }
@@ -106,7 +106,7 @@ async function change(uuid: string | undefined, stateEvent: string, api: ZstackA
     'PUT',
     `/hosts/${uuid}/actions`,
     { changeHostState: { stateEvent } },
-    patient,
+    longTimeouts,
     movingMs,
   )
   if (outcome.state !== 'done') throw new Error(`${stateEvent}: ${outcome.why}`)

@@ -72,7 +72,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
       eventually(
         'the shared volume fails',
         async () => {
-          const observed = (await asRoot(node, look(parameters, context.lease), context)).trim()
+          const observed = (await asRoot(node, inspectionScript(parameters, context.lease), context)).trim()
           return { value: observed, satisfied: observed !== '', observed: observed || 'nothing is seen of it yet' }
         },
         { within: lostWithin, every: '100ms', signal: context.signal },
@@ -80,7 +80,9 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
     ),
 
   async inForce(parameters, node, context) {
-    const seen = await unlessOff(node, context, () => asRoot(node, look(parameters, context.lease), context))
+    const seen = await unlessOff(node, context, () =>
+      asRoot(node, inspectionScript(parameters, context.lease), context),
+    )
     if (seen === 'off') return { proven: true, evidence: `${node} has no power: it uses no volume` }
     return seen.trim() === ''
       ? { proven: false, why: `the shared volume of ${node} works` }
@@ -97,7 +99,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
   async proveHealed(parameters, node, context): Promise<Proof> {
     if (!parameters.found) return { proven: true, evidence: 'it was never done' }
     const left = await unlessOff(node, context, () =>
-      asRoot(node, `${whetherArmed(context.lease)}\n${look(parameters, context.lease)}`, context),
+      asRoot(node, `${whetherArmed(context.lease)}\n${inspectionScript(parameters, context.lease)}`, context),
     )
     if (left === 'off') return goneWithPower
     return left.trim() === ''
@@ -162,7 +164,7 @@ function undoing(parameters: SharedVolume, lease: string): string {
 }
 
 /** Shell commands that print how it fails; nothing while it does not. */
-function look(parameters: SharedVolume, lease: string): string {
+function inspectionScript(parameters: SharedVolume, lease: string): string {
   const { folder, mounts } = foundIn(parameters)
   return parameters.how === 'hangs'
     ? `nft list table inet haywire_${lease} 2>/dev/null | sed -nE 's/.*(saddr|daddr) (\\S+) counter packets ([1-9][0-9]*) .*/\\3 packets lost between this node and \\2/p' | head -n 1`

@@ -102,6 +102,6 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
 /** `none`: there is no such bridge. */
 async function linkOf(node: string, context: FaultContext): Promise<string> {
   const at = `/sys/class/net/${spareBridgeName}`
-  const look = `if [ ! -e ${at} ]; then echo none; elif [ "$(cat ${at}/carrier 2>/dev/null)" = 1 ]; then echo yes; else echo no; fi`
-  return (await asRoot(node, look, context)).trim()
+  const sample = `if [ ! -e ${at} ]; then echo none; elif [ "$(cat ${at}/carrier 2>/dev/null)" = 1 ]; then echo yes; else echo no; fi`
+  return (await asRoot(node, sample, context)).trim()
 }

@@ -4,7 +4,7 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
 import { message } from '../../../message.ts'
-import { eventually, type Look } from '../../../time/eventually.ts'
+import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { askConsole, type ZshaWord } from '../console.ts'
 
 /** It reaches one node after the other. */
@@ -69,10 +69,10 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
 
 type Asking = Pick<FaultContext, 'access' | 'signal'>
 
-const stopped = (node: string, asking: Asking): Promise<Look<ZshaWord>> =>
+const stopped = (node: string, asking: Asking): Promise<PollResult<ZshaWord>> =>
   ask(node, asking, ({ runsOn, services }) => runsOn.length + services.length === 0)
 
-const started = (node: string, asking: Asking): Promise<Look<ZshaWord>> =>
+const started = (node: string, asking: Asking): Promise<PollResult<ZshaWord>> =>
   ask(
     node,
     asking,
@@ -83,7 +83,7 @@ async function ask(
   node: string,
   { access, signal }: Asking,
   satisfies: (word: ZshaWord) => boolean,
-): Promise<Look<ZshaWord>> {
+): Promise<PollResult<ZshaWord>> {
   const word = await askConsole(access, node, signal)
   const [vm, services] = [word.runsOn, word.services].map(nodes => nodes.join(' and ') || 'no node')
   return {

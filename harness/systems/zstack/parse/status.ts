@@ -104,7 +104,7 @@ function requireEnd({ command = '', lines }: Output, status: ZshaStatus, lineEnd
   const last = lines.findLast(({ text }) => text !== '')
   if (!last || title === undefined) return
   const next = sectionAfter(title, last.text, command)
-  if (next === undefined && (lineEnded || isWhole(title, status))) return
+  if (next === undefined && (lineEnded || isHealthy(title, status))) return
   const where = next === undefined ? `in ${quoted(last.text)}` : `before >>>${usual[next][0]}`
   throw new NotUnderstood(last.number, `the transcript ends ${where}; if it is whole, copy the next prompt, too`)
 }
@@ -127,7 +127,7 @@ function sectionAfter(title: string, lastLine: string, command: string): Section
 }
 
 /** Whether the last line says all that it can, though no line end was saved. */
-function isWhole(title: string, { services, hostIo }: ZshaStatus): boolean {
+function isHealthy(title: string, { services, hostIo }: ZshaStatus): boolean {
   switch (title) {
     case 'services': {
       // Names of nodes are much alike: `nfs-` after `nfs-1` was cut off.

@@ -1,6 +1,6 @@
 // What each node's own console says of the cluster, every few seconds.
 import type { Access } from '../../../access.ts'
-import { lookEvery, type Looking } from '../../../probes/looks.ts'
+import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { NotUnderstood } from '../../transcripts/transcript.ts'
 import { askConsole } from '../console.ts'
 import type { StatusCommand } from '../printed-status.ts'
@@ -9,10 +9,10 @@ const periodMs = 5000
 /** A node that comes back is heard soon, in ms. */
 const whileFailingMs = 1000
 
-export function watchConsole(access: Access, node: string, looking: Looking): void {
+export function watchConsole(access: Access, node: string, sampling: Sampling): void {
   let command: StatusCommand = 'zsha status-conf'
   let known = false
-  lookEvery(
+  sampleEvery(
     periodMs,
     { probe: 'console', node },
     async signal => {
@@ -26,7 +26,7 @@ export function watchConsole(access: Access, node: string, looking: Looking): vo
         throw error
       }
     },
-    looking,
+    sampling,
     whileFailingMs,
   )
 }

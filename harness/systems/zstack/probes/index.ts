@@ -13,17 +13,17 @@ export function slowProbes({ nodes, businessVms }: ZstackTarget): SlowProbe<Zsta
     probe: 'console',
     node: name,
     awaited: true,
-    start: ({ access, looking }) => watchConsole(access, name, looking),
+    start: ({ access, looking: sampling }) => watchConsole(access, name, sampling),
   }))
   surfaces.push({
     probe: 'web-ui',
     awaited: false,
-    start: ({ access, browser, looking }) => watchHosts(new ZstackGui(access.target, browser), looking),
+    start: ({ access, browser, looking: sampling }) => watchHosts(new ZstackGui(access.target, browser), sampling),
   })
   surfaces.push({
     probe: startProbe,
     awaited: false,
-    start: ({ access, looking }) => watchStart(access.target, looking),
+    start: ({ access, looking: sampling }) => watchStart(access.target, sampling),
   })
   if (businessVms === undefined) return surfaces
   return [
@@ -31,7 +31,7 @@ export function slowProbes({ nodes, businessVms }: ZstackTarget): SlowProbe<Zsta
     {
       probe: 'platform',
       awaited: true,
-      start: ({ access, looking }) => watchPlatform(access.target, looking),
+      start: ({ access, looking: sampling }) => watchPlatform(access.target, sampling),
     },
   ]
 }

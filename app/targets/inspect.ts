@@ -1,0 +1,151 @@
+// Tests each part of a target without injecting a fault: logins, root, power, web UI, client, commands and health.
+import { textOf } from '../../harness/text/error-text.ts'
+import { AccessError, type Access, type Power } from '../../harness/access.ts'
+import { KeptBrowser } from '../../harness/access/browser.ts'
+import { hazardsOn } from '../../harness/faults/hazards.ts'
+import { versionOf } from '../../harness/faults/upgrade.ts'
+import { openHealth } from '../../harness/systems/health.ts'
+import { accessTo, systemOf } from '../../harness/systems/index.ts'
+import type { Hazard, Target } from '../../harness/target.ts'
+import { limited } from '../../harness/time/deadline.ts'
+import { lackingFor } from '../catalogue/capabilities.ts'
+import { advice, withoutRoot } from './reachable.ts'
+import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
+
+/** The result of testing one thing that the target file configures. */
+export interface TargetFinding {
+  /** one of these, or the path of a key in the target, such as `upgrade.version` */
+  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | `${string}.${string}`
+  node?: string
+  works: boolean
+  /** what was seen, or why it does not work */
+  told: string
+  /** the tools on the node that Haywire can use */
+  programs?: string[]
+  /** faults that a root shell found to be unsafe on the node */
+  hazards?: Hazard[]
+}
+
+type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFinding, 'hazards'>)
+
+/** Timeout for each test. They run in parallel; the health check comes last. */
+const limitMs = 25_000
+
+/** Calls `found` with each result as soon as it is known. */
+export async function inspectTarget(
+  target: Target,
+  { found, signal }: { found(finding: TargetFinding): void; signal: AbortSignal },
+): Promise<TargetFinding[]> {
+  const access = accessTo(target)
+  const browser = new KeptBrowser()
+  const { introduce, page, looks: inspections } = systemOf(target).setup
+  const inspect = async (
+    subject: Pick<TargetFinding, 'what' | 'node'>,
+    see: (signal: AbortSignal) => Promise<Seen>,
+  ): Promise<TargetFinding> => {
+    using limit = limited(limitMs, signal)
+    // The advice is for logins to nodes; power drivers give their own.
+    const reason = subject.what === 'power' ? (error: unknown) => (error as Error).message : explainError
+    const finding = await Promise.race([see(limit.signal), abortOf(limit.signal)]).then(
+      seen => ({
+        ...subject,
+        works: true,
+        ...(typeof seen === 'string' ? { told: seen } : { told: describePrograms(seen.programs), ...seen }),
+      }),
+      (error: unknown) => ({
+        ...subject,
+        works: false,
+        ...(error instanceof Lacking ? { programs: error.programs } : {}),
+        told: limit.expired ? `no answer within ${limitMs / 1000} s` : reason(error),
+      }),
+    )
+    found(finding)
+    return finding
+  }
+  try {
+    const findings = await Promise.all([
+      ...target.nodes.flatMap(({ name: node, root }) => [
+        inspect({ what: 'console', node }, async signal => (await introduce(access, node, signal)).role),
+        ...(root ? [inspect({ what: 'root', node }, signal => inspectRoot(target, access, node, signal))] : []),
+        ...(target.power ? [inspect({ what: 'power', node }, signal => inspectPower(access.power(node), signal))] : []),
+      ]),
+      ...(page ? [inspect({ what: 'pages' }, signal => page(target, browser, signal))] : []),
+      ...(target.client ? [inspect({ what: 'client' }, signal => inspectClient(access, signal))] : []),
+    ])
+    // The remaining tests would only repeat that failure.
+    if (!findings.every(({ works }) => works)) return findings
+    const { upgrade, nodes } = target
+    const ofCommands = await Promise.all([
+      ...(inspections?.(target) ?? []).map(({ key, see }) => inspect({ what: key }, signal => see(access, signal))),
+      ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
+        ? nodes.map(({ name: node }) =>
+            inspect({ what: 'upgrade.version', node }, signal => versionOf(node, upgrade.version, { access, signal })),
+          )
+        : []),
+    ])
+    return [...findings, ...ofCommands, await inspect({ what: 'health' }, signal => healthOf(access, browser, signal))]
+  } finally {
+    await browser.close()
+    await access.close()
+  }
+}
+
+/** A browser that hangs while it starts ignores the abort signal. */
+function abortOf(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true })
+  })
+}
+
+/** The error's message, with advice if there is any. */
+export function explainError(error: unknown): string {
+  if (error instanceof AccessError) return `${error.message}. ${advice[error.kind]}`
+  return textOf(error)
+}
+
+async function inspectPower(power: Power, signal: AbortSignal): Promise<string> {
+  const state = await power.status(signal)
+  await power.requireReturn?.(signal)
+  return `is ${state}`
+}
+
+async function inspectRoot(target: Target, access: Access, node: string, signal: AbortSignal): Promise<Seen> {
+  const found = await inspectAsRoot(access.root(node), signal).catch((error: unknown) => {
+    throw new Error(`${explainError(error)}${withoutRoot}`, { cause: error })
+  })
+  const lacking = lackingOnNode(target, found)
+  if (lacking !== undefined) throw new Lacking(lacking, found)
+  const hazards = await hazardsOn(node, access, signal)
+  return { programs: found, ...(hazards.length > 0 ? { hazards } : {}) }
+}
+
+/** The root shell works, but the node lacks a tool that the target file relies on. */
+class Lacking extends Error {
+  readonly programs: string[]
+
+  constructor(message: string, programs: string[]) {
+    super(message)
+    this.programs = programs
+  }
+}
+
+const rawSocket = `import socket, sys
+if sys.version_info < (3, 6): sys.exit("it is older than 3.6")
+socket.socket(socket.AF_PACKET, socket.SOCK_RAW)`
+
+/** The client's probes need Python 3.6 and raw sockets. Packets are captured if it has tcpdump. */
+async function inspectClient(access: Access, signal: AbortSignal): Promise<Seen> {
+  const shell = access.client()
+  if (!shell) throw new Error('the target has no client')
+  const found = await inspectAsRoot(shell, signal)
+  const { code, stderr } = await shell.run(`python3 -c '${rawSocket}'`, { signal })
+  if (code !== 0) throw new Error(`Python 3 cannot open a raw socket: ${stderr.trim().split('\n').at(-1)}`)
+  return { programs: found }
+}
+
+async function healthOf(access: Access, browser: KeptBrowser, signal: AbortSignal): Promise<string> {
+  await using opened = await openHealth(systemOf(access.target), { access, browser })
+  const { satisfied, observed } = await opened.health(signal)
+  if (!satisfied) throw new Error(observed)
+  return observed
+}

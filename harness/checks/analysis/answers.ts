@@ -1,0 +1,59 @@
+// What the probes at a door report; anything else is not understood and counts as not seen.
+import { isServed } from '../../endpoints/endpoint.ts'
+import { isRecord } from './evidence.ts'
+
+export interface EndpointAnswer {
+  ok: boolean
+  status: number
+  /** who says to have answered */
+  server: string | null
+  /** why it is no service in spite of its status */
+  wrong?: string
+}
+
+/** An answer by HTTP; a status of 4xx or 5xx is an answer, but not a good one unless the door says so. */
+export function readAnswer(value: unknown): EndpointAnswer | undefined {
+  if (!isRecord(value) || typeof value.status !== 'number') return undefined
+  const answer = { status: value.status, server: textOrNull(value.server), ...wrongIn(value) }
+  return { ok: isServed({ ...answer, ...(value.serves === true ? { serves: true } : {}) }), ...answer }
+}
+
+/** The answer to a request in any protocol. */
+export function readReply(value: unknown): { ok: boolean; status?: number; wrong?: string } | undefined {
+  if (!isRecord(value) || value.replied !== true) return readAnswer(value)
+  return { ok: value.wrong === undefined, ...wrongIn(value) }
+}
+
+function wrongIn({ wrong }: Record<string, unknown>): { wrong?: string } {
+  return wrong === undefined ? {} : { wrong: textOrNull(wrong) ?? 'wrongly' }
+}
+
+export function readConnected(value: unknown): { ok: boolean } | undefined {
+  return isRecord(value) && typeof value.connected === 'boolean' ? { ok: value.connected } : undefined
+}
+
+export function readPinged(value: unknown): { ok: boolean } | undefined {
+  return isRecord(value) && typeof value.mac === 'string' ? { ok: true } : undefined
+}
+
+export interface Claim {
+  /** the node's name where the MAC is a node's, else the MAC */
+  owner: string
+  known: boolean
+  /** an answer; an announcement for all; an announcement for the client alone */
+  kind: (typeof claimKinds)[number]
+}
+
+const claimKinds = ['reply', 'gratuitous', 'unicast'] as const
+
+/** A frame by which somebody says that a door's address is theirs. */
+export function readClaim(value: unknown): Claim | undefined {
+  const kind = isRecord(value) ? claimKinds.find(one => one === value.kind) : undefined
+  if (!isRecord(value) || typeof value.mac !== 'string' || !kind) return undefined
+  const node = textOrNull(value.node)
+  return { owner: node ?? value.mac, known: node !== null, kind }
+}
+
+export function textOrNull(value: unknown): string | null {
+  return typeof value === 'string' && value !== '' ? value : null
+}

@@ -1,0 +1,41 @@
+// An endpoint that each node has is one service: clients are without it only while no node that should serve does.
+import type { ObservedInterruption } from './observed-outages.ts'
+import { mergeWindows, type TimeWindow } from './watch.ts'
+
+export interface NodeService {
+  interruptions: ObservedInterruption[]
+  /** when the node is not expected to serve; an answer that it gives then does not count */
+  away: TimeWindow[]
+}
+
+/** The times in which every node was interrupted or away, and at least one of them interrupted. */
+export function whileNoNodeServed(nodes: NodeService[]): ObservedInterruption[] {
+  const all = nodes.flatMap(({ interruptions }) => interruptions)
+  const down = nodes.map(({ interruptions, away }) => mergeWindows([...interruptions, ...away]))
+  const common = down.reduce(overlaps, [{ from: -Infinity, to: Infinity }])
+  return common.flatMap(stretch => {
+    const parts = all.filter(part => part.from < stretch.to && part.to > stretch.from)
+    return mergeWindows(overlaps([stretch], parts)).map(({ from, to }) => {
+      const within = parts.filter(part => part.from < to && part.to > from)
+      const countedFrom = within.find(part => part.countedFrom !== undefined && part.from >= from)?.countedFrom
+      // An interruption is shorter than its stretch by a presenter's pauses.
+      const pausedMs = Math.min(...within.map(part => part.to - part.from - part.ms))
+      return {
+        from,
+        to,
+        ms: Math.max(0, to - from - Math.max(0, pausedMs)),
+        errorMs: Math.max(...within.map(({ errorMs }) => errorMs)),
+        ...(countedFrom === undefined ? {} : { countedFrom }),
+      }
+    })
+  })
+}
+
+function overlaps(some: TimeWindow[], others: TimeWindow[]): TimeWindow[] {
+  return some.flatMap(one =>
+    others.flatMap(other => {
+      const both = { from: Math.max(one.from, other.from), to: Math.min(one.to, other.to) }
+      return both.to > both.from ? both : []
+    }),
+  )
+}

@@ -1,0 +1,195 @@
+// When clients got no answer where they come in, as each place and protocol saw it, each with its error bar.
+import type { Outage, ScenarioView } from '../../check.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { whileNoNodeServed } from './any-node.ts'
+import { evidenceOf, memoized, readingsOf } from './evidence.ts'
+import { inMinority, withItsNode, type ExclusionWindow } from '../tolerances/exclusion-windows.ts'
+import { named, type FaultTimeline } from './faults.ts'
+import { finding, type Finding } from './findings.ts'
+import { readConnected } from './answers.ts'
+import { faultsBehind, jointAmong } from './joint-faults.ts'
+import { blockedPings, lateDuringAudits, noMajority, presenterPause } from '../tolerances/outages.ts'
+import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
+import { isSlowedByAudits, interruptionsBy, withoutPauses, type Interruption } from './interruptions.ts'
+import {
+  firstFault,
+  pingProbes,
+  pings,
+  probesAt,
+  surfacesAt,
+  usualGapMs,
+  type EndpointFacts,
+  type Surface,
+} from './surfaces.ts'
+import type { TimeWindow } from './watch.ts'
+
+export { takesEndpointAway } from '../tolerances/exclusion-windows.ts'
+export { skewMs } from './joint-faults.ts'
+export { promptMs, type Interruption } from './interruptions.ts'
+export type { EndpointFacts, Surface } from './surfaces.ts'
+
+/** A system's doors, as all its checks look at them. */
+export interface EndpointAnalysis {
+  doorsIn(view: ScenarioView): EndpointFacts[]
+  surfacesOf(view: ScenarioView): Surface[]
+  /** Every silence that any surface saw: failed attempts, and gaps in asking that are longer than its limit. */
+  silencesOf(view: ScenarioView): Interruption[]
+  /** Each of these surfaces with the silences in which its attempts failed. */
+  observersOf(view: ScenarioView, surfaces: Surface[]): Observer[]
+  /** What clients see: the endpoints that move, and those of single nodes taken together. */
+  servicesOf(view: ScenarioView): Observer[]
+  /** The tolerances that kept a failed attempt out of `silencesOf`. */
+  toleratedIn(view: ScenarioView): Tolerance[]
+  closed: Closed | undefined
+  /** A node's own endpoint depends on its part in the cluster: it may refuse in a minority, and restart to rejoin. */
+  nodesNeedEachOther: boolean
+}
+
+/** When a cluster may rightly serve nobody. */
+export interface Closed {
+  when(view: ScenarioView): TimeWindow[]
+  /** what ends such a time, and begins what is counted: `a majority of the nodes was back` */
+  until: string
+}
+
+/** A system makes this once, and hands it to all its checks. */
+export function analyzeEndpoints(
+  facts: (view: ScenarioView) => EndpointFacts[],
+  closed?: Closed,
+  { nodesNeedEachOther = false } = {},
+): EndpointAnalysis {
+  const doorsIn = memoized(facts)
+  const surfacesOf = memoized((view): Surface[] => doorsIn(view).flatMap(endpoint => surfacesAt(view, endpoint)))
+  const exclusionsOf = (view: ScenarioView, surface: Surface): ExclusionWindow[] => [
+    ...(closed?.when(view).map(({ from, to }) => ({ from, to, tolerance: noMajority, until: closed.until })) ?? []),
+    ...withItsNode(view, surface),
+    ...(nodesNeedEachOther ? inMinority(view, surface) : []),
+  ]
+  const judged = memoized((view): { silences: Interruption[]; tolerated: Tolerance[] } => {
+    const tolerated = new Set(arePingsBlocked(view, doorsIn(view), surfacesOf(view)) ? [blockedPings] : [])
+    const interruptions = surfacesOf(view).flatMap(surface => {
+      const exclusions = exclusionsOf(view, surface)
+      for (const { from, to, tolerance } of exclusions)
+        if (surface.readings.some(({ t, end, value }) => !value?.ok && end >= from && t <= to)) tolerated.add(tolerance)
+      return interruptionsBy(view, surface, exclusions).flatMap((interruption): Interruption[] => {
+        if (isSlowedByAudits(view, interruption)) {
+          tolerated.add(lateDuringAudits)
+          return []
+        }
+        const counted = withoutPauses(view, interruption)
+        if (counted !== interruption) tolerated.add(presenterPause)
+        const countedFrom = exclusions.find(({ to }) => to === interruption.after)?.until
+        return [countedFrom === undefined ? counted : { ...counted, countedFrom }]
+      })
+    })
+    return { silences: interruptions, tolerated: [...tolerated] }
+  })
+  const observerOf = (view: ScenarioView, surface: Surface): Observer => ({
+    name: surface.name,
+    readings: surface.readings,
+    interruptions: judged(view).silences.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
+      of === surface && failed
+        ? { from: failed.first, to: before, ms, errorMs, ...(countedFrom && { countedFrom }) }
+        : [],
+    ),
+  })
+  const servicesOf = (view: ScenarioView): Observer[] =>
+    [...Map.groupBy(surfacesOf(view), withoutNode)].flatMap(([name, surfaces]) => {
+      const affects = surfaces[0]?.kind === 'kept' ? ('kept connections' as const) : ('reads' as const)
+      const observers = surfaces.map(one => ({ ...observerOf(view, one), affects, away: exclusionsOf(view, one) }))
+      if (surfaces.every(({ door: endpoint }) => endpoint.node === undefined)) return observers
+      const readings = observers.flatMap(observer => observer.readings).sort((a, b) => a.t - b.t)
+      return { name, affects, readings, interruptions: whileNoNodeServed(observers) }
+    })
+  return {
+    doorsIn,
+    surfacesOf,
+    silencesOf: view => judged(view).silences,
+    observersOf: (view, surfaces) => surfaces.map(surface => observerOf(view, surface)),
+    servicesOf,
+    toleratedIn: view => judged(view).tolerated,
+    closed,
+    nodesNeedEachOther,
+  }
+}
+
+/** Pings were sent, and `surfacesAt` has left them out. */
+function arePingsBlocked(view: ScenarioView, endpoints: EndpointFacts[], surfaces: Surface[]): boolean {
+  return endpoints
+    .flatMap(({ name, pinged }) => (pinged ? pingProbes.map(kind => `${name}-${kind}`) : []))
+    .some(probe => evidenceOf(view).samples.has(probe) && !surfaces.some(surface => surface.probe === probe))
+}
+
+function withoutNode({ name, door: { node } }: Surface): string {
+  return node === undefined ? name : name.replace(` of ${node}`, ' of any node')
+}
+
+/** Whether anybody asked at any door. */
+export function anybodyAsked(view: ScenarioView, { doorsIn }: EndpointAnalysis): boolean {
+  return doorsIn(view).some(endpoint => probesAt(endpoint).some(probe => evidenceOf(view).samples.has(probe)))
+}
+
+/** One finding for each probe that never spoke, with what follows from that. */
+export function unasked(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  so: (endpoint: EndpointFacts) => string,
+  spoke: (surface: Surface) => boolean = ({ readings }) => readings.length > 0,
+): Finding[] {
+  const surfaces = endpoints.surfacesOf(view).filter(spoke)
+  return endpoints.doorsIn(view).flatMap(endpoint =>
+    probesAt(endpoint)
+      .filter(probe => !surfaces.some(surface => surface.door === endpoint && surface.probe === probe))
+      .map(probe =>
+        finding(`there are no ${probe} samples${endpoint.node ? ` of ${endpoint.node}` : ''}, so ${so(endpoint)}`),
+      ),
+  )
+}
+
+/**
+ * A twin's network lets pings through: where its client was answered in time, and none of its pings, a witness is
+ * missing.
+ */
+export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): Finding[] {
+  const early = firstFault(view) - usualGapMs.ping
+  return endpoints
+    .doorsIn(view)
+    .filter(
+      ({ name, pinged }) =>
+        pinged &&
+        view.run?.target?.twin === true &&
+        readingsOf(view, { probe: `${name}-tcp`, from: 'client' }, readConnected).readings.some(
+          ({ end, value }) => value?.ok && end < early,
+        ),
+    )
+    .flatMap(endpoint =>
+      pingProbes
+        .filter(kind => !endpoints.surfacesOf(view).some(surface => surface.probe === `${endpoint.name}-${kind}`))
+        .map(kind =>
+          finding(
+            `no answers to ${pings[kind](endpoint.called)} were seen before the first fault, so nobody saw ${endpoint.called} as that client does`,
+          ),
+        ),
+    )
+}
+
+/**
+ * For each fault the longest outage after it, as the surface that proves most of it saw it; 0 with its error bar where
+ * there was none.
+ */
+export function outages(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
+  return longestOfEach(outagesByObserver(view, endpoints))
+}
+
+/**
+ * For each fault the longest outage after it as each place and protocol saw it; 0 with its error bar where that saw
+ * none.
+ */
+export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
+  return observedOutagesOf(view, endpoints.observersOf(view, endpoints.surfacesOf(view)))
+}
+
+export function sayOutageOf(faults: FaultTimeline[], { failed, before }: Interruption): string {
+  const fault = faultsBehind(jointAmong(faults), failed?.first ?? before)?.main
+  return fault ? `after ${named(fault)}` : 'before any fault'
+}

@@ -1,0 +1,46 @@
+// The outage that a run reports for each fault: the longest time in which clients could not read or write.
+import type { Measures, Outage, ScenarioView } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
+import type { EndpointAnalysis } from './availability.ts'
+import { isStated } from './say.ts'
+import { longestOfEach, observedOutagesOf, type ObservedInterruption } from './observed-outages.ts'
+import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
+
+/** `sightings` has the figure of every observer, `outages` the longest of those that stand for all clients. */
+export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes | undefined): Measures {
+  const ofNodes = endpoints.surfacesOf(view).filter(({ door: endpoint }) => endpoint.node !== undefined)
+  const stalled = writes ? writeOutages(view, endpoints, writes) : []
+  const served = observedOutagesOf(view, endpoints.servicesOf(view))
+  return {
+    outages: longestOfEach([...served, ...stalled.filter(({ ms }) => ms > 0)]),
+    sightings: [...observedOutagesOf(view, endpoints.observersOf(view, ofNodes)), ...served, ...stalled],
+  }
+}
+
+/** The limit that writes are held to: their own, or that of any outage if only that one is stated. */
+export function writeLimitName(view: ScenarioView): 'writeStallMs' | 'outageMs' {
+  const onlyOutage = !isStated(view, 'writeStallMs') && view.bounds.outageMs !== undefined && isStated(view, 'outageMs')
+  return onlyOutage ? 'outageMs' : 'writeStallMs'
+}
+
+function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes): Outage[] {
+  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
+  const { usualMs, acknowledged } = found
+  if (acknowledged.length === 0) return []
+  const interruptions = outagesAmong(found).map(({ from, to, ms, afterClosed }): ObservedInterruption => ({
+    // The first write that was not acknowledged was due that much after the last one that was.
+    from: afterClosed ? from : from + usualMs,
+    to,
+    latestStart: from + longestPauseMs(found),
+    ms: afterClosed ? ms : ms - usualMs,
+    errorMs: usualMs,
+    ...(afterClosed && endpoints.closed ? { countedFrom: endpoints.closed.until } : {}),
+  }))
+  return observedOutagesOf(view, [{ name: 'writes', readings: acknowledged.map(t => ({ t })), interruptions }]).map(
+    outage => ({
+      ...outage,
+      affects: 'writes',
+      limitName: writeLimitName(view),
+    }),
+  )
+}

@@ -1,0 +1,103 @@
+// The faults of a scenario: when each was requested, proven, healed and proven healed, and which of them a moment
+// belongs to.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
+import { evidenceOf, memoized } from './evidence.ts'
+import { droppedInOldHistory } from './old-faults.ts'
+
+export interface FaultTimeline {
+  id: string
+  fault: string
+  node: string
+  /** what it does to the node */
+  effect: Effect
+  /** which traffic it drops, if it is a network fault */
+  drops?: Dropped
+  /** its first event */
+  began: number
+  /** the first event of each phase */
+  phases: Partial<Record<FaultPhase, number>>
+}
+
+/** For histories whose faults do not say what they do: by the names of then. Every other one is `hurt`. */
+export const effectByName = new Map<string, Effect>([
+  ['power-off', 'off'],
+  ['freeze-node', 'frozen'],
+  ['isolate', 'cut-off'],
+  ['engine-disconnect', 'cut-off'],
+  ['blips', 'blips'],
+  ['ha-stop', 'stopped'],
+  ['disk-read-only', 'restarted'],
+])
+
+export const faultsOf = memoized((view): FaultTimeline[] => {
+  const faults = new Map<string, FaultTimeline>()
+  for (const { id, fault, node, phase, t, effect, drops, detail } of evidenceOf(view).faults) {
+    const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
+    if (effect !== undefined && effects.includes(effect)) story.effect = effect
+    const dropped = phase === 'requested' ? (drops ?? droppedInOldHistory(fault, detail)) : undefined
+    if (dropped) story.drops = dropped
+    story.phases[phase] ??= t
+    faults.set(id, story)
+  }
+  return [...faults.values()].sort((a, b) => a.began - b.began)
+})
+
+/** Whether others hear nothing of the node, while it runs. */
+export function unheard({ effect }: FaultTimeline): boolean {
+  return effect === 'cut-off' || effect === 'cut-apart'
+}
+
+export function named({ fault, node }: FaultTimeline): string {
+  return `${fault} on ${node}`
+}
+
+/** When a fault stopped to be in force; Infinity while it is. */
+export function ended({ phases }: FaultTimeline): number {
+  return phases.healed ?? phases['proven-healed'] ?? Infinity
+}
+
+/** Whether a fault harmed that node between these moments, or was healed at most `afterHealMs` before them. */
+export function wasHit(
+  view: ScenarioView,
+  { node, from, to }: { node: string; from: number; to: number },
+  afterHealMs: number,
+): boolean {
+  return faultsOf(view).some(
+    fault =>
+      fault.node === node &&
+      fault.effect !== 'unharmed' &&
+      fault.began <= to &&
+      from <= (fault.phases['proven-healed'] ?? ended(fault)) + afterHealMs,
+  )
+}
+
+/**
+ * `2.1 s after ha-stop on primary-node was requested (10 s)`: the last thing done to the cluster before that moment.
+ */
+export function sinceFault(view: ScenarioView, t: number): string {
+  const last = evidenceOf(view).faults.findLast(event => event.t <= t)
+  if (!last) return 'before any fault'
+  return `${sayMs(t - last.t)} after ${last.fault} on ${last.node} was ${last.phase.replace('-', ' ')} (${sayMs(last.t)})`
+}
+
+/** Whether the next fault may come before the cluster has recovered. Old histories tell it by a missing check. */
+export function isUnsettled({ begin }: ScenarioView): boolean {
+  return begin?.faultsMayOverlap ?? (Array.isArray(begin?.promises) && !begin.promises.includes('cluster-converges'))
+}
+
+/** The stretches in which no fault is in force, each with the heal that began it (none for the first). */
+export function faultFreePeriods(view: ScenarioView, until: number): { from: number | undefined; to: number }[] {
+  const faults = faultsOf(view)
+  const found: { from: number | undefined; to: number }[] = []
+  let from: number | undefined
+  let open = -Infinity
+  for (const fault of faults) {
+    if (fault.began >= open) found.push({ from, to: fault.began })
+    open = Math.max(open, ended(fault))
+    from = open
+  }
+  if (open < until) found.push({ from, to: until })
+  return found
+}

@@ -1,0 +1,38 @@
+// What was taken before the first fault, with what was found when it was looked at again.
+import type { ScenarioView } from '../../check.ts'
+import type { HeldOperation } from '../../workload/held.ts'
+import { finding, type Finding } from './findings.ts'
+import { operationsOf, type Operation } from './ledger.ts'
+import { atTime } from './say.ts'
+
+export interface Revisited {
+  node: string | undefined
+  taken: Operation
+  revisited: Operation
+}
+
+export function operationsOn(view: ScenarioView, name: string, f: HeldOperation): Operation[] {
+  return operationsOf(view).filter(operation => operation.client === name && operation.f === f)
+}
+
+/** `missing` has those that were not seen both times. `called` names one for people: `the login`. */
+export function revisitedOf(
+  view: ScenarioView,
+  name: string,
+  called: (node: string | undefined) => string,
+): { pairs: Revisited[]; missing: Finding[] } {
+  const takes = operationsOn(view, name, 'take')
+  const pairs: Revisited[] = []
+  const missing = takes.length === 0 ? [finding(`${called(undefined)} was not seen before the first fault`)] : []
+  for (const taken of takes) {
+    const { node } = taken
+    const revisited = operationsOn(view, name, 'revisit').findLast(operation => operation.node === node)
+    const failed = [taken, revisited].find(operation => operation && operation.outcome !== 'ok')
+    if (failed) {
+      const why = failed.error ?? 'no answer'
+      missing.push(finding(`${called(node)} could not be seen ${atTime(failed.invoked)}: ${why}`, failed.invoked))
+    } else if (revisited) pairs.push({ node, taken, revisited })
+    else missing.push(finding(`${called(node)} was not looked at again after the recovery`))
+  }
+  return { pairs, missing }
+}

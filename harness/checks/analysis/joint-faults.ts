@@ -1,0 +1,35 @@
+// Faults that are injected together, such as the parts of one partition, are one event and share one outage.
+import { memoized } from './evidence.ts'
+import { ended, faultsOf, type FaultTimeline } from './faults.ts'
+
+export interface JointFault {
+  /** the one that names them: the first that breaks a node */
+  main: FaultTimeline
+  others: FaultTimeline[]
+  began: number
+}
+
+/** Failing attempts may be dated a little before the fault that made them fail: they were under way. In ms. */
+export const skewMs = 100
+
+export const jointFaultsOf = memoized((view): JointFault[] => jointAmong(faultsOf(view)))
+
+/** A fault belongs to the one before it if it was requested before that one had been proven, or right after. */
+export function jointAmong(faults: readonly FaultTimeline[]): JointFault[] {
+  const groups: [FaultTimeline, ...FaultTimeline[]][] = []
+  for (const fault of faults) {
+    const last = groups.at(-1)
+    if (last?.some(other => fault.began <= Math.min((other.phases.proven ?? other.began) + skewMs, ended(other))))
+      last.push(fault)
+    else groups.push([fault])
+  }
+  return groups.map(group => {
+    const main = group.find(({ effect }) => effect !== 'unharmed') ?? group[0]
+    return { main, others: group.filter(fault => fault !== main), began: group[0].began }
+  })
+}
+
+/** The faults that an outage belongs to, given the moment at which it began: the last ones requested before it. */
+export function faultsBehind(joint: readonly JointFault[], t: number): JointFault | undefined {
+  return joint.findLast(({ began }) => began <= t + skewMs)
+}

@@ -1,0 +1,116 @@
+// After a fault the service is as fast as before. An answer that comes late, and still in time, is no silence.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { promptMs, type EndpointAnalysis, type Surface } from './availability.ts'
+import { faultsOf } from './faults.ts'
+import { finding, tooLate, type Finding } from './findings.ts'
+import { fromTo } from './say.ts'
+import { watchOf } from './watch.ts'
+
+/**
+ * A busy host slows everything down, and a service may go on at a site that is further away: less than both of these is not
+ * told apart from that.
+ */
+const slower = { factor: 10, leastMs: 400 }
+/** Answers on each side of the faults, so that one slow one does not count. */
+const fewest = 5
+/** For statements of checks. */
+export const asFastAsBefore = `where ${fewest} pages or more came both before the first fault and after the last, half of the later ones take at most ${slower.factor} times as long, or ${sayMs(slower.leastMs)}`
+
+/** For so long every answer may be late, in ms. */
+const warmsUpMs = 10_000
+
+export const slowerAfterFailover: Tolerance = {
+  name: 'slower-after-failover',
+  allows: `a median response time after recovery of up to ${sayMs(slower.leastMs)}, or ${slower.factor} times that before the first fault`,
+  reason: 'The service may now run at a site that is further away, with cold caches.',
+}
+
+export const warmingUp: Tolerance = {
+  name: 'warming-up',
+  allows: `answers that all take longer than ${sayMs(promptMs)}, for up to ${sayMs(warmsUpMs)} in a row`,
+  reason: 'A server that has just started is slow at first.',
+}
+
+export interface Latency {
+  broken: Finding[]
+  missing: Finding[]
+  tolerated: Tolerance[]
+}
+
+/** Surfaces that are slower than before. */
+export function slowed(view: ScenarioView, endpoints: EndpointAnalysis): Finding[] {
+  return latencyOf(view, endpoints).broken
+}
+
+export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis): Latency {
+  const latency: Latency = { broken: [], missing: [], tolerated: [] }
+  const faults = faultsOf(view)
+  const first = Math.min(...faults.map(({ began }) => began))
+  const healed = Math.max(...faults.map(({ phases }) => phases['proven-healed'] ?? Infinity))
+  // After the watch what clients made is read back and removed, as fast as it goes.
+  const { to } = watchOf(view)
+  // A server that has just started is slow at first.
+  const since = (healed + to) / 2
+  for (const { name, kind, readings } of surfacesOf(view)) {
+    if (kind === 'tcp' || kind === 'ping' || kind === 'kept') continue
+    const answers = readings.filter(({ t, value }) => value?.ok && t <= to)
+    const early = answers.filter(({ t }) => t < first)
+    const recent = answers.filter(({ t }) => t > since)
+    // A short watch has few of those: then the last ones since the first fault have to do.
+    const late = recent.length >= fewest ? recent : answers.filter(({ t }) => t > first).slice(-fewest)
+    const [before, after] = [medianMs(early), medianMs(late)]
+    const allowedMs = Math.max(slower.leastMs, slower.factor * before)
+    const from = late[0]?.t ?? since
+    if (after > slower.leastMs && Math.min(early.length, late.length) < fewest)
+      latency.missing.push(
+        finding(
+          `${name} takes ${sayMs(after)} at the end; ${early.length} answers before the first fault and ${late.length} after it are too few to tell whether it has slowed down`,
+          from,
+        ),
+      )
+    else if (after > allowedMs)
+      latency.broken.push(
+        tooLate(
+          { byMs: after - allowedMs, from, to },
+          finding(
+            `expected ${name} to be answered about as fast as before the first fault, in ${sayMs(before)}; since ${sayMs(from)} it takes ${sayMs(after)}`,
+            from,
+          ),
+        ),
+      )
+    else {
+      if (after > 2 * before + 50) latency.tolerated.push(slowerAfterFailover)
+      for (const run of lateRuns(answers.slice(early.length), Math.max(promptMs, allowedMs || 0))) {
+        const stretch = { from: run[0]?.t ?? 0, to: run.at(-1)?.t ?? 0 }
+        if (stretch.to - stretch.from <= warmsUpMs) latency.tolerated.push(warmingUp)
+        else
+          latency.broken.push(
+            tooLate(
+              { byMs: medianMs(run) - promptMs, ...stretch },
+              finding(
+                `expected ${name} to be answered promptly; ${fromTo(stretch.from, stretch.to)} every answer was late, by a median of ${sayMs(medianMs(run))}`,
+                stretch.from,
+                stretch.to,
+              ),
+            ),
+          )
+      }
+    }
+  }
+  return latency
+}
+
+/** The runs of at least `fewest` answers in a row that each took longer than `limitMs`. */
+function lateRuns(answers: Surface['readings'], limitMs: number): Surface['readings'][] {
+  const runs: Surface['readings'][] = [[]]
+  for (const answer of answers)
+    if (answer.end - answer.t > limitMs) runs.at(-1)?.push(answer)
+    else if (runs.at(-1)?.length !== 0) runs.push([])
+  return runs.filter(run => run.length >= fewest)
+}
+
+function medianMs(answers: Surface['readings']): number {
+  return answers.map(({ t, end }) => end - t).toSorted((a, b) => a - b)[answers.length >> 1] ?? NaN
+}

@@ -1,0 +1,163 @@
+// What a workload was told of each thing it tried to create, and what was found when everything was read back.
+import type { ScenarioView } from '../../check.ts'
+import type { OpEvent } from '../../history/history.ts'
+import type { Writes } from '../../presentation.ts'
+import { evidenceOf, memoized } from './evidence.ts'
+import { finding, type Finding } from './findings.ts'
+import { atTime } from './say.ts'
+
+export interface Operation {
+  f: string
+  client: string
+  invoked: number
+  /** when its answer came; Infinity for one that never came */
+  completed: number
+  outcome: 'ok' | 'fail' | 'info'
+  /** which node answered, or through which one a read went */
+  node: string | undefined
+  value: unknown
+  /** why it was not acknowledged, in the client's words */
+  error?: string
+  /** of a write: the text that it stores */
+  content?: string
+  /** of a read: each record's name and text, in the order in which they were listed */
+  contents?: [name: string, content: string][]
+}
+
+/** One that it tried to create. */
+export interface LedgerEntry {
+  name: string
+  acknowledged: Operation[]
+  /** refused, and nobody said anything else about it */
+  refused: boolean
+  /** the text that it was given; absent if records are only names */
+  content?: string
+}
+
+export interface Ledger {
+  made: Map<string, LedgerEntry>
+  lastAcknowledged: number
+  reads: (Operation & { names: string[] })[]
+  /** attempts to read back that gave nothing */
+  unread: Operation[]
+  odd: Finding[]
+}
+
+/** The operations, each from its invocation to its answer. */
+export const operationsOf = memoized((view): Operation[] => {
+  const open = new Map<string, { operation: Operation }>()
+  const operations: Operation[] = []
+  const lines = new Set<string>()
+  for (const event of evidenceOf(view).ops) {
+    const key = `${event.client} ${event.id}`
+    // A line that is in the file twice, time included, is one event. A second answer has another time or id.
+    const line = `${key} ${event.phase} ${event.t}`
+    if (lines.has(line)) continue
+    lines.add(line)
+    if (event.phase === 'invoke') {
+      const operation: Operation = {
+        f: event.f,
+        client: event.client,
+        invoked: event.t,
+        completed: Infinity,
+        outcome: 'info',
+        node: event.node,
+        value: event.value,
+        ...(typeof event.content === 'string' && { content: event.content }),
+      }
+      operations.push(operation)
+      open.set(key, { operation })
+      continue
+    }
+    const operation = open.get(key)?.operation ?? {
+      f: event.f,
+      client: event.client,
+      invoked: event.t,
+      completed: event.t,
+      outcome: event.phase,
+      node: event.node,
+      value: event.value,
+    }
+    if (!open.delete(key)) operations.push(operation)
+    complete(operation, event)
+  }
+  return operations
+})
+
+/** Every attempt to make one. */
+export function attemptsOf(view: ScenarioView, { create }: Pick<Writes, 'create'>): Operation[] {
+  return operationsOf(view).filter(({ f }) => f === create)
+}
+
+export function ledgerOf(view: ScenarioView, { create: operation, read: readBack, thing }: Writes): Ledger {
+  const operations = operationsOf(view)
+  const odd: Finding[] = []
+  const made = new Map<string, LedgerEntry>()
+  const attempts = attemptsOf(view, { create: operation })
+  for (const create of attempts) {
+    const name = nameOf(create.value)
+    if (name === undefined) {
+      odd.push(finding(`the ${operation} ${atTime(create.invoked)} names no ${thing}`, create.invoked))
+      continue
+    }
+    const one = made.get(name) ?? { name, acknowledged: [], refused: true }
+    if (create.outcome === 'ok') one.acknowledged.push(create)
+    if (create.outcome !== 'fail') one.refused = false
+    if (create.content !== undefined) one.content = create.content
+    made.set(name, one)
+  }
+  const reads: Ledger['reads'] = []
+  const unread: Operation[] = []
+  for (const read of operations) {
+    if (read.f !== readBack) continue
+    if (read.outcome !== 'ok') unread.push(read)
+    else if (Array.isArray(read.value) && read.value.every(name => nameOf(name) !== undefined))
+      reads.push({ ...read, names: read.value.map(name => nameOf(name) as string) })
+    else
+      odd.push(
+        finding(
+          `the read-back through ${read.node ?? 'nobody named'} ${atTime(read.completed)} is no list of names`,
+          read.completed,
+        ),
+      )
+  }
+  const lastAcknowledged = attempts.reduce(
+    (last, { outcome, completed }) => (outcome === 'ok' ? Math.max(last, completed) : last),
+    -Infinity,
+  )
+  return { made, lastAcknowledged, reads, unread, odd }
+}
+
+/** The stretches in which a client was always trying, pauses of its own rate apart. */
+export function loadOf(creates: Operation[], until: number): { from: number; to: number }[] {
+  const stretches: { from: number; to: number }[] = []
+  for (const { invoked, completed } of creates.toSorted((a, b) => a.invoked - b.invoked)) {
+    const last = stretches.at(-1)
+    const to = Math.min(completed, until)
+    if (last && invoked - last.to <= pauseMs) last.to = Math.max(last.to, to)
+    else stretches.push({ from: invoked, to: Math.max(invoked, to) })
+  }
+  return stretches
+}
+
+/** A client that tries at any rate worth the name tries again within that, in ms. */
+export const pauseMs = 1000
+
+function complete(operation: Operation, event: OpEvent): void {
+  operation.completed = event.t
+  operation.outcome = event.phase === 'invoke' ? 'info' : event.phase
+  if (event.node !== undefined) operation.node = event.node
+  if (event.error !== undefined) operation.error = event.error
+  if (event.value !== undefined && event.value !== null) operation.value = event.value
+  if (Array.isArray(event.contents) && event.contents.every(isPairOfTexts)) operation.contents = event.contents
+}
+
+function isPairOfTexts(entry: unknown): boolean {
+  return Array.isArray(entry) && entry.length === 2 && entry.every(text => typeof text === 'string')
+}
+
+/** Names are strings; a literal history may number them. */
+function nameOf(value: unknown): string | undefined {
+  if (typeof value === 'number') return String(value)
+  return typeof value === 'string' && value !== '' ? value : undefined
+}

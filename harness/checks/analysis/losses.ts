@@ -1,0 +1,17 @@
+// The faults that take a node away from the others.
+import type { ScenarioView } from '../../check.ts'
+import type { Effect } from '../../history/history.ts'
+import { faultsOf, type FaultTimeline } from './faults.ts'
+
+export function isLoss(effect: Effect | undefined): boolean {
+  return isDown(effect) || effect === 'cut-off' || effect === 'cut-apart'
+}
+
+/** Nothing runs on the node, so nobody can hear from it by any route. */
+export function isDown(effect: Effect | undefined): boolean {
+  return effect === 'off' || effect === 'frozen'
+}
+
+export function lossesOf(view: ScenarioView): FaultTimeline[] {
+  return faultsOf(view).filter(({ effect }) => isLoss(effect))
+}

@@ -1,0 +1,24 @@
+// A cluster that goes by majority serves nobody while our faults leave it none, and is right to.
+import { nodesOf, memoized } from './evidence.ts'
+import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import type { TimeWindow } from './watch.ts'
+
+/** The stretches in which half of the nodes or fewer heard each other, each with the faults that were in force. */
+export const withoutMajority = memoized((view): (TimeWindow & { faults: FaultTimeline[] })[] => {
+  const nodes = nodesOf(view)
+  const faults = faultsOf(view).filter(
+    fault => nodes.includes(fault.node) && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
+  )
+  const turns = [...new Set(faults.flatMap(fault => [fault.began, ended(fault)]))].sort((a, b) => a - b)
+  const stretches: (TimeWindow & { faults: FaultTimeline[] })[] = []
+  for (const [index, from] of turns.entries()) {
+    const inForce = faults.filter(fault => fault.began <= from && ended(fault) > from)
+    const left = nodes.length - new Set(inForce.map(({ node }) => node)).size
+    if (left * 2 > nodes.length) continue
+    const to = turns[index + 1] ?? Infinity
+    const last = stretches.at(-1)
+    if (last?.to === from) Object.assign(last, { to, faults: [...new Set([...last.faults, ...inForce])] })
+    else stretches.push({ from, to, faults: inForce })
+  }
+  return stretches
+})

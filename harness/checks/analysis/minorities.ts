@@ -1,0 +1,65 @@
+// Which nodes had no majority, and when: all nodes if the faults left none, or one that was partitioned.
+import type { ScenarioView } from '../../check.ts'
+import { nodesOf } from './evidence.ts'
+import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { withoutMajority } from './majority.ts'
+import type { TimeWindow } from './watch.ts'
+
+export interface Minority extends TimeWindow {
+  faults: FaultTimeline[]
+  /** from when on it certainly had no majority */
+  proven: number
+  /** on a twin, when the node that brings the majority back had booted; otherwise `to` */
+  booted: number
+  /** each with the time at which it lost power or was frozen itself; Infinity if it kept running */
+  nodes: { node: string; until: number }[]
+  /** there was no majority elsewhere either, so whatever clients got came from these nodes */
+  isAlone: boolean
+}
+
+export function minoritiesOf(view: ScenarioView): Minority[] {
+  const nodes = nodesOf(view)
+  const running = (node: string, { from, to }: TimeWindow): Minority['nodes'][number] => {
+    const halts = faultsOf(view).filter(
+      fault =>
+        fault.node === node && ['off', 'frozen'].includes(fault.effect) && fault.began < to && ended(fault) > from,
+    )
+    return { node, until: Math.min(...halts.map(provenAt)) }
+  }
+  const everywhere = withoutMajority(view).map(stretch => ({
+    ...stretch,
+    proven: Math.max(...stretch.faults.filter(({ began }) => began <= stretch.from).map(provenAt)),
+    booted: bootedAt(view, stretch),
+    nodes: nodes.map(node => running(node, stretch)),
+    isAlone: true,
+  }))
+  const partitioned = faultsOf(view)
+    .filter(fault => nodes.includes(fault.node) && leavesNoMajority(fault, nodes.length))
+    .map(fault => ({ fault, from: provenAt(fault), to: ended(fault) }))
+    .filter(({ from, to }) => !everywhere.some(stretch => stretch.from <= from && stretch.to >= to))
+    .map(({ fault, from, to }) => ({
+      from,
+      to,
+      faults: [fault],
+      proven: from,
+      booted: to,
+      nodes: [running(fault.node, { from, to })],
+      isAlone: false,
+    }))
+  return [...everywhere, ...partitioned].sort((a, b) => a.from - b.from)
+}
+
+function leavesNoMajority(fault: FaultTimeline, count: number): boolean {
+  const unreachable = fault.drops?.peers?.length ?? count - 1
+  return unheard(fault) && fault.drops?.ports === undefined && (count - unreachable) * 2 <= count
+}
+
+function provenAt({ phases, began }: FaultTimeline): number {
+  return phases.proven ?? began
+}
+
+/** A node that was switched on makes no majority yet. On a real cluster its peers may see it before SSH does. */
+function bootedAt(view: ScenarioView, { to, faults }: TimeWindow & { faults: FaultTimeline[] }): number {
+  const switchedOn = faults.find(({ effect, phases }) => effect === 'off' && phases.healed === to)
+  return view.run?.target?.twin === false ? to : (switchedOn?.phases['proven-healed'] ?? to)
+}

@@ -1,0 +1,16 @@
+// Some faults must not interrupt clients at all. That needs no stated limit: only the length of a failover does.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { noOutage } from '../../scenario.ts'
+import { limitOf, isStated, type AppliedLimit } from './say.ts'
+import { limitName } from '../../limit-names.ts'
+
+/**
+ * The longest gap that the limit `name` allows. If nobody stated it, older histories hold in its place the 10 minutes
+ * that Haywire waits.
+ */
+export function gapLimitOf(view: ScenarioView, name: 'readGapMs' | 'recoveryGapMs'): AppliedLimit | undefined {
+  const limit = limitOf(view, name)
+  if (!limit || isStated(view, name)) return limit
+  return { limit: noOutage.limit, said: `${sayMs(noOutage.limit)} (${limitName(name)}: ${noOutage.source})` }
+}

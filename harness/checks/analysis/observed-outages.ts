@@ -1,0 +1,73 @@
+// Assigns the interruptions that observers saw to the faults that caused them.
+import type { Outage, ScenarioView } from '../../check.ts'
+import { evidenceOf } from './evidence.ts'
+import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
+import type { TimeWindow } from './watch.ts'
+
+/** Somebody who asked again and again, and the times in which that failed. */
+export interface Observer extends Pick<Outage, 'affects'> {
+  name: string
+  readings: { t: number }[]
+  interruptions: ObservedInterruption[]
+}
+
+export interface ObservedInterruption extends TimeWindow, Pick<Outage, 'ms' | 'errorMs' | 'countedFrom'> {
+  /** the fault behind it was requested by then at the latest; `from` unless given */
+  latestStart?: number
+}
+
+/** For each fault, the longest interruption that each observer saw. Faults injected together share one sighting. */
+export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Outage[] {
+  const joint = jointFaultsOf(view)
+  const seen = observers
+    .filter(({ readings }) => readings.length > 0)
+    .map(observer => ({
+      observer,
+      byFault: Map.groupBy(observer.interruptions, ({ from, latestStart = from }) => faultsBehind(joint, latestStart)),
+    }))
+  return joint.flatMap(faults =>
+    seen.map(({ observer, byFault }) => {
+      const { main, others, began } = faults
+      const head = {
+        fault: main.fault,
+        node: main.node,
+        id: main.id,
+        ...(others.length > 0 ? { alsoFaults: others.map(({ id }) => id) } : {}),
+        seenBy: observer.name,
+        ...(observer.affects && { affects: observer.affects }),
+      }
+      const [worst] = byFault.get(faults)?.toSorted(provingMost) ?? []
+      if (!worst) return { ...head, ms: 0, errorMs: round(coarseness(observer, faults, view)), from: began, to: began }
+      const { ms, errorMs, from, to, countedFrom } = worst
+      return { ...head, ms: round(ms), errorMs: round(errorMs), from, to, ...(countedFrom ? { countedFrom } : {}) }
+    }),
+  )
+}
+
+/** Of the sightings of each fault, the one that proves most. */
+export function longestOfEach(all: Outage[]): Outage[] {
+  return [...Map.groupBy(all, ({ id }) => id).values()].map(ofFault => {
+    const seen = ofFault.filter(({ ms }) => ms > 0)
+    return (seen.length > 0 ? seen : ofFault).toSorted(provingMost)[0] as Outage
+  })
+}
+
+function provingMost(a: { ms: number; errorMs: number }, b: { ms: number; errorMs: number }): number {
+  return b.ms - b.errorMs - (a.ms - a.errorMs) || a.errorMs - b.errorMs
+}
+
+function coarseness({ readings }: Observer, { began }: JointFault, view: ScenarioView): number {
+  const until = jointFaultsOf(view).find(next => next.began > began)?.began ?? evidenceOf(view).last
+  let previous: number | undefined
+  let widest = 0
+  for (const { t } of readings) {
+    if (t > until) break
+    if (previous !== undefined && t >= began) widest = Math.max(widest, t - previous)
+    previous = t
+  }
+  return widest
+}
+
+function round(ms: number): number {
+  return Math.round(ms * 10) / 10
+}

@@ -1,0 +1,53 @@
+// Times and limits as verdicts say them, so that every check speaks alike.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { nobodyStates } from '../../scenario.ts'
+import { limitName } from '../../limit-names.ts'
+
+/** `at 12.34 s`: seconds since the run's start. */
+export function atTime(t: number): string {
+  return `at ${sayMs(t)}`
+}
+
+export function fromTo(from: number, to: number): string {
+  return `from ${sayMs(from)} to ${sayMs(to)}`
+}
+
+export interface AppliedLimit {
+  limit: number
+  /** `15 s (outage: T2 8 s + promotion)`: the limit, its name and its source */
+  said: string
+}
+
+/** A bound of the history, with where it comes from; undefined where it is missing or no number. */
+export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefined {
+  const limit: unknown = view.bounds[name]
+  if (typeof limit !== 'number' || !Number.isFinite(limit)) return undefined
+  const source = view.begin?.boundSources?.[name] ?? view.run?.boundSources?.[name]
+  const amount = name.endsWith('Ms') ? sayMs(limit) : String(limit)
+  return { limit, said: `${amount} (${limitName(name)}${source ? `: ${source}` : ''})` }
+}
+
+/** Whether anybody has promised that limit: a document, or the target's file. */
+export function isStated(view: ScenarioView, name: string): boolean {
+  return !(view.begin?.boundSources?.[name] ?? '').startsWith(nobodyStates)
+}
+
+export function missingLimit(name: string): string {
+  return `the history holds no bound ${limitName(name)}, so there is nothing to judge by`
+}
+
+/** `a`, `a and b`, `a, b and c` */
+export function listed(names: readonly string[], word = 'and'): string {
+  return names.length < 3 ? names.join(` ${word} `) : `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)}`
+}
+
+/** `an account`, `a setting` */
+export function one(thing: string): string {
+  return `${/^[aeiou]/.test(thing) ? 'an' : 'a'} ${thing}`
+}
+
+/** `0.4 × its bound`: how near it came. */
+export function margin(value: number, limit: number): string {
+  return limit > 0 ? `${(value / limit).toFixed(2)} × the bound` : 'the bound is 0'
+}

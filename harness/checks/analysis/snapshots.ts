@@ -1,0 +1,187 @@
+// All that a cluster shows, before the first fault and after the last heal, and how the two differ.
+import type { ScenarioView } from '../../check.ts'
+import type { MayDiffer } from '../../history/history.ts'
+import { evidenceOf, isRecord, memoized } from './evidence.ts'
+
+/** What one reading showed: a page, a console command, an answer of the API. */
+export interface StateSnapshot {
+  t: number
+  at: 'before' | 'during' | 'after'
+  /** the reading's name, and what people call it */
+  reading: string
+  called: string
+  /** whose word it is; absent where clients come in */
+  node?: string | undefined
+  /** all that it showed, by name; absent where it could not be read */
+  facts?: Record<string, string> | undefined
+  /** why */
+  unread?: string | undefined
+  /** it differed or failed at first, and this is a later look */
+  readAgain?: true
+}
+
+/** One fact that is not as it was. */
+export interface Difference {
+  face: StateSnapshot
+  fact: string
+  was: string
+  is: string
+  /** the node that shows the other value, where the two are compared with each other and not with before */
+  other?: string
+}
+
+/** The first look of each reading before, and its last one after. */
+export const snapshotsOf = memoized((view): { before: StateSnapshot[]; after: StateSnapshot[] } => {
+  const snapshots = (evidenceOf(view).samples.get('face') ?? []).flatMap(({ t, node, value }) =>
+    readSnapshot(t, node, value),
+  )
+  const of = (
+    at: StateSnapshot['at'],
+    pick: (samples: StateSnapshot[]) => StateSnapshot | undefined,
+  ): StateSnapshot[] =>
+    [
+      ...Map.groupBy(
+        snapshots.filter(snapshot => snapshot.at === at),
+        idOf,
+      ).values(),
+    ].flatMap(samples => pick(samples) ?? [])
+  return { before: of('before', samples => samples[0]), after: of('after', samples => samples.at(-1)) }
+})
+
+export function idOf({ reading, node = '' }: Pick<StateSnapshot, 'reading' | 'node'>): string {
+  return `${reading} ${node}`
+}
+
+/** `the console of node-1` */
+export function placeOf({ called, node }: Pick<StateSnapshot, 'called' | 'node'>): string {
+  return node === undefined ? called : `${called} of ${node}`
+}
+
+/** What the scenario's begin says may differ, as patterns; one that is none excuses nothing. */
+export function allowedDifferencesOf({ begin }: ScenarioView): MayDiffer[] {
+  return Array.isArray(begin?.mayDiffer) ? begin.mayDiffer.filter(isAllowedDifference) : []
+}
+
+/**
+ * Each fact that is not as it was, but for what may differ. What all nodes showed alike before they still have to show
+ * alike, also where it may have changed.
+ */
+export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
+  const seenBefore = (snapshot: StateSnapshot): StateSnapshot | undefined =>
+    before.find(one => idOf(one) === idOf(snapshot))
+  const readable = after.filter(snapshot => snapshot.facts && seenBefore(snapshot)?.facts)
+  const own = changesIn(before, after, allowed)
+  const known = new Set(own.map(({ face: snapshot, fact }) => `${snapshot.reading} ${fact}`))
+  const apart = [...Map.groupBy(readable, ({ reading }) => reading).values()].flatMap(snapshots => {
+    const [first, ...others] = snapshots
+    if (!first || others.length === 0) return []
+    return Object.keys(first.facts ?? {}).flatMap((fact): Difference[] => {
+      const { alike, passing } = tolerated(first, fact, allowed)
+      const shown = (snapshot: StateSnapshot | undefined): string => snapshot?.facts?.[fact] ?? ''
+      const value = (snapshot: StateSnapshot | undefined): string => passing(shown(snapshot))
+      const wereAlike = others.every(snapshot => value(seenBefore(snapshot)) === value(seenBefore(first)))
+      const odd = others.find(snapshot => value(snapshot) !== value(first))
+      return alike && wereAlike && odd && !known.has(`${first.reading} ${fact}`)
+        ? [{ face: first, fact, was: shown(first), is: shown(odd), other: odd.node ?? '' }]
+        : []
+    })
+  })
+  return [...own, ...apart]
+}
+
+/** Each fact that differs from what the same reading showed before, except for those that may differ. */
+export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
+  return later.flatMap(snapshot => {
+    const earlier = before.find(one => idOf(one) === idOf(snapshot))?.facts
+    if (!earlier || !snapshot.facts) return []
+    return pairs(earlier, snapshot.facts).flatMap(({ fact, was, is }) => {
+      const said = tolerated(snapshot, fact, allowed)
+      return said.free || said.passing(was) === said.passing(is) ? [] : [{ face: snapshot, fact, was, is }]
+    })
+  })
+}
+
+/** As a review shows a change: the lines that went with `-`, and those that came with `+`. */
+export function asReview({ face: snapshot, fact, was, is, other }: Difference): string {
+  const lines = (value = ''): string[] => (value === '' ? [] : value.split('\n'))
+  const [gone, come] = [without(lines(was), lines(is)), without(lines(is), lines(was))]
+  const head = `${[...(snapshot.node === undefined ? [] : [snapshot.node]), snapshot.called].join(', ')}, ${fact}:`
+  const marks = other === undefined ? ['-', '+'] : [`- ${snapshot.node}:`, `+ ${other}:`]
+  return gone.length + come.length === 0
+    ? `${head} the same in another order`
+    : [head, ...gone.map(line => `${marks[0]} ${line}`), ...come.map(line => `${marks[1]} ${line}`)].join('\n')
+}
+
+function without(lines: string[], others: string[]): string[] {
+  const left = [...others]
+  return lines.filter(line => {
+    const index = left.indexOf(line)
+    if (index >= 0) left.splice(index, 1)
+    return index < 0
+  })
+}
+
+/** What is not there shows nothing. */
+function pairs(was: Record<string, string>, is: Record<string, string>): { fact: string; was: string; is: string }[] {
+  const facts = [...new Set([...Object.keys(was), ...Object.keys(is)])]
+  return facts.map(fact => ({ fact, was: was[fact] ?? '', is: is[fact] ?? '' }))
+}
+
+/** `free`: it may be anything. `alike`: but the same on all nodes. `passing`: without what in it may differ. */
+function tolerated(
+  { reading }: StateSnapshot,
+  fact: string,
+  allowed: MayDiffer[],
+): { free: boolean; alike: boolean; passing: (value: string) => string } {
+  const own = allowed.filter(difference => new RegExp(difference.fact).test(`${reading}: ${fact}`))
+  const whole = own.filter(({ part }) => part === undefined)
+  const parts = own.flatMap(({ part }) => (part === undefined ? [] : [new RegExp(part, 'gm')]))
+  return {
+    free: whole.length > 0,
+    alike: whole.every(({ alike }) => alike === true),
+    passing: value => (parts.length === 0 ? value : withoutBlanks(parts.reduce(leftOut, value))),
+  }
+}
+
+function leftOut(value: string, part: RegExp): string {
+  return value.replaceAll(part, '')
+}
+
+/** A line that may come or go leaves none behind. */
+function withoutBlanks(value: string): string {
+  return value
+    .split('\n')
+    .filter(line => line.trim() !== '')
+    .join('\n')
+}
+
+function readSnapshot(t: number, node: string | undefined, value: unknown): StateSnapshot[] {
+  const snapshot = snapshotIn(value)
+  if (!snapshot || !isRecord(value) || (value.at !== 'before' && value.at !== 'after')) return []
+  return [
+    { t, at: value.at, node, ...snapshot, ...(!snapshot.facts && { unread: snapshot.unread ?? 'it told nothing' }) },
+  ]
+}
+
+/** The value of a sample that holds what one reading showed. */
+export function snapshotIn(value: unknown): Omit<StateSnapshot, 't' | 'at' | 'node'> | undefined {
+  if (!isRecord(value) || typeof value.reading !== 'string') return undefined
+  const { reading, called, facts, unread, readAgain } = value
+  return {
+    reading,
+    ...(readAgain === true && { readAgain }),
+    called: typeof called === 'string' ? called : reading,
+    ...(isRecord(facts) && Object.values(facts).every(fact => typeof fact === 'string')
+      ? { facts: facts as Record<string, string> }
+      : typeof unread === 'string' && { unread }),
+  }
+}
+
+function isAllowedDifference(value: unknown): value is MayDiffer {
+  if (!isRecord(value) || typeof value.fact !== 'string' || typeof value.why !== 'string') return false
+  try {
+    return [value.fact, value.part ?? ''].every(text => typeof text === 'string' && new RegExp(text) instanceof RegExp)
+  } catch {
+    return false
+  }
+}

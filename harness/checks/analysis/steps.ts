@@ -1,0 +1,90 @@
+// Promises that only the scenario can see for itself: their verdict is the worst of the assertions that spoke for them.
+import { unknown, type Check, type ScenarioView, type Verdict } from '../../check.ts'
+import { milliseconds } from '../../time/duration.ts'
+import type { StepEvent } from '../../history/history.ts'
+import { message } from '../../message.ts'
+import { evidenceOf } from './evidence.ts'
+import { conclude, finding, type Finding } from './findings.ts'
+import { explainedBy, explainedByHost, lateWithHost, overloadedHost } from '../tolerances/overloaded-host.ts'
+import { atTime } from './say.ts'
+
+/** A check whose verdict is the worst result of the scenario's assertions that name it. */
+export function assertedCheck(about: Pick<Check, 'name' | 'title' | 'statement' | 'needs'>): Check {
+  const { name } = about
+  return {
+    ...about,
+    bounds: [],
+    unwatched: view => uncheckedIn(view, name),
+    applies: view => asserted(view, name).length > 0,
+    judge: view =>
+      stepsVerdict(view, name) ??
+      unknown(message('reason.scenario-did-not-come-to-look', 'the scenario did not come to look at that')),
+  }
+}
+
+/** What the assertions for a promise come to; undefined where there are none. */
+export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefined {
+  const events = asserted(view, name)
+  if (events.length === 0) return undefined
+  const ends = events.filter(({ phase }) => phase === 'end')
+  const unfinished = events.filter(({ phase, step }) => phase === 'begin' && !ends.some(end => end.step === step))
+  const failed = ends.filter(({ outcome }) => outcome === 'fail')
+  const judged = failed.map(step => ({ step, busy: explanationOf(view, step) }))
+  const missing = [
+    ...judged.flatMap(({ step, busy }) => (busy ? [explainedBy(busy, said(step))] : [])),
+    ...ends.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'fail').map(said),
+    ...unfinished.map(({ title, t }) => finding(`${title}: begun ${atTime(t)} and never ended`, t)),
+  ]
+  return conclude({
+    broken: judged.flatMap(({ step, busy }) => (busy ? [] : [said(step)])),
+    missing,
+    tolerated: [judged.some(({ busy }) => busy) && overloadedHost],
+    seen: () =>
+      finding(
+        `${ends.length === 1 ? 'its one assertion' : `all ${ends.length} assertions`} held: ${[...new Set(ends.map(({ title }) => title))].join(', ')}`,
+        ...ends.map(({ t }) => t),
+      ),
+  })
+}
+
+/**
+ * An overloaded host explains a wait that ran out if its delay is as long as the wait, and a look that saw nothing at
+ * all. What was seen to be wrong was wrong.
+ */
+function explanationOf(view: ScenarioView, { t, within, unseen }: StepEvent): Finding | undefined {
+  if (unseen === true) return lateWithHost(view, [t])
+  if (within === undefined) return undefined
+  const waitedMs = milliseconds(within)
+  return explainedByHost(view, [{ byMs: waitedMs, from: t - waitedMs, to: t }])
+}
+
+export function namesInSteps(view: ScenarioView): string[] {
+  return [
+    ...new Set(
+      evidenceOf(view).steps.flatMap(({ check, unwatched }) =>
+        typeof check === 'string' && unwatched === undefined ? [check] : [],
+      ),
+    ),
+  ]
+}
+
+/** Why a promise that only assertions can show was not watched at all; undefined where one of them was made. */
+export function uncheckedIn(view: ScenarioView, name: string): string | undefined {
+  return asserted(view, name).length > 0
+    ? undefined
+    : evidenceOf(view).steps.find(({ check, unwatched }) => check === name && unwatched !== undefined)?.unwatched
+}
+
+function asserted(view: ScenarioView, name: string): StepEvent[] {
+  return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
+}
+
+function said({ title, expected = nothing, observed = nothing, seenLast, t }: StepEvent): Finding {
+  const saying = (seen: string): string => `${title}: expected ${expected}; observed ${seen} (${atTime(t)})`
+  return {
+    ...finding(saying(observed), t),
+    ...(seenLast === undefined ? {} : { short: saying(`${observed.split('\n')[0]}; seen last: ${seenLast}`) }),
+  }
+}
+
+const nothing = '(nothing written down)'

@@ -1,0 +1,142 @@
+// The ways in which an endpoint is watched: each protocol, from each place, with what it saw.
+import type { ScenarioView } from '../../check.ts'
+import { closedAtOnce, type NotedEndpoint } from '../../endpoints/endpoint.ts'
+import { readConnected, readPinged, readReply } from './answers.ts'
+import { readingsOf, sourcesOf, type ProbeReading } from './evidence.ts'
+import { faultsOf } from './faults.ts'
+import type { Finding } from './findings.ts'
+
+/** Where clients come in, and how the history tells of it: in samples of the probes that `probesAt` names. */
+export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 'harnessOnly'> {
+  /** as its probes are called: `vip` */
+  name: string
+  /** as verdicts call it: `the VIP` */
+  called: string
+  /** the node that it belongs to; absent where it moves. It is silent with its node, and nobody is to blame for that */
+  node?: string
+  http?: 'http' | 'https'
+  /** a client machine pings it, too, and listens who claims its address: the first door at an address that moves */
+  pinged?: true
+  /** two attempts that lie further apart leave a gap, in ms: some ten periods; 250 and 2000 where nothing is said */
+  gapMs?: { tcp?: number; http?: number }
+}
+
+/** One way in which a door is asked, from one place. */
+export interface Surface {
+  /** `vip-tcp from harness` */
+  name: string
+  door: EndpointFacts
+  probe: string
+  /** `request`: in another protocol than HTTP, or by a command. `kept`: requests on a connection that stays open */
+  kind: 'tcp' | 'http' | 'request' | 'ping' | 'kept'
+  gapMs: number
+  /** an answer that is no service has a value, and also an error that says what was wrong unless its status does */
+  readings: ProbeReading<Served>[]
+  odd: Finding[]
+}
+
+interface Served {
+  ok: boolean
+  status?: number
+  wrong?: string
+}
+
+/** A kept connection is not asked while the answer on a new one is awaited, which is for up to 6 s. */
+export const usualGapMs = { tcp: 250, http: 2000, ping: 2000, request: 5000, kept: 7000 }
+
+export const pings = {
+  'ping-cached': (endpoint: string) => `pings from a client that keeps ${endpoint} in its ARP cache`,
+  'ping-fresh': (endpoint: string) => `pings from a client that asks for ${endpoint} anew`,
+} as const
+export const pingProbes = ['ping-cached', 'ping-fresh'] as const
+
+/** The probes that have to have asked at a door: `vip-tcp`, `vip-https`. The first one asks most often. */
+export function probesAt(endpoint: EndpointFacts): string[] {
+  return waysAt(endpoint).map(({ probe }) => probe)
+}
+
+export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface[] {
+  const { name, node } = endpoint
+  const of = node === undefined ? '' : ` of ${node}`
+  const source = node === undefined ? {} : { node }
+  const gapMs = { ...usualGapMs, ...endpoint.gapMs }
+  const seen = waysAt(endpoint).flatMap(({ probe, kind }) =>
+    placesOf(view, { probe, kind }, endpoint).map((from): Surface => {
+      const { readings, odd } = readingsOf<Served>(
+        view,
+        { probe, from, ...source },
+        kind === 'tcp' ? readConnected : readReply,
+      )
+      const timed = endpoint.request === 'command' ? withoutStartUp(readings, firstFault(view)) : readings
+      return {
+        name: `${probe}${of} from ${from}`,
+        door: endpoint,
+        probe,
+        kind,
+        gapMs: gapMs[kind],
+        readings: timed.map(explained),
+        odd,
+      }
+    }),
+  )
+  const asked = seen.map(surface => (surface.kind === 'kept' ? asPooledClient(surface, seen) : surface))
+  // Where no ping was answered before the first fault the network lets none through: its silence afterwards says
+  // nothing.
+  const pinged = (endpoint.pinged ? pingProbes : [])
+    .map(kind => ({
+      name: pings[kind](endpoint.called),
+      door: endpoint,
+      probe: `${name}-${kind}`,
+      kind: 'ping' as const,
+      gapMs: usualGapMs.ping,
+      ...readingsOf(view, { probe: `${name}-${kind}` }, readPinged),
+    }))
+    .filter(({ readings }) => readings.some(({ t, value }) => value?.ok && t < firstFault(view)))
+  return [...asked, ...pinged]
+}
+
+export function firstFault(view: ScenarioView): number {
+  return faultsOf(view)[0]?.began ?? Infinity
+}
+
+type Way = Pick<Surface, 'probe' | 'kind'>
+
+function waysAt({ name, http, request, kept }: EndpointFacts): Way[] {
+  const ways: (Way | false | undefined)[] = [
+    request !== 'udp' && request !== 'command' && { probe: `${name}-tcp`, kind: 'tcp' },
+    http && { probe: `${name}-${http}`, kind: 'http' },
+    request && { probe: `${name}-${request}`, kind: 'request' },
+    kept && { probe: `${name}-kept`, kind: 'kept' },
+  ]
+  return ways.flatMap(way => way || [])
+}
+
+/** From where it was watched, or should have been: a client that never spoke has seen nothing. */
+function placesOf(view: ScenarioView, { probe, kind }: Way, { node, harnessOnly }: EndpointFacts): string[] {
+  const clientAsks = node === undefined && (kind === 'tcp' || (kind === 'http' && !harnessOnly))
+  const client = view.run?.target?.client === true && clientAsks ? ['client'] : []
+  return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
+}
+
+/** A command's fastest run before the first fault is what it costs to start, and no time that the cluster took. */
+function withoutStartUp(readings: ProbeReading<Served>[], faultT: number): ProbeReading<Served>[] {
+  const healthy = readings.filter(({ t, value }) => value?.ok && t < faultT)
+  if (healthy.length === 0) return readings
+  const startUpMs = Math.min(...healthy.map(({ t, end }) => end - t))
+  return readings.map(reading => ({ ...reading, end: Math.max(reading.t, reading.end - startUpMs) }))
+}
+
+/** A wrong answer and a connection that is closed at once are refusals, not lost packets. */
+function explained(reading: ProbeReading<Served>): ProbeReading<Served> {
+  if (reading.error === closedAtOnce) return { ...reading, value: { ok: false } }
+  return reading.value?.wrong === undefined ? reading : { ...reading, error: reading.value.wrong }
+}
+
+/** A kept connection is asked only after a new one was served; while none is, a pooled client is unserved too. */
+function asPooledClient(kept: Surface, all: Surface[]): Surface {
+  if (kept.readings.length === 0) return kept
+  const unserved = all
+    .filter(({ kind }) => kind === 'http' || kind === 'request')
+    .flatMap(({ readings }) => readings.filter(({ from, value }) => from === 'harness' && !value?.ok))
+  return { ...kept, readings: [...kept.readings, ...unserved].sort((a, b) => a.t - b.t) }
+}

@@ -1,0 +1,190 @@
+// While a scenario breaks things it must be watched: where a probe did not look for too long, nothing can be said.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { bootLimitMs } from '../../leases/limits.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { evidenceOf, type ProbeReading } from './evidence.ts'
+import { faultsOf, sinceFault, unheard, type FaultTimeline } from './faults.ts'
+import { finding, type Finding } from './findings.ts'
+import { fromTo } from './say.ts'
+
+export interface TimeWindow {
+  from: number
+  to: number
+}
+
+/**
+ * From the first fault, or where there is none from the first thing that was asserted, to the last thing that was done or
+ * asserted before judging (which reads back and audits).
+ */
+export function watchOf(view: ScenarioView): TimeWindow {
+  const { faults, steps, first, last } = evidenceOf(view)
+  const acts = [...faults, ...steps.filter(step => step.stage !== 'judge')]
+  const to = acts.reduce((latest, event) => Math.max(latest, event.t), -Infinity)
+  return {
+    from: faults[0]?.t ?? steps[0]?.t ?? view.begin?.t ?? first,
+    to: acts.length > 0 ? to : (view.end?.t ?? last),
+  }
+}
+
+/** What a node's recorder may leave out, in ms: ten of its periods, so that one slow look is no gap. */
+export const recordGapMs = 1000
+
+/** The stretches in which nobody looked for longer than the limit. */
+export function gapsIn(readings: ProbeReading<unknown>[], { from, to }: TimeWindow, limitMs: number): TimeWindow[] {
+  const gaps: TimeWindow[] = []
+  let seenUntil = from
+  for (const { t, end } of readings) {
+    if (end < from) continue
+    if (t > to) break
+    if (t - seenUntil > limitMs) gaps.push({ from: seenUntil, to: t })
+    seenUntil = Math.max(seenUntil, end)
+  }
+  if (to - seenUntil > limitMs) gaps.push({ from: seenUntil, to })
+  return gaps
+}
+
+/** The gaps of a probe as missing evidence, outside the stretches in which it could not look. */
+export function missingFrom(
+  view: ScenarioView,
+  what: string,
+  readings: ProbeReading<unknown>[],
+  limitMs: number,
+  tolerated: TimeWindow[] = [],
+  watch = watchOf(view),
+): Finding[] {
+  if (readings.length === 0) return [finding(`there is no ${what}`)]
+  const gaps = without(watch, tolerated).flatMap(part => gapsIn(readings, part, limitMs))
+  return gaps.map(gap =>
+    finding(
+      `there is no ${what} ${fromTo(gap.from, gap.to)} (${sayMs(gap.to - gap.from)}; ${sinceFault(view, gap.from)})`,
+      gap.from,
+      gap.to,
+    ),
+  )
+}
+
+const sampleGap: Tolerance = {
+  name: 'sample-gap',
+  allows:
+    "a gap in a node's samples of who is primary: 1 s in a product's flight record, " +
+    '10 s in that of `isPrimary`, and up to 20 s if nodes are asked from outside',
+  reason: 'A single sample may be slow, or its command may time out, on a node that is busy with a failover.',
+}
+const silentNode: Tolerance = {
+  name: 'silent-faulted-node',
+  allows:
+    'no samples from a node while a fault keeps it from reporting, ' +
+    'and after the heal for 5 s (frozen), 10 s (stopped or broken) or the time of a boot',
+  reason: 'A node that is off, frozen or broken cannot say whether it is primary.',
+}
+/** Of every check that reads who was primary. */
+export const samplingTolerances = [sampleGap, silentNode]
+
+/** What is missing of a node's samples, and which tolerances kept more from being missed. */
+export function sampleCoverageOf(
+  view: ScenarioView,
+  what: string,
+  readings: ProbeReading<unknown>[],
+  { limitMs, excused }: { limitMs: number; excused: TimeWindow[] },
+): { missing: Finding[]; tolerated: Tolerance[] } {
+  const watch = watchOf(view)
+  const gaps = (parts: TimeWindow[], longerMs: number): TimeWindow[] =>
+    parts.flatMap(part => gapsIn(readings, part, longerMs))
+  const due = without(watch, excused)
+  const lengthOf = (all: TimeWindow[]): number => all.reduce((sum, { from, to }) => sum + to - from, 0)
+  return {
+    missing: missingFrom(view, what, readings, limitMs, excused),
+    tolerated: [
+      // Half of the limit is still several periods of any probe.
+      ...(gaps(due, limitMs / 2).length > gaps(due, limitMs).length ? [sampleGap] : []),
+      ...(lengthOf(gaps([watch], limitMs)) > lengthOf(gaps(due, limitMs)) ? [silentNode] : []),
+    ],
+  }
+}
+
+/**
+ * How long after a heal a node may still be silent, in ms, where the target's own convergenceMs does not allow more: a
+ * boot; and one that only goes on, whose SSH has to be dialled anew where it is asked from outside.
+ */
+const bootMs = 30_000
+/** How long it takes to switch a node off and on, in ms: a management controller takes its time for both. */
+export const powerCycleMs = 90_000
+const thawMs = 5_000
+
+/**
+ * While a node had no power (a disk that turned read-only is mended by switching it off and on) or was frozen, and
+ * until its record goes on, it could write nothing down.
+ */
+export function notRunning(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
+  return silenced(view, node, readings, asleep)
+}
+
+/**
+ * While a node had no power, was frozen or was cut off, and until it is reached again, a probe from outside need not
+ * have looked.
+ */
+export function outOfReach(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
+  return silenced(view, node, readings, fault => asleep(fault) || unheard(fault))
+}
+
+function asleep({ effect }: FaultTimeline): boolean {
+  // An upgrade may boot the node.
+  return ['off', 'frozen', 'restarted', 'upgraded'].includes(effect)
+}
+
+function silenced(
+  view: ScenarioView,
+  node: string,
+  readings: ProbeReading<unknown>[],
+  by: (fault: FaultTimeline) => boolean,
+): TimeWindow[] {
+  return faultsOf(view)
+    .filter(fault => fault.node === node && by(fault))
+    .map(({ effect, began, phases }) => {
+      const healed = phases.healed ?? Infinity
+      if (effect === 'restarted') return powerCycle(readings, healed, bootOn(view))
+      const awake = readings.find(
+        ({ t, value }) => value !== undefined && t > (phases.proven ?? began) + recordGapMs,
+      )?.t
+      return {
+        from: began,
+        to: awake === undefined ? healed : Math.min(awake, healed + (effect === 'frozen' ? thawMs : bootOn(view))),
+      }
+    })
+}
+
+function bootOn(view: ScenarioView): number {
+  const { target, bounds: limits } = view.run ?? {}
+  return Math.max(target?.twin === false ? bootLimitMs({}) : bootMs, limits?.convergenceMs ?? 0)
+}
+
+/** From the last look before a heal to the first that saw something after it; nothing where it was not healed. */
+function powerCycle(readings: ProbeReading<unknown>[], healed: number, boot: number): TimeWindow {
+  const last = readings.findLast(({ end }) => end <= healed)?.end ?? -Infinity
+  const awake = readings.find(({ t, value }) => value !== undefined && t > healed)?.t ?? Infinity
+  return { from: Math.max(last, healed - powerCycleMs), to: Math.min(awake, healed + boot) }
+}
+
+/** Stretches that touch or overlap as one. */
+export function mergeWindows(stretches: TimeWindow[]): TimeWindow[] {
+  const whole: TimeWindow[] = []
+  for (const { from, to } of stretches.toSorted((a, b) => a.from - b.from)) {
+    const last = whole.at(-1)
+    if (last && from <= last.to) last.to = Math.max(last.to, to)
+    else whole.push({ from, to })
+  }
+  return whole
+}
+
+/** What is left of a stretch when others are taken out of it. */
+export function without(watch: TimeWindow, tolerated: TimeWindow[]): TimeWindow[] {
+  const parts: TimeWindow[] = []
+  let from = watch.from
+  for (const stretch of tolerated.toSorted((a, b) => a.from - b.from)) {
+    if (stretch.from > from) parts.push({ from, to: Math.min(stretch.from, watch.to) })
+    from = Math.max(from, stretch.to)
+  }
+  if (from < watch.to) parts.push({ from, to: watch.to })
+  return parts.filter(part => part.to > part.from)
+}

@@ -1,0 +1,66 @@
+// When clients tried to write and nothing was acknowledged.
+import type { ScenarioView } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
+import { evidenceOf } from './evidence.ts'
+import { attemptsOf, loadOf } from './ledger.ts'
+import { pausedMs } from '../tolerances/pauses.ts'
+import { without, type TimeWindow } from './watch.ts'
+
+/** The time between two acknowledgements, or between one and an end of the load. */
+export interface Stall extends TimeWindow {
+  /** without a presenter's pauses */
+  ms: number
+  /** it begins when the cluster was able to serve again */
+  afterClosed: boolean
+}
+
+export interface Stalls {
+  /** the longest first */
+  stalls: Stall[]
+  /** when clients were trying */
+  load: TimeWindow[]
+  acknowledged: number[]
+  /** the median time between two acknowledgements, in ms: so much of a stall is the clients' own pace */
+  usualMs: number
+}
+
+/** `closed` is when nobody may serve. Only that time is cut out: what is left of a stall before and after it counts. */
+export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[]): Stalls {
+  const attempts = attemptsOf(view, writes)
+  const acknowledged = attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? completed : [])).sort(ascending)
+  const load = loadOf(attempts, evidenceOf(view).last)
+  const gaps = load.flatMap(stretch => gapsBetween(stretch, acknowledged))
+  const stalls = gaps
+    .flatMap(gap => without(gap, closed))
+    .map(stall => ({
+      ...stall,
+      ms: stall.to - stall.from - pausedMs(view, stall),
+      afterClosed: closed.some(({ to }) => to === stall.from),
+    }))
+    .sort((a, b) => b.ms - a.ms)
+  return {
+    stalls,
+    load,
+    acknowledged,
+    usualMs: gaps.map(({ from, to }) => to - from).sort(ascending)[gaps.length >> 1] ?? 0,
+  }
+}
+
+/** The longest gap between two acknowledgements that the clients' own pace explains, in ms. */
+export function longestPauseMs({ usualMs }: Stalls): number {
+  return 5 * usualMs
+}
+
+/** A stall is an outage if it is longer than that, and than a second. */
+export function outagesAmong(found: Stalls): Stall[] {
+  return found.stalls.filter(({ ms }) => ms > Math.max(1000, longestPauseMs(found)))
+}
+
+function gapsBetween({ from, to }: TimeWindow, acknowledged: number[]): TimeWindow[] {
+  const moments = [from, ...acknowledged.filter(t => t > from && t < to), to]
+  return moments.slice(1).map((moment, index) => ({ from: moments[index] as number, to: moment }))
+}
+
+function ascending(a: number, b: number): number {
+  return a - b
+}

@@ -1,0 +1,56 @@
+// A leader that has lost its majority, as in Raft, may believe for a moment that it still leads. It commits nothing.
+import type { ScenarioView } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { ended, faultsOf } from '../analysis/faults.ts'
+import type { RoleHistory } from '../analysis/primaries.ts'
+import { attemptsOf } from '../analysis/ledger.ts'
+import { spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
+import { limitOf } from '../analysis/say.ts'
+import type { TimeWindow } from '../analysis/watch.ts'
+
+export const deposedLeader: Tolerance = {
+  name: 'deposed-leader',
+  allows:
+    'a leader that a fault hit and that still calls itself leader for at most `limits.leaderOverlap` after another node took over, ' +
+    'if it acknowledges no write; only if the target file sets that limit',
+  reason: 'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one.',
+}
+
+/** The overlaps with its successor that `deposedLeader` allows, each with the node that was deposed. */
+export function deposalsOf(
+  view: ScenarioView,
+  { held, limitMs }: RoleHistory,
+  writes: Writes,
+): (TimeWindow & { node: string })[] {
+  const stepDownMs = limitOf(view, 'stepDownMs')?.limit ?? 0
+  if (stepDownMs === 0) return []
+  return takeoversIn(spansOf(held, limitMs)).flatMap(takeover => {
+    const { from: old, to: successor } = takeover
+    const fault = faultsOf(view).findLast(
+      one =>
+        one.node === old.node &&
+        one.effect !== 'unharmed' &&
+        one.began <= successor.first.end &&
+        ended(one) >= successor.first.t,
+    )
+    const steppedDown = old.last.t - successor.first.end <= stepDownMs && successor.last.t > old.last.end
+    return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
+      ? [{ node: old.node, from: successor.first.t, to: old.last.end }]
+      : []
+  })
+}
+
+/**
+ * Whether the old leader acknowledged a write that was sent after the fault took effect. If clients do not say who
+ * answered, it did so if the answer came while its successor did not lead yet.
+ */
+function acknowledged(view: ScenarioView, writes: Writes, { from, to }: Takeover, since: number): boolean {
+  return attemptsOf(view, writes).some(
+    ({ outcome, node, invoked, completed }) =>
+      outcome === 'ok' &&
+      invoked > since &&
+      invoked <= from.last.end &&
+      (node === undefined ? completed < (to.notYet?.t ?? -Infinity) : node === from.node),
+  )
+}

@@ -1,0 +1,53 @@
+// The times in which a node's own endpoint need not answer.
+import type { ScenarioView } from '../../check.ts'
+import { message } from '../../message.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { nodesOf } from '../analysis/evidence.ts'
+import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
+import { minorityMayRefuse, nodeIsDown } from './outages.ts'
+import type { Surface } from '../analysis/surfaces.ts'
+import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
+
+/** Whether the doors of the fault's node may be closed: it is off, frozen, stopped, upgraded or out of reach. */
+export function takesEndpointAway({ effect }: FaultTimeline): boolean {
+  return ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(effect)
+}
+
+/** A time in which a surface need not be answered. */
+export interface ExclusionWindow extends TimeWindow {
+  tolerance: Tolerance
+  /** what ends it: `node-1 was back` */
+  until: string
+}
+
+/** When a door is silent because its node is. */
+export function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface): ExclusionWindow[] {
+  return faultsOf(view)
+    .filter(fault => fault.node === node && takesEndpointAway(fault))
+    .map(fault => {
+      const to = ended(fault)
+      const exclusion = {
+        from: fault.began,
+        to,
+        tolerance: nodeIsDown,
+        until: message('reason.was-back', '{node} was back', { node: fault.node }),
+      }
+      if (fault.effect !== 'restarted') return exclusion
+      const answered = readings.findLast(({ end, value }) => end <= to && value?.ok)?.end ?? -Infinity
+      return { ...exclusion, from: Math.max(answered, to - powerCycleMs) }
+    })
+}
+
+/** When a partition leaves the endpoint's node with half of the nodes or fewer. Old histories do not list the peers. */
+export function inMinority(view: ScenarioView, { door: { node } }: Surface): ExclusionWindow[] {
+  const nodes = nodesOf(view).length
+  return faultsOf(view)
+    .filter(fault => fault.node === node && fault.effect === 'cut-apart')
+    .filter(({ drops }) => 2 * (nodes - (drops?.peers?.length ?? nodes - 1)) <= nodes)
+    .map(fault => ({
+      from: fault.began,
+      to: ended(fault),
+      tolerance: minorityMayRefuse,
+      until: message('reason.was-back', '{node} was back', { node: fault.node }),
+    }))
+}

@@ -1,0 +1,48 @@
+// What a result does not prove about a cluster's endpoints, because of how little their probes ask.
+import type { ScenarioView } from '../check.ts'
+import type { EndpointEvidence, NotedEndpoint } from './endpoint.ts'
+
+export interface EndpointCaveat {
+  /** a stable id */
+  name: keyof typeof wording
+  endpoint: string
+  /** `endpoint web: only the HTTP status is checked` */
+  says: string
+  /** what to write in the target file to close the gap */
+  remedy: string
+}
+
+const wording = {
+  'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
+  'status-only': ['only the HTTP status is checked', 'add `expect`'],
+  'any-reply': ['any reply counts as service', 'add `expect`'],
+  'new-connections-only': ['kept-alive connections are not watched', 'set `keepAlive: true`'],
+} as const
+
+const weakEvidence: Partial<Record<EndpointEvidence, EndpointCaveat['name']>> = {
+  connection: 'connection-only',
+  status: 'status-only',
+  reply: 'any-reply',
+}
+
+/** The caveats of each endpoint that the run event names, once for an endpoint that every node has. */
+export function endpointCaveats({ run }: Pick<ScenarioView, 'run'>): EndpointCaveat[] {
+  const noted: unknown = run?.target?.doors
+  const endpoints = (Array.isArray(noted) ? noted : []).filter(
+    (one?: Partial<NotedEndpoint>) => one?.name,
+  ) as NotedEndpoint[]
+  return endpointCaveatsOf(endpoints)
+}
+
+export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] {
+  return [...new Map(endpoints.map(one => [one.name, one]))].flatMap(([endpoint, noted]) => {
+    // Older runs do not note their evidence, and checked no content.
+    const { http, request, kept, evidence = http ? 'status' : 'connection' } = noted
+    const weak = weakEvidence[evidence]
+    const couldKeep = http !== undefined || request === 'reply'
+    return [...(weak ? [weak] : []), ...(couldKeep && !kept ? (['new-connections-only'] as const) : [])].map(name => {
+      const [says, remedy] = wording[name]
+      return { name, endpoint, says: `endpoint ${endpoint}: ${says}`, remedy }
+    })
+  })
+}

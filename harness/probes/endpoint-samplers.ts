@@ -1,0 +1,65 @@
+// The probes that watch one endpoint from this host: connections, requests on new connections, and on a kept one.
+import { isServed, type Endpoint, type EndpointExchange, type HttpAnswer, type Reply } from '../endpoints/endpoint.ts'
+import { now } from '../time/clock.ts'
+import { samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
+import { http, keptHttp } from './http.ts'
+import { behindOneConnection } from './kept.ts'
+import { keptTcp, tcpRequest } from './tcp-request.ts'
+import { tcp } from './tcp.ts'
+import { dnsLookup, udpRequest } from './udp.ts'
+
+export interface Scheduled {
+  everyMs: number
+  look: Sampler
+}
+
+/** The signal closes the kept connection. */
+export function samplersOf(endpoint: Endpoint, recording: Recording, signal: AbortSignal): Scheduled[] {
+  const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
+  const connection =
+    endpoint.exchange?.over === 'udp' ? [] : [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }]
+  return [...connection, ...(request ? [request] : [])]
+}
+
+/** The request on a new connection; undefined if the endpoint has none. */
+export function requestAt(endpoint: Endpoint, recording: Recording): Scheduled | undefined {
+  const { name, node, exchange } = endpoint
+  if (endpoint.http) return { everyMs: endpoint.http.everyMs, look: http(endpoint, endpoint.http, recording) }
+  if (!exchange) return undefined
+  const probe = `${name}-${exchange.over === 'udp' ? 'udp' : 'reply'}`
+  return { everyMs: exchange.everyMs, look: samplerFor(askBy(endpoint, exchange), probe, node, recording) }
+}
+
+function askBy(endpoint: Endpoint, exchange: EndpointExchange): Ask {
+  if (exchange.lookup) return dnsLookup(endpoint, exchange.lookup)
+  return exchange.over === 'udp' ? udpRequest(endpoint, exchange) : tcpRequest(endpoint, exchange)
+}
+
+/**
+ * The kept connection is asked each time a new one has just been served, so it tells whether old connections work, fail
+ * fast or hang once the service is there. A request sent into an outage would be retransmitted at doubling intervals
+ * (RFC 6298), and make a healthy failover look up to twice as long.
+ */
+function followedByKept(endpoint: Endpoint, { clock, emit }: Recording, signal: AbortSignal): Recording {
+  const client = keptClientOf(endpoint)
+  if (!client) return { clock, emit }
+  signal.addEventListener('abort', () => client.close(), { once: true })
+  const sampler = samplerFor(behindOneConnection(client), `${endpoint.name}-kept`, endpoint.node, {
+    clock,
+    emit: sample => (signal.aborted ? undefined : emit(sample)),
+  })
+  return {
+    clock,
+    emit(sample) {
+      emit(sample)
+      const value = sample.value as HttpAnswer | Reply | undefined
+      if (value && isServed(value) && !signal.aborted) sampler({ t: now(clock), slipMs: 0 })
+    },
+  }
+}
+
+function keptClientOf(endpoint: Endpoint): KeptClient | undefined {
+  if (!endpoint.kept) return undefined
+  if (endpoint.http) return keptHttp(endpoint, endpoint.http, endpoint.kept.timeoutMs)
+  return endpoint.exchange && keptTcp(endpoint, endpoint.exchange, endpoint.kept.timeoutMs)
+}

@@ -1,0 +1,243 @@
+// What a node looks like before the first fault and after the last heal: everything that a fault of ours could leave
+// behind.
+import { createHash } from 'node:crypto'
+import { basename } from 'node:path'
+import type { Access, Shell } from '../access.ts'
+import { now } from '../time/clock.ts'
+import type { HistoryWriter } from '../history/history.ts'
+import { readRoutes } from '../host/routes.ts'
+import type { Target } from '../target.ts'
+import { shortly } from './sampling.ts'
+import { rounded } from './samples.ts'
+
+/** Of the product, on each node: nothing in them comes or goes for good by a failure. */
+export interface Folders {
+  paths: string[]
+  /** names of entries that may */
+  mayChange: string[]
+}
+
+/** What of the product itself has to be on a node as it was: a system's own part of the survey. */
+export interface ProductNodeState<T extends Target = Target> {
+  folders: Folders
+  /** By name, shell commands that print lines, and fail where they could not look. */
+  sections(target: T): Record<string, string>
+  /** The fields that the audit has of them; `lines` throws for a section that could not be looked at. */
+  read(lines: (section: string) => string[], target: T): Record<string, unknown>
+}
+
+export interface NodeState {
+  at: 'before' | 'after'
+  /** tables, files and timers of ours; there should be none */
+  ours: string[]
+  /** every firewall table with a fingerprint of its rules; null where there is no nft */
+  nft: string | null
+  addresses: string[]
+  /** those that the kernel does not make by itself from addresses and links */
+  routes: string[]
+  /** what is in use on each of its disks, in MiB, by mount point; files that were deleted and are held open count */
+  usedMb: Record<string, number>
+  /** units that a boot starts; null where there is no systemd */
+  enabledUnits: string[] | null
+  /** what lies in the product's own folders, by path; and those that are not there */
+  files: string[]
+  /** of the time of day, against the harness's; 0 within what the question itself took */
+  clockOffsetMs: number
+  clockErrorMs: number
+  power: string
+  /** those that were told to stop (T), by name */
+  stoppedProcesses: string[]
+  /** the system's own */
+  [field: string]: unknown
+}
+
+const limitMs = 15_000
+/** After the path of a folder. */
+const notThere = 'is not there'
+
+/**
+ * Shell commands: KiB in use and the mount point, for each disk. The containers of a twin share the disk of their host, so
+ * what theirs have of their own is counted file by file, which would take a real server's disks minutes. What is mounted
+ * on a file is no disk of the node's.
+ */
+export const room = ({ twin }: Pick<Target, 'twin'>): string => `${disks}
+${twin ? ownFiles : ''}
+echo ok`
+
+const disks = `df -kPl 2>/dev/null | while read -r device _ used _ _ mount; do case $device in /dev/*) [ -d "$mount" ] && echo "$used $mount";; esac; done`
+
+const ownFiles = `if [ "$(stat -f -c %T /)" = overlayfs ]; then
+  held=$(find /proc/[0-9]*/fd -lname '/var/* (deleted)' -exec stat -Lc '%d:%i %b' {} + 2>/dev/null | sort -u | awk '{ blocks += $2 } END { print int(blocks / 2) }')
+  du -skxc /var /root /home /opt /srv 2>/dev/null | awk -v held="$held" '$2 == "total" { print $1 + held, "/" }'
+fi`
+
+/**
+ * Each section begins with its name in a line of its own. A command that is not there leaves its section without the
+ * line `ok`.
+ */
+const survey = (
+  target: Pick<Target, 'twin'>,
+  ownIn: string[],
+  { paths }: Folders,
+  own: Record<string, string>,
+): string => `section() { echo "== $1"; }
+section ours; ls -d /run/haywire-* /var/lib/haywire-flight-*${ownIn.map(folder => ` ${folder}/haywire-*`).join('')} 2>/dev/null; systemctl list-units --all --plain --no-legend 'haywire-*' 2>/dev/null | cut -d' ' -f1; { iptables-save; ip6tables-save; } 2>/dev/null | sed -n 's/^:\\(HAYWIRE_[^ ]*\\).*/\\1/p'
+section nft; command -v nft >/dev/null && { nft -s list ruleset 2>/dev/null && echo ok; }
+section addresses; ip -o addr show scope global && echo ok
+section routes; ip route show table all && { ip -6 route show table all 2>/dev/null; echo ok; }
+section room; ${room(target)}
+section units; if command -v systemctl >/dev/null; then units=$(systemctl list-unit-files --plain --no-legend --state=enabled 2>/dev/null) && { echo "$units" | cut -d' ' -f1; echo ok; }; else echo none; fi
+section files; failed=; for folder in ${paths.join(' ')}; do if [ -d $folder ]; then find $folder -mindepth 1 -maxdepth 1 || failed=yes; else echo "$folder ${notThere}"; fi; done; [ -n "$failed" ] || echo ok
+${Object.entries(own)
+  .map(([name, command]) => `section ${name}; { ${command}; } && echo ok\n`)
+  .join('')}section stopped; grep -hs '' /proc/[0-9]*/stat; echo ok`
+
+/** A sample of each node; an error in its place where it could not be looked at. */
+export async function recordNodeState({
+  access,
+  history,
+  target,
+  residue: productState,
+  at,
+  signal,
+}: {
+  access: Access
+  history: HistoryWriter
+  target: Target
+  residue: ProductNodeState
+  at: NodeState['at']
+  signal: AbortSignal
+}): Promise<void> {
+  await Promise.all(
+    target.nodes.map(async ({ name: node }) => {
+      const t = now(history.clock)
+      const seen = await readState(node).then(
+        value => ({ value }),
+        (error: unknown) => ({ error: shortly(error) }),
+      )
+      history.append({ type: 'sample', t, probe: 'residue', node, tookMs: rounded(now(history.clock) - t), ...seen })
+    }),
+  )
+
+  async function readState(node: string): Promise<NodeState> {
+    const shell = access.root(node)
+    const { stdout } = await shell.run(
+      survey(
+        target,
+        target.databaseDisk ? [target.databaseDisk.path] : [],
+        productState.folders,
+        productState.sections(target),
+      ),
+      // The product's own console is asked, too, and a real one may take its time.
+      { signal, timeoutMs: target.twin ? limitMs : 4 * limitMs },
+    )
+    const clock = await timeOfDay(shell, signal)
+    const power = target.power ? await access.power(node).status(signal) : 'on'
+    const seen = readSurvey(stdout, lines => productState.read(lines, target))
+    const files = seen.files.filter(path => !productState.folders.mayChange.includes(basename(path)))
+    return { at, ...seen, files, ...clock, power }
+  }
+}
+
+/** Throws when a section is missing: what was not looked at is not the same as nothing. */
+export function readSurvey(
+  text: string,
+  readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
+): Pick<NodeState, 'ours' | 'nft' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'> {
+  const sections = new Map(
+    text
+      .split(/^== /m)
+      .slice(1)
+      .map(part => [
+        part.slice(0, part.indexOf('\n')),
+        part
+          .slice(part.indexOf('\n') + 1)
+          .split('\n')
+          .filter(line => line !== ''),
+      ]),
+  )
+  const lines = (name: string): string[] => {
+    const found = sections.get(name) ?? []
+    if (found.pop() !== 'ok') throw new Error(`${name} could not be looked at`)
+    return found
+  }
+  const tables = sections.get('nft')?.at(-1) === 'ok' ? tablesOf(lines('nft')) : null
+  return {
+    ours: [
+      ...[...(tables?.keys() ?? [])].filter(name => / haywire_/.test(name)),
+      // What is left of a lease or a recorder; a unit that belongs to a twin itself (haywire-boot) is none of it.
+      ...(sections.get('ours') ?? []).filter(
+        name => name.startsWith('/') || name.startsWith('HAYWIRE_') || /^haywire-[0-9a-f]{8}\./.test(name),
+      ),
+    ],
+    nft:
+      tables &&
+      [...tables]
+        .map(([name, rules]) => `${name} ${createHash('sha256').update(rules).digest('hex').slice(0, 8)}`)
+        .sort()
+        .join(', '),
+    addresses: lines('addresses')
+      .flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? [])
+      .sort(),
+    routes: routesOf(lines('routes')),
+    usedMb: roomOf(lines('room')),
+    enabledUnits: sections.get('units')?.at(-1) === 'none' ? null : lines('units').sort(),
+    files: lines('files').sort(),
+    stoppedProcesses: lines('stopped')
+      .flatMap(line => /^\d+ \((.*)\) T /.exec(line)?.[1] ?? [])
+      .sort(),
+    ...readOwn(lines),
+  }
+}
+
+/** iptables also creates FORWARD and its like when a rule is first added to them, and leaves them behind. */
+const emptyBaseChain = /^\s*chain \S+ \{\n\s*type \S+ hook .*policy accept;\n\s*\}\n/gm
+
+/**
+ * The rules of each table, without those of Docker's own name service: their ports change with each start of a
+ * container. iptables makes tables when it is first asked, and leaves them: one without a single rule lets everything
+ * pass, as none does.
+ */
+function tablesOf(lines: string[]): Map<string, string> {
+  const tables = new Map<string, string>()
+  const ruling = new Set<string>()
+  let name = ''
+  for (const line of lines.filter(line => !line.startsWith('#'))) {
+    const begin = /^table (.*) \{$/.exec(line)
+    if (begin) name = begin[1] ?? ''
+    else if (!line.includes('127.0.0.11')) tables.set(name, `${tables.get(name) ?? ''}${line}\n`)
+    if (/ haywire_/.test(name) || (!begin && !/^\s*(?:chain \S+ \{|\}|type \S+ hook .*policy accept;)$/.test(line)))
+      ruling.add(name)
+  }
+  return new Map(
+    [...tables]
+      .filter(([name]) => ruling.has(name))
+      .map(([name, rules]) => [name, rules.replaceAll(emptyBaseChain, '')]),
+  )
+}
+
+/** Without those of link-local and announced networks, which come and go by themselves. */
+function routesOf(lines: string[]): string[] {
+  return readRoutes(lines.join('\n'))
+    .filter(route => !/ (?:table local|proto (?:kernel|ra))\b/.test(` ${route}`))
+    .sort()
+}
+
+export function roomOf(lines: string[]): Record<string, number> {
+  return Object.fromEntries(
+    lines.flatMap(line => {
+      const [, used, mount] = /^(\d+) (.+)$/.exec(line) ?? []
+      return used && mount ? [[mount, Math.round(Number(used) / 1024)]] : []
+    }),
+  )
+}
+
+async function timeOfDay(shell: Shell, signal: AbortSignal): Promise<{ clockOffsetMs: number; clockErrorMs: number }> {
+  const asked = Date.now()
+  const { stdout } = await shell.run('date +%s%N', { signal, timeoutMs: limitMs })
+  const answered = Date.now()
+  // Our own clock is read in whole milliseconds.
+  const errorMs = (answered - asked) / 2 + 1
+  const offsetMs = Number(BigInt(stdout.trim()) / 1000n) / 1000 - (asked + answered) / 2
+  return { clockOffsetMs: Math.abs(offsetMs) <= errorMs ? 0 : rounded(offsetMs), clockErrorMs: errorMs }
+}

@@ -1,0 +1,72 @@
+// The evidence of one scenario: a file for each thing that was seen, and no more than a long series of runs can hold.
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Evidence, Outcome } from '../history/history.ts'
+import type { Note } from './notes.ts'
+
+/** Of a step that reads more, the last ones. */
+const mostNotes = 8
+/** What steps have read may take so much of a run's folder; pictures of steps that passed are the first to be left out. */
+const notesBytes = 6_000_000
+const passedPicturesBytes = 2_000_000
+
+interface File {
+  title: string
+  content: string | Uint8Array
+  contentType: string
+  ending: string
+}
+
+export class EvidenceFolder {
+  readonly #folder: string
+  readonly #name: string
+  #files = 0
+  #notesBytes = 0
+
+  constructor(folder: string, scenario: string) {
+    this.#name = slug(scenario)
+    this.#folder = join(folder, this.#name)
+  }
+
+  /** `called`: what the file's name says, which nobody can redact */
+  keep(step: number, called: string, { title, content, contentType, ending }: File): Evidence {
+    mkdirSync(this.#folder, { recursive: true })
+    this.#files += 1
+    const unique = `${Date.now().toString(36)}-${this.#files}`
+    const name = `${String(step).padStart(2, '0')}-${slug(called)}-${unique}.${ending}`
+    writeFileSync(join(this.#folder, name), content)
+    return { title, path: join('evidence', this.#name, name), contentType }
+  }
+
+  /** What a step has read; with pictures where pages are all that it has read, or where something is wrong. */
+  async keepNotes(step: number, called: string, notes: Note[], outcome: Outcome): Promise<Evidence[]> {
+    const last = notes.slice(-mostNotes)
+    const isPictured = outcome !== 'pass' || last.every(({ picture }) => picture)
+    const pictures = await Promise.all(last.map(async ({ picture }) => (isPictured ? picture?.() : undefined)))
+    return last.flatMap(({ title, text }, index) => {
+      const files = [
+        { title, content: Buffer.from(text()), contentType: 'text/plain', ending: 'txt', most: notesBytes },
+        {
+          title,
+          content: pictures[index],
+          contentType: 'image/png',
+          ending: 'png',
+          most: outcome === 'pass' ? passedPicturesBytes : notesBytes,
+        },
+      ]
+      return files.flatMap(({ content, most, ...file }) => {
+        if (!content || this.#notesBytes + content.length > most) return []
+        this.#notesBytes += content.length
+        return [this.keep(step, called, { ...file, content })]
+      })
+    })
+  }
+}
+
+function slug(text: string): string {
+  return text
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .replaceAll(/^-|-$/g, '')
+    .slice(0, 60)
+}

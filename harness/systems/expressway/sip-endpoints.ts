@@ -1,0 +1,223 @@
+// Endpoints as an organization has them: each is registered with a peer, with another one while that is gone, and calls
+// the others.
+import { randomBytes } from 'node:crypto'
+import { setTimeout as pause } from 'node:timers/promises'
+import { readSecret } from '../../access/secrets.ts'
+import { limited } from '../../time/deadline.ts'
+import { wireWord } from '../../endpoints/wire-error.ts'
+import { parameterIn, valueOf, type SipResponse } from './sip/message.ts'
+import { openUserAgent, type UserAgent } from './sip/user-agent.ts'
+import type { ExpresswayTarget, SipAccess } from './target.ts'
+
+/** A registration is refreshed long before it ends, and ends by itself should nobody end it. */
+export const expiresS = 60
+/** A peer answers in some ms; a lost packet comes again after half a second. */
+const registrationLimitMs = 1500
+/** A peer asks the others where an alias is registered, and one of them may have fallen silent. */
+const callLimitMs = 5000
+const farewellMs = 1000
+
+export interface CallSample {
+  /** the peer that was asked */
+  through: string
+  /** the peer with which the other endpoint was registered last */
+  to: string
+  /** 200 where the call came about */
+  status: number
+}
+
+interface Peer {
+  name: string
+  host: string
+}
+
+export class SipEndpoint {
+  readonly alias: string
+  /** the peer with which it is registered when it can choose */
+  readonly home: string
+  readonly #peers: readonly Peer[]
+  readonly #sip: SipAccess
+  readonly #tag = randomBytes(4).toString('hex')
+  readonly #agents = new Map<string, Promise<UserAgent>>()
+  #registeredAt: Peer | undefined
+  /** seen since the last registration, which was elsewhere */
+  #homeIsBack = false
+  /** peers that have listed its registration when they were asked: not every product may */
+  readonly #listedBy = new Set<string>()
+  #forgottenBy: string | undefined
+  #registeredForS: number | undefined
+  #hungUp = false
+
+  constructor(peers: readonly Peer[], sip: SipAccess, alias?: string) {
+    this.home = peers[0]?.name ?? ''
+    // Another name in each run: what a killed one has left behind is not taken for this one.
+    this.alias = alias ?? `${sip.prefix}-${this.home}-${this.#tag}`
+    this.#peers = peers
+    this.#sip = sip
+  }
+
+  get registeredAt(): string | undefined {
+    return this.#registeredAt?.name
+  }
+
+  /** So long its last registration counts unless it is refreshed, in seconds, by the peer's word. */
+  get registeredForS(): number | undefined {
+    return this.#registeredForS
+  }
+
+  /** Whether it has been told that a call of others is over: the caller may know a moment sooner. */
+  async wasHungUp(signal: AbortSignal): Promise<boolean> {
+    using limit = limited(farewellMs, signal)
+    while (!this.#hungUp && !limit.signal.aborted) await pause(20, undefined, { signal }).catch(() => undefined)
+    return this.#hungUp
+  }
+
+  /** The peer that did not know any more, at its last registration, that it was registered there. */
+  get forgottenBy(): string | undefined {
+    return this.#forgottenBy
+  }
+
+  /**
+   * With its own peer, and with the next that does it while that is gone; rejects with what each of them said where none
+   * does.
+   */
+  async register(signal: AbortSignal): Promise<string> {
+    const refusals: string[] = []
+    const last = this.#homeIsBack ? undefined : this.#registeredAt
+    this.#homeIsBack = false
+    this.#forgottenBy = undefined
+    for (const peer of new Set([...(last ? [last] : []), ...this.#peers])) {
+      const { status, reason } = await this.#at(peer, registrationLimitMs, signal, async (agent, until) => {
+        if (peer === this.#registeredAt) this.#remember(peer.name, await agent.isListed(until))
+        const answer = await agent.register(expiresS, until)
+        this.#registeredForS = expiryIn(answer)
+        return answer
+      }).catch((error: unknown) => {
+        signal.throwIfAborted()
+        return { status: 0, reason: wireWord(error) }
+      })
+      if (isGood(status)) {
+        const before = this.#registeredAt
+        this.#registeredAt = peer
+        if (before && before !== peer) void this.#unregister(before)
+        void this.#findHome(signal)
+        return peer.name
+      }
+      refusals.push([peer.name, ...(status === 0 ? [] : [status]), reason].join(' '))
+    }
+    this.#registeredAt = undefined
+    throw new Error(`no peer registers it: ${refusals.join(', ')}`)
+  }
+
+  #remember(peer: string, isListed: boolean | undefined): void {
+    if (isListed) this.#listedBy.add(peer)
+    else if (isListed === false && this.#listedBy.has(peer)) this.#forgottenBy = peer
+  }
+
+  /** Through the peer with which this endpoint is registered. */
+  async call({ alias, registeredAt }: SipEndpoint, signal: AbortSignal): Promise<CallSample> {
+    const through = this.#registeredAt
+    if (!through || registeredAt === undefined) throw new Error('not registered')
+    const { status } = await this.#at(through, callLimitMs, signal, (agent, until) => agent.call(alias, until))
+    return { through: through.name, to: registeredAt, status }
+  }
+
+  /** Ends its registration, where its peer still answers. */
+  async leave(): Promise<void> {
+    const last = this.#registeredAt
+    this.#registeredAt = undefined
+    if (last) await this.#unregister(last)
+    await this.vanish()
+  }
+
+  /** As one that has lost its power: its peer hears nothing more of it. */
+  async vanish(): Promise<void> {
+    await Promise.all(this.#peers.map(peer => this.#close(peer)))
+  }
+
+  /** Meanwhile it stays where it is: a silent peer must not hold up its registration. */
+  async #findHome(signal: AbortSignal): Promise<void> {
+    const [home] = this.#peers
+    if (!home || this.#registeredAt === home) return
+    const answer = await this.#at(home, registrationLimitMs, signal, (agent, until) => agent.ask(until)).catch(
+      () => undefined,
+    )
+    if (answer && isGood(answer.status)) this.#homeIsBack = true
+  }
+
+  async #unregister(peer: Peer): Promise<void> {
+    await this.#at(peer, farewellMs, undefined, (agent, until) => agent.register(0, until)).catch(() => undefined)
+  }
+
+  /** A connection on which something got no answer is given up. */
+  async #at(
+    peer: Peer,
+    limitMs: number,
+    signal: AbortSignal | undefined,
+    ask: (agent: UserAgent, until: AbortSignal) => Promise<SipResponse>,
+  ): Promise<SipResponse> {
+    using limit = limited(limitMs, signal)
+    const opened =
+      this.#agents.get(peer.name) ??
+      agentAt(peer.host, this.#sip, { alias: this.alias, tag: this.#tag }, limit.signal, () => (this.#hungUp = true))
+    this.#agents.set(peer.name, opened)
+    try {
+      return await ask(await opened, limit.signal)
+    } catch (error) {
+      await this.#close(peer)
+      throw error
+    }
+  }
+
+  async #close({ name }: Peer): Promise<void> {
+    const opened = this.#agents.get(name)
+    this.#agents.delete(name)
+    await opened?.then(
+      agent => agent.close(),
+      () => undefined,
+    )
+  }
+}
+
+/** Logs in with the target's SIP credentials, if it has any. */
+export function agentAt(
+  host: string,
+  { port, transport, domain, username, password }: SipAccess,
+  endpoint: { alias: string; tag: string },
+  signal: AbortSignal,
+  hungUp: (callId: string) => void,
+): Promise<UserAgent> {
+  return openUserAgent(
+    { ...endpoint, domain },
+    { host, port, transport },
+    username === undefined || password === undefined ? undefined : { username, password: readSecret(password) },
+    signal,
+    hungUp,
+  )
+}
+
+/** Of the contact that was registered, or of the answer as a whole. */
+function expiryIn(answer: SipResponse): number | undefined {
+  const told = parameterIn(valueOf(answer, 'contact') ?? '', 'expires') ?? valueOf(answer, 'expires')
+  return told === undefined ? undefined : Number(told)
+}
+
+function isGood(status: number): boolean {
+  return status >= 200 && status < 300
+}
+
+/** One at home with each peer; each has the other peers in another order, so that those of a lost one spread. */
+export function endpointsOf({ nodes, sip, alone }: ExpresswayTarget): SipEndpoint[] {
+  if (!sip || alone) return []
+  const peers = nodes.map(node => peerAt(node, sip))
+  return peers.map((_, index) => new SipEndpoint([...peers.slice(index), ...peers.slice(0, index)], sip))
+}
+
+/** One that knows no other peer. */
+export function lonerAt(node: ExpresswayTarget['nodes'][number], sip: SipAccess, alias?: string): SipEndpoint {
+  return new SipEndpoint([peerAt(node, sip)], sip, alias)
+}
+
+function peerAt({ name, addresses }: ExpresswayTarget['nodes'][number], { network }: SipAccess): Peer {
+  return { name, host: addresses[network] ?? '' }
+}

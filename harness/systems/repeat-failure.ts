@@ -1,0 +1,60 @@
+// The same failure again and again: what a first failover leaves behind shows at the tenth.
+import type { Cluster } from '../cluster.ts'
+import { room, roomOf } from '../probes/node-state.ts'
+import type { Story } from '../steps/story.ts'
+import type { Target } from '../target.ts'
+
+/**
+ * A scenario that promises `last-failover-is-like-the-first` does each failover, with its heal, in a turn of this:
+ *
+ *     await again(10, { cluster, story }, async () => {
+ *       await using loss = await cluster.inject(powerOff(active))
+ *       …
+ *     })
+ *
+ * After each turn, room, memory, processes and temporary files of every node with a root shell are measured. Ten
+ * turns are usual, and the check wants six: servers that take turns differ by their role.
+ */
+export async function repeatFailure<T extends Target>(
+  times: number,
+  { cluster, story }: { cluster: Cluster<T>; story: Story },
+  turn: (index: number) => Promise<void>,
+): Promise<void> {
+  const measured = cluster.target.nodes.filter(({ root }) => root !== undefined)
+  for (let index = 0; index < times; index += 1) {
+    await turn(index)
+    for (const { name } of measured)
+      await story.measure('wear', name, async () => ({
+        turn: index + 1,
+        ...readWear(
+          (await cluster.access.root(name).run(wear(cluster.access.target), { signal: story.signal })).stdout,
+        ),
+      }))
+  }
+}
+
+const temporaryFolders = '/tmp /var/tmp /var/crash /var/lib/systemd/coredump /var/spool/abrt'
+
+/** Of what runs, without the kernel's own threads, which have no memory of their own. */
+const wear = (target: Pick<Target, 'twin'>): string => `echo == room; ${room(target)}
+echo == memory; grep -hs ^VmRSS: /proc/[0-9]*/status
+echo == files; find ${temporaryFolders} -xdev -maxdepth 3 -type f 2>/dev/null | wc -l`
+
+/** Memory that processes share counts for each: what is compared is only whether it grows. */
+export function readWear(text: string): {
+  usedMb: Record<string, number>
+  memoryMb: number
+  processes: number
+  temporaryFiles?: number
+} {
+  const [, disks = '', memory = '', files] = text.split(/^== .*\n/m)
+  const used = [...memory.matchAll(/^VmRSS:\s+(\d+) kB/gm)].map(([, kb]) => Number(kb))
+  if (used.length === 0)
+    throw new Error(`expected the memory of its processes; found ${JSON.stringify(text.slice(-200))}`)
+  return {
+    usedMb: roomOf(disks.split('\n')),
+    memoryMb: Math.round(used.reduce((sum, kb) => sum + kb, 0) / 1024),
+    processes: used.length,
+    ...(files !== undefined && { temporaryFiles: Number(files) }),
+  }
+}

@@ -1,0 +1,98 @@
+// An SSM cluster is whole when one server's database streams to the other's, the VIP answers and the GUI says Normal.
+import type { Check, ScenarioView } from '../../../check.ts'
+import { clusterConverges, type ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
+import {
+  consolesOf,
+  databasesOf,
+  gapMs,
+  haPagesOf,
+  receiving,
+  streaming,
+  vipAnswersOf,
+  type ConsoleClaim,
+  type Sql,
+} from './readings.ts'
+
+const statement =
+  'After each heal one server is active, the other follows, the VIP answers and the GUI says Normal within the bound, until the next fault.'
+
+const byDatabases = clusterConverges<Sql>({
+  statement,
+  probe: 'sql',
+  limitMs: gapMs.sql,
+  wrong(latest) {
+    const down = latest.find(([, sql]) => sql === undefined)
+    if (down) return `the database of ${down[0]} did not answer`
+    const primaries = latest.filter(([, sql]) => sql?.inRecovery === false)
+    const [primary] = primaries
+    if (!primary || primaries.length > 1)
+      return primary ? `${primaries.map(([node]) => node).join(' and ')} were primary` : 'no database was primary'
+    if (primary[1] && !streaming(primary[1])) return `${primary[0]} streamed to nobody`
+    const idle = latest.find(([, sql]) => sql?.inRecovery === true && !receiving(sql))
+    return idle ? `${idle[0]} received nothing` : undefined
+  },
+  looks: view => samplesOf(view, databasesOf(view)),
+})
+
+/** Where nobody may ask the databases. */
+const byConsoles = clusterConverges<ConsoleClaim>({
+  statement,
+  probe: 'console',
+  limitMs: gapMs.console,
+  wrong(latest) {
+    const silent = latest.find(([, said]) => said === undefined)
+    if (silent) return `the console of ${silent[0]} did not answer`
+    const masters = latest.filter(([, said]) => said?.role === 'master')
+    const [master] = masters
+    if (!master || masters.length > 1)
+      return master ? `${masters.map(([node]) => node).join(' and ')} were master` : 'no server was master'
+    if (!master[1]?.streaming) return `${master[0]} streamed to nobody`
+    const idle = latest.find(([, said]) => said?.role !== 'master' && said?.role !== 'slave')
+    return idle ? `${idle[0]} followed nobody` : undefined
+  },
+  looks: view => samplesOf(view, consolesOf(view)),
+})
+
+const judgeOf = (view: ScenarioView): Check => (lacks(view, 'sql') ? byConsoles : byDatabases)
+
+export const clusterIsHealthy: Check = {
+  ...byDatabases,
+  applies: view => judgeOf(view).applies(view),
+  measure: view => judgeOf(view).measure?.(view) ?? {},
+  judge: view => judgeOf(view).judge(view),
+}
+
+function samplesOf<T>(
+  view: ScenarioView,
+  nodes: (Readings<T> & { node: string })[],
+): ReturnType<ConvergenceFacts<T>['looks']> {
+  const gui = haPagesOf(view)
+  const wire = vipAnswersOf(view)
+  return {
+    nodes: new Map(nodes.map(({ node, readings }) => [node, readings])),
+    odd: [gui, ...nodes, ...wire].flatMap(({ odd }) => odd),
+    others: [
+      {
+        absent: 'the GUI did not speak',
+        places: [gui.readings],
+        limitMs: gapMs.gui,
+        objections: gui.readings.flatMap(({ t, end, value }) =>
+          value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI said Degraded' }] : [],
+        ),
+      },
+      {
+        absent: 'there is no answer by HTTPS',
+        places: wire.map(({ readings }) => readings),
+        limitMs: gapMs['vip-https'],
+        objections: wire.flatMap(({ from, readings }) =>
+          readings.map(({ t, end, value }) => ({
+            t,
+            end,
+            why: value?.ok ? undefined : `the VIP gave no good answer to ${from}`,
+          })),
+        ),
+      },
+    ],
+  }
+}

@@ -1,0 +1,56 @@
+// A host is cut off that still runs its business VMs: it has to end them before another host starts them.
+import { isolate } from '../../faults/isolate.ts'
+import type { Need } from '../../needs.ts'
+import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from './business-vms.ts'
+import { byHand } from './faults/by-hand.ts'
+import { zstackScenario, type ZstackScenario } from './scenario.ts'
+
+interface HostCutOff {
+  title: string
+  covers: string[]
+  /** the networks that it loses; all of them unless given */
+  from?: string[]
+  needs?: Need[]
+}
+
+/** Builds a scenario that partitions a host, which must stop its VMs before another host starts them. */
+export function hostIsolation(
+  id: `zstack/${string}`,
+  { title, covers: rows, from, needs = [] }: HostCutOff,
+): ZstackScenario {
+  return zstackScenario(
+    id,
+    {
+      title,
+      covers: rows,
+      checks: ['business-vms-by-their-level'],
+      limit: '8min',
+      needs: ['firewall', 'business-vms', ...needs],
+    },
+    async zstack => {
+      const { cluster, story, timeouts } = zstack
+      const primary = await zstack.primary()
+      const [lost] = zstack.othersThan(primary)
+
+      story.stage('steady')
+      const { neverStop, none } = await vmsOn(zstack, lost)
+
+      story.stage('fault')
+      await using hands = await cluster.inject(byHand(cluster))
+      await using cut = await cluster.inject(isolate(lost, from ? { from } : {}))
+      story.stage('observe')
+      await expectRunsWithout(zstack, lost, neverStop, { rows })
+
+      story.stage('heal')
+      await cut.heal()
+      story.stage('settle')
+      await zstack.expectHealthy(primary, { within: timeouts.rejoined })
+      await zstack.expectHostsConnected({ within: timeouts.hosts })
+      // Until the platform has compared its list with that of the host it does not know.
+      await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
+      await expectVm(zstack, none, 'stays stopped', { for: timeouts.untouched })
+      await startVmByHand(zstack, none)
+      await hands.heal()
+    },
+  )
+}

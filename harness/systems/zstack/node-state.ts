@@ -1,0 +1,12 @@
+// What must not change on a ZStack node besides what no node may keep: the cluster's configuration, by its own console.
+import type { ProductNodeState } from '../../probes/node-state.ts'
+import { parseStatus } from './parse/status.ts'
+
+export const nodeState: ProductNodeState = {
+  folders: { paths: [], mayChange: [] },
+  sections: () => ({ configuration: 'zsha status-conf' }),
+  read(lines) {
+    const { configuration } = parseStatus(lines('configuration').join('\n'))
+    return { configuration: JSON.stringify(configuration, undefined, 2).split('\n') }
+  },
+}

@@ -1,0 +1,245 @@
+// Whether what the runs show may be accepted: only what was proven accepts anything. docs/acceptance.md has the rules.
+import { severities, type Severity } from '../../harness/history/history.ts'
+import { oneLine } from '../redact.ts'
+import type { ScenarioReport } from '../model.ts'
+import { inShort } from '../say.ts'
+import { combinedScope, countedScope, notCheckedName, sayNoLimit, type Scope } from '../verdict/scope.ts'
+import { topicsOf } from '../verdict/topics.ts'
+import type { Details } from './details.ts'
+import type { AcceptancePhrase } from './phrases.ts'
+import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
+
+export type Decision = 'accepted' | 'accepted with reservations' | 'refused'
+
+export interface AcceptanceDecision {
+  decision: Decision
+  /** whether what counts ran on twins: all of it, or a part */
+  twin: 'all' | 'some' | 'none'
+  findings: DecisionReason[]
+  /** of the attempts that count */
+  scope: Scope
+}
+
+/** Why it is not simply accepted; the gravest first. */
+export interface DecisionReason {
+  kind: (typeof fromGravest)[number]
+  /** what it is about: a scenario's title, a defect, a reservation's text */
+  about: string
+  /** in its own or in people's words, where there is more to say */
+  why: string
+  /** of a scenario: what it could not show */
+  shortfall?: Shortfall
+  severity?: Severity
+}
+
+/** What a scenario that did not pass leaves open, for those who sign; what a check has seen stands in its record. */
+export interface Shortfall {
+  /** what went wrong besides the checks, such as a fault that never took effect */
+  causes?: string[]
+  /** statements of the promises that were broken, or that nobody could judge */
+  promises: string[]
+  /** where it is no promise's fault */
+  reason?: AcceptancePhrase
+}
+
+export interface OpenIssue {
+  text: string
+  severity: Severity
+  /** who has it, and of a remark in which run and when */
+  who: string
+  run?: string
+  t?: number
+  owner?: string
+  due?: string
+  closed?: string
+}
+
+const refusing = new Set<DecisionReason['kind']>([
+  'broken',
+  'not healed',
+  'incomplete',
+  'not proven',
+  'planted',
+  'taken out',
+])
+
+export function acceptanceDecisionOf(
+  tested: Tested[],
+  runs: AcceptanceRun[],
+  openIssues: OpenIssue[],
+): AcceptanceDecision {
+  const scope = scopeOf(tested, runs)
+  const findings = [
+    ...tested.flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
+      scenario.ending === 'pass'
+        ? []
+        : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
+    ),
+    ...tested.flatMap(testedAgain),
+    ...runs.flatMap(run => (isRetested(run, tested) ? [] : incomplete(run))),
+    ...runs.flatMap(endedOtherwise),
+    ...leftOut(scope, runs),
+    ...unique(runs.flatMap(({ report }) => report.planted)).map(({ name, what }): DecisionReason => ({
+      kind: 'planted',
+      about: name,
+      why: what,
+    })),
+    ...[...new Set(runs.flatMap(({ report }) => report.without))].map((check): DecisionReason => ({
+      kind: 'taken out',
+      about: check,
+      why: '',
+    })),
+    ...openIssues
+      .filter(({ closed }) => closed === undefined)
+      .map(({ text, severity }): DecisionReason => ({ kind: 'reservation', about: text, why: '', severity })),
+  ]
+  const passed = tested.some(({ decisive }) => decisive.scenario.ending === 'pass')
+  const refused = !passed || findings.some(({ kind, severity }) => refusing.has(kind) || severity === 'blocking')
+  const counting = tested.map(({ decisive }) => decisive.run.report.target.twin)
+  return {
+    decision: refused
+      ? 'refused'
+      : findings.some(({ kind }) => kind !== 'tested again') || tested.some(mayHaveFailed)
+        ? 'accepted with reservations'
+        : 'accepted',
+    twin: counting.length > 0 && counting.every(Boolean) ? 'all' : counting.some(Boolean) ? 'some' : 'none',
+    findings: findings.toSorted((a, b) => gravity(a) - gravity(b)),
+    scope,
+  }
+}
+
+/**
+ * A later pass does not undo a failed check, even if those who sign agree to count the later one. An incomplete run may
+ * have lost one.
+ */
+function mayHaveFailed({ attempts }: Tested): boolean {
+  return attempts.some(
+    ({ run, scenario }) => incomplete(run).length > 0 || scenario.checks.some(({ verdict }) => verdict === 'fail'),
+  )
+}
+
+const kindOf = {
+  fail: 'broken',
+  unhealed: 'not healed',
+  inconclusive: 'not proven',
+  interrupted: 'not proven',
+  unfit: 'not proven',
+  skipped: 'not tested',
+} as const
+
+const reasons: Partial<Record<ScenarioReport['ending'], AcceptancePhrase>> = {
+  interrupted: 'it-was-stopped-before-its-end',
+  unfit: 'it-could-not-begin-cluster',
+  skipped: 'this-cluster-lacks-something',
+}
+
+export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioReport): Shortfall {
+  const early = endedEarly === undefined ? undefined : 'it-ended-early'
+  const reason = reasons[ending] ?? (ending === 'inconclusive' ? early : undefined)
+  if (reason) return { causes, promises: [], reason }
+  // A failed heal must not hide the checks that failed beside it.
+  const wanted = checks.some(({ verdict }) => verdict === 'fail') ? 'fail' : 'unknown'
+  const open = checks.filter(({ verdict, undecided }) => verdict === wanted && undecided === undefined)
+  if (open.length > 0) return { causes, promises: open.map(({ name, statement }) => statement || name), reason: early }
+  const isLate = checks.some(({ undecided }) => undecided === 'late host')
+  return { causes, promises: [], ...(isLate && { reason: 'host-of-tests-was-too-busy' }) }
+}
+
+/** Every attempt that counts contributes, so a run with a limit does not hide one without. */
+function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
+  const runChecks = runs.flatMap(run => (isRetested(run, tested) ? [] : (run.concluded?.runChecks ?? [])))
+  return combinedScope([...countingIn(tested).map(({ scenario }) => scenario.scope), countedScope(runChecks, [])])
+}
+
+/** A check that was taken out on purpose has a finding of its own. */
+function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
+  const takenOut = runs.flatMap(({ report }) => report.without)
+  const topics = topicsOf(scope.notChecked.map(notCheckedName).filter(name => !takenOut.includes(name)))
+  return [
+    ...(topics.length > 0 ? [{ kind: 'not checked' as const, about: topics.join(', '), why: '' }] : []),
+    ...(scope.noLimit.length > 0 ? [{ kind: 'no limit' as const, about: sayNoLimit(scope), why: '' }] : []),
+  ]
+}
+
+/** Names the run by its folder, because one without an end may have no scenario to be listed under. */
+function incomplete({ label, path, concluded }: AcceptanceRun): DecisionReason[] {
+  const damage = concluded?.damage ?? []
+  return damage.length > 0 ? [{ kind: 'incomplete', about: `${label} (${path})`, why: damage.join('; ') }] : []
+}
+
+/** Whether those who sign have agreed that later runs replace every scenario of this one. */
+function isRetested({ concluded, path }: AcceptanceRun, tested: Tested[]): boolean {
+  const attempts = tested.flatMap(({ attempts }) => attempts.filter(({ run }) => run.path === path))
+  return (
+    attempts.length > 0 &&
+    attempts.length === concluded?.scenarios.length &&
+    attempts.every(({ replaced }) => replaced?.reason !== undefined)
+  )
+}
+
+const fromGravest = [
+  'not healed',
+  'broken',
+  'incomplete',
+  'planted',
+  'taken out',
+  'not proven',
+  'reservation',
+  'not tested',
+  'not checked',
+  'no limit',
+  'tested again',
+] as const
+
+function gravity({ kind, severity }: DecisionReason): number {
+  return fromGravest.indexOf(kind) + (severity ? severities.indexOf(severity) / 10 : 0)
+}
+
+/** What did not pass, and does not count because people say so, is told on the first page. */
+function testedAgain({ title, attempts }: Tested): DecisionReason[] {
+  return attempts.flatMap(({ scenario, replaced }) =>
+    replaced?.reason === undefined || scenario.ending === 'pass'
+      ? []
+      : [{ kind: 'tested again' as const, about: title, why: replaced.reason }],
+  )
+}
+
+/** A run may have ended worse than each of its scenarios: it was not healed, or a check of the whole run failed. */
+function endedOtherwise({ concluded, label }: AcceptanceRun): DecisionReason[] {
+  if (!concluded) return []
+  const { verdict, scenarios, reasons, damage, runChecks } = concluded
+  const failed = runChecks.filter(check => check.verdict === 'fail')
+  const isTold =
+    verdict === 'pass' ||
+    scenarios.some(scenario => scenario.verdict === verdict) ||
+    (verdict === 'fail' && failed.length > 0) ||
+    (verdict === 'inconclusive' && damage.length > 0)
+  return [
+    ...failed.map((check): DecisionReason => ({ kind: 'broken', about: label, why: inShort(check) })),
+    ...(isTold ? [] : [{ kind: kindOf[verdict], about: label, why: reasons[0]?.why ?? '' }]),
+  ]
+}
+
+function unique(planted: { name: string; what: string }[]): { name: string; what: string }[] {
+  return [...new Map(planted.map(one => [one.name, one])).values()]
+}
+
+/**
+ * Those that people put on record during a run stand as they were said. The details may name who mends them, by when,
+ * and that it is done: by the same text.
+ */
+export function openIssuesIn(runs: AcceptanceRun[], { reservations: written = [] }: Details): OpenIssue[] {
+  const alike = (text: string): string => oneLine(text).toLowerCase()
+  const said = runs.flatMap(({ label, remarks }) =>
+    remarks.flatMap(({ who, text, severity, t }) => {
+      if (severity === undefined) return []
+      const { owner, due, closed } = written.find(one => alike(one.text) === alike(text)) ?? {}
+      return [{ who, text, severity, run: label, t, owner, due, closed }]
+    }),
+  )
+  const texts = new Set(said.map(({ text }) => alike(text)))
+  return [
+    ...said,
+    ...written.filter(({ text }) => !texts.has(alike(text))).map(one => ({ ...one, who: one.who ?? '' })),
+  ]
+}

@@ -1,0 +1,119 @@
+// details.yaml: what only people know of an acceptance. Everything may be missing: the book then has an empty line.
+import { z } from 'zod'
+import { severities } from '../../harness/history/history.ts'
+import { closed } from './closed.ts'
+
+const text = z.string()
+
+export const detailsSchema = z.strictObject({
+  document: text.max(60).optional(),
+  title: text.optional(),
+  revision: text.optional(),
+  status: text.optional(),
+  classification: text.optional(),
+  project: text.optional(),
+  customer: text.optional(),
+  supplier: text.optional(),
+  contract: text.optional(),
+  site: text.optional(),
+  product: text.optional(),
+  purpose: text.optional(),
+  scope: text.optional(),
+  outOfScope: text.optional(),
+  references: z.array(text).optional(),
+  nodes: z.record(text, z.strictObject({ serial: text.optional(), place: text.optional() })).optional(),
+  backup: text.optional(),
+  window: text.optional(),
+  rollback: text.optional(),
+  deviations: z.array(z.strictObject({ text, reason: text.optional(), agreedBy: text.optional() })).optional(),
+  reservations: z
+    .array(
+      z.strictObject({
+        text,
+        severity: z.enum(severities),
+        who: text.optional(),
+        owner: text.optional(),
+        due: text.optional(),
+        closed: closed.optional(),
+      }),
+    )
+    .optional(),
+  retests: z.array(z.strictObject({ run: text, replaces: text, reason: text })).optional(),
+  conditions: z.array(text).optional(),
+  handedOver: z.array(text).optional(),
+  people: z.array(z.strictObject({ role: text, name: text.optional(), company: text.optional() })).optional(),
+  distribution: z.array(text).optional(),
+  changes: z.array(z.strictObject({ revision: text, date: text, what: text, by: text.optional() })).optional(),
+})
+
+export type Details = z.infer<typeof detailsSchema>
+
+export const exampleDetails = `# What only people know of an acceptance: haywire acceptance-report RUN --details details.yaml
+# Leave out what you do not know yet: the book has an empty line there, to be filled in by hand.
+
+document: ACC-2026-014            # stands on every page
+title: Site acceptance test       # or factory acceptance test, integration test
+revision: "1"
+status: for signature             # draft, for signature, final
+classification: confidential
+
+project: Renewal of the licence servers
+customer: Example Bank, Lugano
+supplier: Example Systems
+contract: PO 4500012345, annex C
+site: Data centre north, room 2
+product: Example Cluster 8.2
+
+purpose: Shows that the cluster keeps its promises when a part of it fails.
+scope: Loss of power, of networks and of services, one at a time.
+outOfScope: Performance, backups, and the customer's own applications.
+references:
+  - Contract, annex C, chapter 4
+  - Test plan TP-7, revision 2
+
+# By the names that the nodes have in the runs.
+nodes:
+  node-1: { serial: CZ1234567, location: rack 4 }
+
+# Agreed before the first test.
+backup: Full backup of 18 December, restored once on a spare machine
+window: 21 December, 20:00 to 23:00
+rollback: Restore the backup; the old cluster stays ready until January
+
+deviations:
+  - text: The second data centre was not tested
+    reason: Its link is ordered for February
+    agreedBy: A. Rossi
+
+# Severity: blocking (before it is accepted), before go-live, or minor. A reservation that was put on record during a run
+# is in the book by itself; with the same text here it gets an owner and a date. "closed" gives the date of the fix.
+openIssues:
+  - text: The alarm is not yet forwarded to the operations centre
+    severity: before go-live
+    raisedBy: A. Rossi
+    owner: Example Systems
+    due: 15 January 2027
+    # closed: 12 January 2027, seen by A. Rossi
+
+# A later run that counts in place of an earlier one, by the names of their folders. Both stay in the book.
+# retests:
+#   - run: 20261222T090000Z-cluster
+#     replaces: 20261221T200000Z-cluster
+#     reason: The power supply was replaced
+
+conditions:
+  - Both power supplies of a server stay connected to different circuits
+deliverables:
+  - This book, and the folders of its runs, on a USB stick; kept for ten years
+
+# Who signs, in this order.
+people:
+  - { role: Customer, name: A. Rossi, company: Example Bank }
+  - { role: Supplier, name: B. Chen, company: Example Systems }
+  - { role: Witness }
+distribution:
+  - A. Rossi
+  - B. Chen
+changes:
+  - { revision: "1", date: 21 December 2026, description: First edition, by: B. Chen }
+`

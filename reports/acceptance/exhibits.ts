@@ -1,0 +1,59 @@
+// What the console printed and what the page showed, side by side and short enough for paper. The whole of it is in the
+// list of evidence, under the name that stands above.
+import type { Exhibit } from '../evidence.ts'
+import { html, Markup } from '../html/markup.ts'
+import { plain } from '../redact.ts'
+import type { ReportWording } from './report.ts'
+
+type Shown = Exclude<Exhibit, { kind: 'file' }>
+
+/** `logs`: they are named alone, as they fill books of their own. */
+export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false } = {}): Markup {
+  const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file')
+  const named = all.filter(one => !(shown as Exhibit[]).includes(one))
+  const texts = shown.filter(({ kind }) => kind === 'text')
+  const pictures = shown.filter(({ kind }) => kind === 'picture')
+  const pairs = Array.from({ length: Math.max(texts.length, pictures.length) }, (_, index) =>
+    [texts[index], pictures[index]].filter(one => one !== undefined),
+  )
+  return html`${pairs.map(pair => html`<div class="exhibits ${pair.length === 2 && 'pair'}">${pair.map(one => exhibit(one, { t }))}</div>`)}
+${named.length > 0 && html`<p class="named">${t('files')} ${named.map(({ path }, index) => html`${index > 0 && ', '}<span class="mono">${path}</span>`)}</p>`}`
+}
+
+function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
+  return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
+    one.kind === 'picture'
+      ? html`<img alt="${t('screenshot', { title: one.title })}" src="${new Markup(one.dataUri)}">`
+      : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
+  }</figure>`
+}
+
+/** As many as leave room for the next step on the same page. */
+const headRows = 20
+const tailRows = 8
+/** Characters in a row of the page, where the text stands alone. */
+const rowWidth = 150
+
+function excerpt({ head, tail, leftOutBytes }: Shown & { kind: 'text' }, shortened: string): string {
+  const lines = linesOf(head)
+  const first = fitting(lines, headRows + tailRows)
+  if (leftOutBytes === 0 && first.length === lines.length) return lines.join('\n')
+  const last = leftOutBytes > 0 ? linesOf(tail) : lines
+  return [...fitting(lines, headRows), shortened, ...fitting(last.toReversed(), tailRows).toReversed()].join('\n')
+}
+
+function fitting(lines: string[], rows: number): string[] {
+  let used = 0
+  const beyond = lines.findIndex(line => (used += Math.ceil(line.length / rowWidth) || 1) > rows)
+  return beyond < 0 ? lines : lines.slice(0, beyond)
+}
+
+const longestLine = 600
+
+function linesOf(text: string): string[] {
+  return plain(text)
+    .replaceAll(/\n{3,}/g, '\n\n')
+    .trim()
+    .split('\n')
+    .map(line => (line.length > longestLine ? `${line.slice(0, longestLine)}…` : line))
+}

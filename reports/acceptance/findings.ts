@@ -1,0 +1,48 @@
+// Says why a cluster is not simply accepted: on the first page, in the terminal and on the dashboard.
+import { html, type Markup } from '../html/markup.ts'
+import { cut, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
+import { severityPhrase, type AcceptancePhrase } from './phrases.ts'
+import type { DecisionReason } from './decision.ts'
+
+const kinds: Record<DecisionReason['kind'], AcceptancePhrase> = {
+  broken: 'broken-check',
+  'not healed': 'not-healed',
+  incomplete: 'incomplete-run',
+  'not proven': 'not-proven',
+  planted: 'defect-planted-on-purpose',
+  'taken out': 'check-taken-out-on-purpose',
+  reservation: 'reservation',
+  'not tested': 'not-tested',
+  'not checked': 'not-checked',
+  'no limit': 'not-compared-with-limit',
+  'tested again': 'did-not-pass-at-first',
+}
+const shownFindings = 6
+
+export function findingLine(finding: DecisionReason, words: ReportWording): string {
+  const { label, text, scenario } = partsOf(finding, words)
+  return `${label}: ${cut(scenario === undefined ? text : `${text} (${scenario})`, 600)}`
+}
+
+/** No later section lists incomplete runs, so none of them is left off. */
+export function findingList({ verdict: { findings } }: AcceptanceReport, words: ReportWording): Markup | false {
+  const shown = findings.filter(({ kind }, index) => index < shownFindings || kind === 'incomplete')
+  const more = findings.length - shown.length
+  const items = shown.map(finding => {
+    const { label, text, scenario } = partsOf(finding, words)
+    return html`<li><b>${label}:</b> ${text}${scenario && html`<small>${scenario}</small>`}</li>`
+  })
+  const rest = more > 0 && html`<li>${words.t('more-in-sections-below', { number: more })}</li>`
+  return findings.length > 0 && html`<ul class="findings">${items}${rest}</ul>`
+}
+
+function partsOf(
+  { kind, about, why, shortfall, severity }: DecisionReason,
+  words: ReportWording,
+): { label: string; text: string; scenario?: string } {
+  const { t, translate } = words
+  const label = severity ? `${t(kinds[kind])} (${t(severityPhrase[severity])})` : t(kinds[kind])
+  const open = shortfall && sayShortfall(shortfall, words)
+  if (open) return { label, text: open, scenario: translate(about) }
+  return { label, text: [cut(translate(about)), cut(why, 400)].filter(Boolean).join(' – ') }
+}

@@ -1,0 +1,117 @@
+// Puts a book together: what the runs and the people say, its pages, and the record that proves both.
+import type { KeyObject } from 'node:crypto'
+import type { Glossary } from '../model.ts'
+import type { Language } from '../language/language.ts'
+import { Translator } from '../language/translator.ts'
+import { wordsOf, type AcceptanceReport, type Paper, type SourceDocument } from './report.ts'
+import type { Details } from './details.ts'
+import { filesIn, listedFile, sha256 } from './evidence-list.ts'
+import { findingLine } from './findings.ts'
+import { decisionWords } from './front.ts'
+import { anchorsIn, acceptanceReportPage } from './page.ts'
+import { readRuns, testedIn } from './runs.ts'
+import { fingerprint, digestOfRecord, signedBy, withDigest, type Record, type Sealed } from './digest.ts'
+import { openIssuesIn, acceptanceDecisionOf } from './decision.ts'
+
+export interface AcceptanceOptions {
+  details: Details
+  language: Language
+  paper: Paper
+  haywire: string
+  key: KeyObject | undefined
+  /** of every system; the requirements are counted against those of the tested systems */
+  documents?: SourceDocument[]
+}
+
+/** `folders`: of the runs, by the paths that the book calls them by. Throws RangeError where one cannot be listed. */
+export async function acceptanceReportOf(
+  folders: Map<string, string>,
+  { details, language, paper, haywire, key, documents = [] }: AcceptanceOptions,
+  glossary: Glossary,
+): Promise<AcceptanceReport> {
+  const runs = readRuns(folders, glossary)
+  requireRuns(
+    details,
+    runs.map(({ path }) => path),
+  )
+  const tested = testedIn(runs, details.retests)
+  const reservations = openIssuesIn(runs, details)
+  const translator = new Translator(language, glossary)
+  for (const { path, history, report } of runs) {
+    translator.learn(path, history)
+    translator.learnScenarios(report.scenarios)
+  }
+  const evidence: AcceptanceReport['evidence'] = []
+  for (const [path, folder] of folders) {
+    const { files, others } = filesIn(folder)
+    if (others[0] !== undefined)
+      throw new RangeError(
+        `${path}/${others[0]} is a link or a device, not a file: evidence has to be in the run's own folder`,
+      )
+    evidence.push({ path, files: await Promise.all(files.map(file => listedFile(folder, file))) })
+  }
+  return {
+    document: details.document ?? `HW-${runs[0]?.report.run ?? ''}`.slice(0, 60),
+    paper,
+    language,
+    words: wordsOf(translator),
+    madeAt: new Date().toISOString(),
+    haywire,
+    details,
+    runs,
+    tested,
+    documents: documents.filter(({ system }) => runs.some(({ report }) => report.target.system === system)),
+    reservations,
+    verdict: acceptanceDecisionOf(tested, runs, reservations),
+    evidence,
+    fingerprint: key && fingerprint(key),
+  }
+}
+
+function requireRuns({ retests = [] }: Details, paths: string[]): void {
+  const strange = retests.flatMap(({ run, replaces }) => [run, replaces]).find(name => !paths.includes(name))
+  if (strange !== undefined)
+    throw new RangeError(`retests: there is no run ${strange} in this book; there are: ${paths.join(', ')}`)
+}
+
+export function renderAcceptanceReport(
+  report: AcceptanceReport,
+  { key }: AcceptanceOptions,
+): {
+  html: string
+  /** the same for a printer, with the pages of the contents */
+  paper: (pages?: ReadonlyMap<string, number>) => string
+  anchors: string[]
+  decision: string
+  /** why it is not simply accepted, one line each */
+  reasons: string[]
+  sealed: (pdf: Buffer | undefined) => { seal: string; content: string }
+} {
+  const { words } = report
+  const page = acceptanceReportPage(report, words)
+  const record: Record = {
+    format: 1,
+    document: report.document,
+    madeAt: report.madeAt,
+    haywire: report.haywire,
+    decision: report.verdict.decision,
+    twin: report.verdict.twin,
+    runs: report.evidence,
+    text: sha256(page),
+  }
+  const seal = digestOfRecord(record)
+  return {
+    html: withDigest(page, seal),
+    paper: pages => withDigest(acceptanceReportPage(report, words, pages), seal),
+    anchors: anchorsIn(report),
+    decision: decisionWords(report, words),
+    reasons: report.verdict.findings.map(finding => findingLine(finding, words)),
+    sealed: pdf => {
+      const made: Sealed = { record, pdf: pdf ? sha256(pdf) : null }
+      return {
+        seal,
+        content: `${JSON.stringify({ ...made, ...(key && { signature: signedBy(key, made) }) }, null, 2)}\n`,
+      }
+    },
+  }
+}

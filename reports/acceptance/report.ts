@@ -1,0 +1,135 @@
+// All that a book is made of, and the few signs that every part of it uses.
+import type { Translate, Translator } from '../language/translator.ts'
+import { html, type Markup } from '../html/markup.ts'
+import { icon, type Tone } from '../html/words.ts'
+import { oneLine } from '../redact.ts'
+import { firstSentence } from '../say.ts'
+import type { CheckReport } from '../model.ts'
+import type { Details } from './details.ts'
+import { withoutPatterns } from './pattern-words.ts'
+import type { Listed } from './evidence-list.ts'
+import { phrases, type AcceptancePhrase } from './phrases.ts'
+import type { AcceptanceRun, Tested } from './runs.ts'
+import type { OpenIssue, Shortfall, AcceptanceDecision } from './decision.ts'
+
+export type Paper = 'a4' | 'letter'
+
+export interface AcceptanceReport {
+  /** its number, which stands on every page */
+  document: string
+  paper: Paper
+  language: string
+  words: ReportWording
+  madeAt: string
+  haywire: string
+  details: Details
+  runs: AcceptanceRun[]
+  tested: Tested[]
+  /** those of the systems that were tested */
+  documents: SourceDocument[]
+  reservations: OpenIssue[]
+  verdict: AcceptanceDecision
+  evidence: { path: string; files: Listed[] }[]
+  /** of the key that signs it */
+  fingerprint: string | undefined
+}
+
+/** A vendor's document, with every requirement that it states. */
+export interface SourceDocument {
+  system: string
+  title: string
+  /** what the letters in the sources of its rows stand for */
+  parts?: Record<string, string>
+  rows: { id: string; statement: string; source: string }[]
+}
+
+export interface ReportWording extends Pick<Translator, 'translate' | 'translateReason' | 'messageOf'> {
+  /** the report's own phrases */
+  t: Translate<AcceptancePhrase>
+}
+
+export function wordsOf(translator: Translator): ReportWording {
+  const { translate, translateReason, messageOf } = translator
+  return { t: translator.phrases(phrases), translate, translateReason, messageOf }
+}
+
+/** What people know, or an empty line for it. */
+export function textOrBlank(text: string | undefined): Markup {
+  return text === undefined || text.trim() === ''
+    ? html`<span class="blank"></span>`
+    : html`<span class="told">${text}</span>`
+}
+
+export function fact(name: string, value: Markup | string): Markup {
+  return html`<div><dt>${name}</dt><dd>${value}</dd></div>`
+}
+
+export function sign(tone: Tone, text: string): Markup {
+  return html`<span class="sign ${tone}">${icon(tone)} ${text}</span>`
+}
+
+/** Columns with their widths in percent: nothing that a node has printed can make a table wider than the paper. */
+export function paperTable(classes: string, columns: [head: string, width: number][], rows: Markup[]): Markup {
+  return html`<table class="${classes}"><colgroup>${columns.map(([, width]) => html`<col style="width:${width}%">`)}</colgroup><thead><tr>${columns.map(([head]) => html`<th>${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>`
+}
+
+export function list(items: string[] | undefined): Markup {
+  return items === undefined || items.length === 0
+    ? textOrBlank(undefined)
+    : html`<ul>${items.map(item => html`<li>${item}</li>`)}</ul>`
+}
+
+/** In one line, as long as there is room for it. */
+export function cut(text: string, most = 220): string {
+  const line = oneLine(text)
+  return line.length <= most ? line : `${line.slice(0, most)}…`
+}
+
+const mostRequirements = 3
+
+/** What a scenario could not show, in the words of those who sign: the beginning of each promise. */
+export function sayShortfall(
+  { causes = [], promises: requirements, reason }: Shortfall,
+  { t, translate, translateReason }: ReportWording,
+): string {
+  const more = requirements.length - mostRequirements
+  return [
+    ...causes.map(cause => `${cut(translateReason(cause))}.`),
+    ...requirements.slice(0, mostRequirements).map(requirement => firstSentence(translate(requirement))),
+    ...(more > 0 ? [t('and-more', { number: more })] : []),
+    ...(reason ? [t(reason)] : []),
+  ].join(' ')
+}
+
+const undecidedWords = {
+  'ended early': 'until-scenario-ended-early',
+  'late host': 'not-counted-as-host-of-tests',
+} as const
+
+/** What was seen, of a check that did not hold. */
+export function notHeld(
+  { verdict, told: why, short, undecided }: CheckReport,
+  { t, translateReason }: ReportWording,
+): Markup | false {
+  const own = translateReason(withoutPatterns(undecided ? why : (short ?? why)))
+  const seen = undecided ? `${t(undecidedWords[undecided])} ${own}` : own
+  return verdict !== 'pass' && html`<small>${cut(seen, 600)}</small>`
+}
+
+/** `S1`: how the book calls a scenario; a run is `R1`. */
+export function scenarioLabel(index: number): string {
+  return `S${index + 1}`
+}
+
+/** 14:25:08, of a moment in a run. */
+export function momentIn(run: AcceptanceRun, t: number): string {
+  return new Date(Date.parse(run.report.startedAt) + t).toISOString().slice(11, 19)
+}
+
+export function bytes(number: number): string {
+  return number < 1000
+    ? `${number} B`
+    : number < 1_000_000
+      ? `${(number / 1000).toFixed(1)} kB`
+      : `${(number / 1_000_000).toFixed(1)} MB`
+}

@@ -1,0 +1,130 @@
+// What a book tells of: every attempt at every scenario, the run that it was made in, and which of them count.
+import { join } from 'node:path'
+import type { History, RemarkEvent } from '../../harness/history/history.ts'
+import { Exhibits } from '../evidence.ts'
+import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
+import type { Ending } from '../run-file.ts'
+import type { JudgedRun } from '../verdict/conclusion.ts'
+import { openConcluded, type Opening } from '../verdict/open-run.ts'
+
+export interface AcceptanceRun {
+  /** `R1`: how the book calls it */
+  label: string
+  /** its folder, as the list of evidence has it */
+  path: string
+  /** it was made in the folder of another one, for scenarios that only the host had spoiled */
+  retake: boolean
+  /** by its own history alone */
+  judged: JudgedRun
+  report: Report
+  history: History
+  remarks: RemarkEvent[]
+  exhibits: Exhibits
+  /** how it ended with its retakes; of those themselves nothing */
+  concluded: JudgedRun | undefined
+  /** by scenario, the folder of the take that counts */
+  takes: Record<string, string>
+}
+
+export interface Attempt {
+  run: AcceptanceRun
+  scenario: ScenarioReport
+  /** why another attempt counts in its place */
+  replaced?: Replaced
+}
+
+export interface Replaced {
+  by: string
+  /** what people say of it; of the run's own retakes the book knows the reason */
+  reason?: string
+}
+
+/** One scenario with everything that was tried of it. */
+export interface Tested {
+  id: string
+  title: string
+  /** in the order in which they were made */
+  attempts: Attempt[]
+  /** the worst of those that count, and of equals the last */
+  decisive: Attempt
+}
+
+/** A later run that people let count in the place of an earlier one. */
+export interface Retest {
+  run: string
+  replaces: string
+  reason: string
+}
+
+/** `folders`: by the path that the book calls them by. */
+export function readRuns(folders: Map<string, string>, glossary: Glossary, opening: Opening = {}): AcceptanceRun[] {
+  return [...folders]
+    .flatMap(([path, folder]) => takesIn(path, folder, glossary, opening))
+    .toSorted((a, b) => a.report.startedAt.localeCompare(b.report.startedAt))
+    .map((run, index) => ({ ...run, label: `R${index + 1}` }))
+}
+
+function takesIn(path: string, folder: string, glossary: Glossary, opening: Opening): AcceptanceRun[] {
+  const { parts, run: concluded } = openConcluded(folder, glossary, opening)
+  const runs = parts.map(({ path: part, history, run }) => {
+    const own = part === '.' ? path : `${path}/${part}`
+    return {
+      label: '',
+      path: own,
+      retake: own !== path,
+      judged: run,
+      report: reportOf(history, run, glossary),
+      history,
+      remarks: history.filter(event => event.type === 'remark'),
+      exhibits: new Exhibits(join(folder, part)),
+      concluded: own === path ? concluded : undefined,
+      takes: Object.fromEntries(
+        Object.entries(concluded.takes ?? {}).map(([id, take]) => [id, take === '.' ? path : `${path}/${take}`]),
+      ),
+    }
+  })
+  // Of a scenario that no run was made for, only the conclusion tells.
+  const told = new Set(runs.flatMap(({ report }) => report.scenarios.map(({ id }) => id)))
+  const [first] = runs
+  if (first && concluded.scenarios.some(({ id }) => !told.has(id)))
+    first.report.scenarios.push(
+      ...reportOf(first.history, concluded, glossary).scenarios.filter(({ id }) => !told.has(id)),
+    )
+  return runs
+}
+
+const fromWorst: Ending[] = ['unhealed', 'fail', 'interrupted', 'inconclusive', 'unfit', 'skipped', 'pass']
+
+export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[] {
+  const attempts = runs.flatMap(run => run.report.scenarios.map(scenario => ({ run, scenario })))
+  return [...Map.groupBy(attempts, ({ scenario }) => scenario.id)].flatMap(([id, those]) => {
+    const all = those.map((attempt): Attempt => ({ ...attempt, ...replacedBy(attempt, those, retests) }))
+    const counting = all.filter(({ replaced }) => replaced === undefined)
+    const gravity = ({ scenario }: Attempt): number => fromWorst.indexOf(scenario.ending)
+    const decisive = counting.reduce<Attempt | undefined>(
+      (worst, one) => (worst === undefined || gravity(one) <= gravity(worst) ? one : worst),
+      undefined,
+    )
+    return decisive ? [{ id, title: decisive.scenario.title, attempts: all, decisive }] : []
+  })
+}
+
+/** Every attempt that no other replaces. */
+export function countingIn(tested: Tested[]): Attempt[] {
+  return tested.flatMap(({ attempts }) => attempts.filter(({ replaced }) => replaced === undefined))
+}
+
+function replacedBy({ run, scenario }: Attempt, all: Attempt[], retests: Retest[]): Pick<Attempt, 'replaced'> {
+  const take = run.takes[scenario.id]
+  const counts = all.find(other => other.run.path === take)
+  if (counts && counts.run !== run) return { replaced: { by: counts.run.label } }
+  const inFolder = (name: string, { path }: AcceptanceRun): boolean =>
+    path === name || path.startsWith(`${name}/retakes/`)
+  for (const { run: later, replaces, reason } of retests) {
+    const better = all.findLast(
+      other => inFolder(later, other.run) && other.run.report.startedAt > run.report.startedAt,
+    )
+    if (better && inFolder(replaces, run)) return { replaced: { by: better.run.label, reason } }
+  }
+  return {}
+}

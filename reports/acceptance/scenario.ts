@@ -1,0 +1,108 @@
+// The record of one scenario: what had to hold, what was done, what was measured, and each step with console and page
+// side by side.
+import { sayMs } from '../../harness/time/duration.ts'
+import { nobodyStates } from '../../harness/scenario.ts'
+import { html, type Markup } from '../html/markup.ts'
+import { checkWords, endingWords, sayDate, sayLength, sayMoment } from '../html/words.ts'
+import type { FaultReport, ScenarioReport } from '../model.ts'
+import { precise, sayLimit, triedIn } from '../say.ts'
+import {
+  cut,
+  textOrBlank,
+  momentIn,
+  notHeld,
+  scenarioLabel,
+  sign,
+  paperTable,
+  type AcceptanceReport,
+  type ReportWording,
+} from './report.ts'
+import { severityPhrase } from './phrases.ts'
+import { timeline } from './chart.ts'
+import { withoutPatterns } from './pattern-words.ts'
+import { stepTable } from './steps.ts'
+import type { Tested } from './runs.ts'
+
+export function scenarioRecord({ tested }: AcceptanceReport, one: Tested, words: ReportWording): Markup {
+  const { t, translate, translateReason } = words
+  const { run, scenario } = one.decisive
+  const index = tested.indexOf(one)
+  const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
+  // What a check has to say stands beside its promise.
+  const untold = scenario.reasons.filter(({ check }) => check === undefined)
+  const remarks = run.remarks.filter(remark => remark.t >= from && remark.t <= to)
+  return html`<section class="scenario" id="scenario-${index + 1}">
+<h3><span class="number">${scenarioLabel(index)}</span> ${translate(one.title)}</h3>
+<p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${one.id}</span> · ${run.label} · ${sayDate(new Date(Date.parse(run.report.startedAt) + from).toISOString())}${to > from && ` · ${sayLength(to - from)}`}</p>
+${untold.length > 0 && html`<ul class="findings">${untold.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
+${endedEarly !== undefined && html`<p>${t('scenario-ended-early-what-held-until')}</p>`}
+${faults.length > 0 && html`<h4>${t('what-was-done-and-how-long')}</h4>${faultTable(scenario, words)}`}
+${made.filter(tally => triedIn(tally) > 0).map(({ thing, acknowledged, refused, unknown, lost }) => html`<p>${t('made-by-clients-meanwhile-acknowledged-refused', { things: translate(`${thing}s`), acknowledged, refused, unknown })} ${lost === null ? t('they-were-not-read-back') : lost.length === 0 ? t('all-acknowledged-ones-there-in-end') : html`<b>${t('acknowledged-ones-lost', { number: lost.length })}</b> ${cut(lost.join(', '))}`}</p>`)}
+${to > from && timeline(scenario, run, words)}
+${checks.length > 0 && html`<h4>${t('what-had-to-hold')}</h4>${checkTable(scenario, words)}`}
+${scope.tolerances.length > 0 && html`<h4>${t('tolerances-that-were-applied')}</h4><ul>${scope.tolerances.map(({ check, name, allows }) => html`<li>${allows || name} <span class="mono">(${check})</span></li>`)}</ul>`}
+${stages.length > 0 && html`<h4>${t('procedure')}</h4>${stepTable(scenario, run, words)}`}
+${remarks.length > 0 && html`<h4>${t('remarks-of-those-present')}</h4><ul>${remarks.map(({ t: at, who, text, severity }) => html`<li>${momentIn(run, at)} <b>${who}</b>${severity && ` (${t('reservation')}, ${t(severityPhrase[severity])})`}: ${text}</li>`)}</ul>`}
+<p class="witness">${t('witnessed-by-remarks')} ${textOrBlank(undefined)}</p>
+</section>`
+}
+
+function faultTable({ faults, outages, to }: ScenarioReport, { t, translate }: ReportWording): Markup {
+  const longest = Math.max(1, ...outages.flatMap(({ ms, errorMs, boundMs = 0 }) => [ms + errorMs, boundMs]))
+  const inEffect = ({ phases: { proven, healed } }: FaultReport): string =>
+    proven ? precise((healed?.t ?? to) - proven.t) : t('never-proven')
+  return paperTable(
+    'faults',
+    [
+      [t('fault'), 34],
+      [t('at'), 10],
+      [t('in-effect'), 13],
+      [t('without-service'), 29],
+      [t('allowed'), 14],
+    ],
+    faults.map((fault, index) => {
+      const outage = outages.find(({ id }) => id === fault.id)
+      const { requested, proven } = fault.phases
+      const shared = outages.find(({ alsoFaults }) => alsoFaults?.includes(fault.id))
+      const together = faults.findIndex(({ id }) => id === shared?.id)
+      return html`<tr><td>${index + 1}. ${translate(fault.title)}${!fault.phases['proven-healed'] && html`<small><b>${t('not-proven-to-be-undone')}</b></small>`}</td><td>${requested || proven ? sayMoment((requested ?? proven)?.t ?? 0) : '–'}</td><td>${inEffect(fault)}</td>
+<td>${together >= 0 ? t('see-begun-at-same-time', { number: together + 1 }) : outage ? html`<b>${outage.ms === 0 ? t('none-seen') : precise(outage.ms)}</b> ± ${precise(outage.errorMs)}${outageBar(outage, longest)}${outage.breakdown && html`<small>${outage.breakdown}</small>`}` : t('not-measured')}</td>
+<td>${outage?.boundMs === undefined ? (outage?.unbounded ? t('no-limit-stated') : '–') : html`${sayMs(outage.boundMs)}${outage.ms > outage.boundMs && html` ${sign('fail', t('too-long'))}`}`}</td></tr>`
+    }),
+  )
+}
+
+/** What was measured with its error, and the limit as a line. */
+function outageBar(
+  { ms, errorMs, boundMs }: { ms: number; errorMs: number; boundMs: number | undefined },
+  longest: number,
+): Markup {
+  const x = (value: number): string => ((Math.max(0, value) / (longest * 1.03)) * 300).toFixed(1)
+  return html`<svg class="bar" viewBox="0 0 300 12" aria-hidden="true"><path class="ground" d="M0 6H300"/><rect x="0" y="3" width="${x(ms)}" height="6"/><path class="error" d="M${x(ms - errorMs)} 1v10M${x(ms + errorMs)} 1v10"/>${boundMs !== undefined && html`<path class="limit" d="M${x(boundMs)} 0v12"/>`}</svg>`
+}
+
+const byGravity = ['fail', 'unknown', 'pass']
+
+function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): Markup {
+  const { t, translate, translateReason } = words
+  return paperTable(
+    'checks',
+    [
+      [t('check'), 67],
+      [t('limit'), 15],
+      [t('result'), 18],
+    ],
+    [
+      ...checks
+        .toSorted((a, b) => byGravity.indexOf(a.verdict) - byGravity.indexOf(b.verdict))
+        .map(
+          check =>
+            html`<tr><td>${translate(check.statement || check.name)}${notHeld(check, words)}</td><td>${check.bounds.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
+        ),
+      ...unseen.map(
+        ({ statement, why }) =>
+          html`<tr><td>${translate(statement)}<small>${translateReason(why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
+      ),
+    ],
+  )
+}

@@ -1,0 +1,85 @@
+// The procedure of a scenario as it was done: each step with what was expected and seen, and its evidence below.
+import { observedAfter } from '../../harness/steps/story.ts'
+import { html, Markup } from '../html/markup.ts'
+import { checkWords } from '../html/words.ts'
+import type { ScenarioReport, StepReport } from '../model.ts'
+import { cut, momentIn, sign, paperTable, type ReportWording } from './report.ts'
+import { exhibits } from './exhibits.ts'
+import { expectedWords, withoutPatterns } from './pattern-words.ts'
+import type { AcceptanceRun } from './runs.ts'
+
+const columns = 5
+const shownCharacters = 500
+/** A step that has so much to say may end a page, with its evidence on the next. */
+const longText = 160
+
+export function stepTable({ stages }: ScenarioReport, run: AcceptanceRun, words: ReportWording): Markup {
+  const { t } = words
+  return paperTable(
+    'steps',
+    [
+      [t('time'), 9],
+      [t('step'), 22],
+      [t('expected'), 35],
+      [t('seen'), 21],
+      [t('result'), 13],
+    ],
+    stages.flatMap(({ steps }) => steps.map(step => stepRows(step, run, words))),
+  )
+}
+
+function stepRows(step: StepReport, run: AcceptanceRun, words: ReportWording): Markup {
+  const { t, translate, translateReason } = words
+  const { title, stage, from, to, outcome, evidence } = step
+  const result = outcome ?? (to === undefined ? 'unknown' : undefined)
+  const expected = expectedWords(step.expected ?? '', t('as-documented'))
+  const observed = readable(step.observed ?? '')
+  // What was kept for experts is named, and not told.
+  const kept = stage === 'judge' && evidence.length > 0
+  const asserted = !kept && (expected !== '' || observed !== '')
+  return html`<tr class="step ${evidence.length > 0 && expected.length < longText && 'shown'}"><td>${momentIn(run, from)}</td><td${new Markup(asserted ? '' : ' colspan="3"')}>${translate(title)}</td>${
+    asserted &&
+    html`<td>${cut(translateReason(expected), shownCharacters)}</td><td>${cut(outcome === 'pass' ? seenInPass(step, expected, words) : translateReason(observed), shownCharacters)}</td>`
+  }<td>${result && sign(result, translate(checkWords[result]))}</td></tr>
+${
+  evidence.length > 0 &&
+  html`<tr class="evidence"><td colspan="${columns}">${exhibits(
+    evidence.map(one => run.exhibits.read(one)),
+    words,
+    { logs: kept },
+  )}</td></tr>`
+}`
+}
+
+/** Shortens what was observed, and keeps how long the wait took. */
+function seenInPass({ observed = '' }: StepReport, expected: string, words: ReportWording): string {
+  const { t, translate, translateReason, messageOf } = words
+  const shortened = (text: string): string => shortSeen(expected, readable(text), t('as-expected'))
+  const { id, values: { seen, number } = {} } = messageOf(observed, 'reason') ?? {}
+  if (id !== 'reason.observed-after' || typeof seen !== 'object') return shortened(observed)
+  const short = shortened(seen.text)
+  return short === seen.text ? translateReason(observed) : translate(observedAfter({ text: short }, Number(number)))
+}
+
+function readable(observed: string): string {
+  return unquoted(withoutPatterns(observed))
+}
+
+/** Of what was seen as expected only that is told again which the expectation left open. */
+function shortSeen(expected: string, observed: string, asExpected: string): string {
+  if (expected !== '' && observed.startsWith(expected)) return `${asExpected}${observed.slice(expected.length)}`
+  const facts = observed.split(', ')
+  const left = facts.filter(fact => !expected.split(', ').includes(fact))
+  return left.length <= facts.length / 2 ? `${asExpected}: ${left.join(', ')}` : observed
+}
+
+/** The text that a console printed, where that stands in quotes. */
+function unquoted(said: string): string {
+  return said.replace(/^"(?:[^"\\]|\\.)*"/, quoted => {
+    try {
+      return JSON.parse(quoted) as string
+    } catch {
+      return quoted
+    }
+  })
+}

@@ -1,0 +1,203 @@
+// Whether a book and its evidence are still those that were made. What is read here may have been changed by anybody: only
+// regular files below the folders of the book and of its runs are looked at.
+import { createPublicKey, type KeyObject } from 'node:crypto'
+import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { basename, join, sep } from 'node:path'
+import { parseHistory } from '../../harness/history/history.ts'
+import { sayFirst } from '../say.ts'
+import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
+import { fingerprint, isSignedBy, sealedSchema, digestOfRecord, withoutDigest, type Sealed } from './digest.ts'
+
+export interface Verified {
+  document: string
+  seal: string
+  /** hexadecimal, of the key that the book names */
+  signedBy: string | null
+  /** whether that key is one that the reader has, or only the book's own word */
+  keyKnown: boolean
+  problems: Problem[]
+  /** runs whose folders are not there, so that nothing is known of their files */
+  notLookedAt: string[]
+  /** by the run's history: what people have put on record since the book was made, which it does not tell */
+  laterRemarks: { path: string; remarks: number }[]
+  files: number
+  /** what this verification says nothing about, one sentence each */
+  notCovered: string[]
+}
+
+export interface Problem {
+  path: string
+  what:
+    | 'differs'
+    | 'is missing'
+    | 'was added'
+    | 'is no file of its own'
+    | 'does not fit the seal'
+    | 'is not signed by that key'
+    | 'is neither the PDF nor the HTML of this book'
+}
+
+/** Throws SyntaxError where book.json is none. */
+export function readSealed(folder: string): Sealed {
+  const path = join(folder, 'book.json')
+  const read = sealedSchema.safeParse(JSON.parse(readFileSync(path, 'utf8')))
+  if (read.success) return read.data
+  const [issue] = read.error.issues
+  throw new SyntaxError(`${path} is no book's: ${issue?.path.join('.')}: ${issue?.message}`)
+}
+
+/** What the reader has from elsewhere. */
+interface Expected {
+  /** the signer's */
+  key?: KeyObject
+  /** from the signed paper */
+  seal?: string
+  /** the path of a file that should be this book, under any name */
+  file?: string
+}
+
+export async function verifyAcceptanceReport(
+  folder: string,
+  runsFolders: string[],
+  expected: Expected = {},
+): Promise<Verified> {
+  const sealed = readSealed(folder)
+  const { record, signature } = sealed
+  const seal = digestOfRecord(record)
+  const problems: Problem[] = [
+    ...reportProblems(folder, sealed, expected.file),
+    ...(expected.seal !== undefined && expected.seal !== seal
+      ? [{ path: 'book.json', what: 'does not fit the seal' as const }]
+      : []),
+  ]
+  const own = signature && keyIn(signature.publicKey)
+  const key = expected.key ?? own
+  if ((signature || expected.key) && !(key && isSignedBy(key, sealed)))
+    problems.push({ path: 'book.json', what: 'is not signed by that key' })
+  const notLookedAt: string[] = []
+  const laterRemarks: Verified['laterRemarks'] = []
+  for (const run of record.runs) {
+    const at = runsFolders.map(runs => folderIn(runs, run.path)).find(found => found !== undefined)
+    if (at === undefined) {
+      notLookedAt.push(run.path)
+      continue
+    }
+    const found = await inspect(at, run)
+    problems.push(...found.problems)
+    laterRemarks.push(...found.laterRemarks)
+  }
+  return {
+    document: record.document,
+    seal,
+    signedBy: own ? fingerprint(own) : null,
+    keyKnown: expected.key !== undefined,
+    problems,
+    notLookedAt,
+    laterRemarks,
+    files: record.runs.reduce((sum, { files }) => sum + files.length, 0),
+    notCovered: notCovered(folder, sealed, expected),
+  }
+}
+
+function keyIn(pem: string): KeyObject | undefined {
+  try {
+    return createPublicKey(pem)
+  } catch {
+    return undefined
+  }
+}
+
+const reportFiles = ['book.html', 'book.pdf', 'book.json']
+
+function reportProblems(folder: string, sealed: Sealed, file: string | undefined): Problem[] {
+  const problems = [...textProblems(folder, sealed), ...pdfProblems(folder, sealed)]
+  if (file === undefined || reportFiles.includes(basename(file))) return problems
+  const content = statSync(file).isFile() ? readFileSync(file) : undefined
+  const copyOf = content && (sha256(content) === sealed.pdf ? 'book.pdf' : isText(content, sealed) && 'book.html')
+  if (!copyOf) return [{ path: basename(file), what: 'is neither the PDF nor the HTML of this book' }, ...problems]
+  // It may have been renamed rather than copied.
+  return problems.filter(({ path, what }) => path !== copyOf || what !== 'is missing')
+}
+
+function notCovered(folder: string, { pdf, record }: Sealed, { key, file }: Expected): string[] {
+  const covered = [...reportFiles, basename(file ?? ''), ...record.runs.map(({ path }) => path.split('/')[0])]
+  const others = readdirSync(folder).filter(name => !covered.includes(name))
+  return [
+    ...(pdf !== null && !key
+      ? ['the seal does not cover the PDF: it was only compared with book.json. Read book.html, or give --public-key']
+      : []),
+    ...(others.length > 0 ? [`other files in the folder are not part of the book: ${sayFirst(others)}`] : []),
+  ]
+}
+
+function textProblems(folder: string, sealed: Sealed): Problem[] {
+  const page = ownFile(folder, 'book.html')
+  if (typeof page === 'string') return [{ path: 'book.html', what: page }]
+  return isText(page, sealed) ? [] : [{ path: 'book.html', what: 'differs' }]
+}
+
+function isText(page: Buffer, { record }: Sealed): boolean {
+  const text = withoutDigest(page.toString('utf8'), digestOfRecord(record))
+  return text !== undefined && sha256(text) === record.text
+}
+
+function pdfProblems(folder: string, { pdf }: Sealed): Problem[] {
+  const file = ownFile(folder, 'book.pdf')
+  if (pdf === null) return file === 'is missing' ? [] : [{ path: 'book.pdf', what: 'was added' }]
+  if (typeof file === 'string') return [{ path: 'book.pdf', what: file }]
+  return sha256(file) === pdf ? [] : [{ path: 'book.pdf', what: 'differs' }]
+}
+
+function ownFile(folder: string, name: string): Buffer | 'is missing' | 'is no file of its own' {
+  const stat = lstatSync(join(folder, name), { throwIfNoEntry: false })
+  if (stat === undefined) return 'is missing'
+  return stat.isFile() ? readFileSync(join(folder, name)) : 'is no file of its own'
+}
+
+/** The run's folder, unless a link on the way leads out of the folder of the runs. */
+function folderIn(runs: string, path: string): string | undefined {
+  const at = join(runs, path)
+  if (!existsSync(at) || !lstatSync(at).isDirectory()) return undefined
+  return realpathSync(at).startsWith(realpathSync(runs) + sep) ? at : undefined
+}
+
+async function inspect(
+  folder: string,
+  run: { path: string; files: Listed[] },
+): Promise<Pick<Verified, 'problems' | 'laterRemarks'>> {
+  const { files, others } = filesIn(folder)
+  const there = new Set(files)
+  const known = new Set(run.files.map(({ path }) => path))
+  const problems: Problem[] = []
+  const laterRemarks: Verified['laterRemarks'] = []
+  const say = (path: string, what: Problem['what']): number => problems.push({ path: `${run.path}/${path}`, what })
+  for (const { path, bytes, sha256: wanted } of run.files) {
+    if (others.includes(path)) continue
+    if (!there.has(path)) {
+      say(path, 'is missing')
+      continue
+    }
+    const remarks = remarksAfter(join(folder, path), bytes)
+    if (remarks === undefined || (await listedFile(folder, path, bytes)).sha256 !== wanted) say(path, 'differs')
+    else if (remarks > 0) laterRemarks.push({ path: `${run.path}/${path}`, remarks })
+  }
+  for (const path of others) say(path, 'is no file of its own')
+  for (const path of files) if (!known.has(path)) say(path, 'was added')
+  return { problems, laterRemarks }
+}
+
+/** People write no more than that, in bytes. */
+const mostRemarks = 1_000_000
+
+/** How many remarks a file has beyond its first so many bytes; undefined where it is shorter, or has anything else there. */
+function remarksAfter(file: string, bytes: number): number | undefined {
+  const more = lstatSync(file).size - bytes
+  if (more === 0) return 0
+  if (more < 0 || more > mostRemarks || basename(file) !== 'history.jsonl') return undefined
+  const lines = readFileSync(file).toString('utf8', bytes).replace(/\n$/, '').split('\n')
+  try {
+    return lines.every(line => parseHistory(line)[0]?.type === 'remark') ? lines.length : undefined
+  } catch {
+    return undefined
+  }
+}

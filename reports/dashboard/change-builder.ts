@@ -1,0 +1,305 @@
+// Tells a run's history as the changes that a board is drawn from.
+import { customChecksIn, type Check, type Outage, type ScenarioView } from '../../harness/check.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
+import type {
+  LimitValues,
+  Evidence,
+  HistoryEvent,
+  OpEvent,
+  RunEvent,
+  ScenarioEvent,
+  StepEvent,
+} from '../../harness/history/history.ts'
+import type { Lane, Presentation, Tally } from '../../harness/presentation.ts'
+import { nobodyStates } from '../../harness/scenario.ts'
+import { freshMs, takeFault, takeSample, type Faults, type Silent, type LatestStates } from '../known.ts'
+import { inShort } from '../say.ts'
+import { WriteStall } from './stall.ts'
+import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
+
+export interface Storyteller extends Pick<Presentation, 'present' | 'allWrites'> {
+  checks: readonly Pick<Check, 'name' | 'statement'>[]
+}
+
+/** What the checks measure in a scenario that may not have ended yet. */
+export interface LiveMeasures {
+  outages(view: ScenarioView, t: number): Outage[]
+  made(view: ScenarioView): Tally[]
+}
+
+/** Counts change many times a second, and nobody reads them so quickly, in ms. */
+const countsEveryMs = 500
+/** What nobody speaks of any more is looked for that often, in ms. */
+const staleEveryMs = 1000
+/** How often an outage is measured while it lasts, in ms: that looks at all of the scenario. */
+const measureEveryMs = 3000
+/** Measuring has a fiftieth of a processor. */
+const mostShare = 50
+
+export class ChangeBuilder {
+  readonly #of: (system: string) => Storyteller | undefined
+  readonly #measured: LiveMeasures
+  #system: Storyteller | undefined
+  #run: RunEvent | undefined
+  #begin: ScenarioEvent | undefined
+  /** of this scenario, for those who measure */
+  #events: HistoryEvent[] = []
+  #t = 0
+  readonly #faults: Faults = new Map()
+  readonly #words: LatestStates = new Map()
+  readonly #silent: Silent = new Map()
+  /** by door, the node whose own it is */
+  readonly #nodeOf = new Map<string, string>()
+  readonly #made = new Map<string, MadeChange>()
+  /** by what is written */
+  readonly #stalls = new Map<string, WriteStall>()
+  #stalled = false
+  #countsToldT = 0
+  #countsNew = false
+  #staleT = 0
+  #measureT = Infinity
+  #measureEveryMs = measureEveryMs
+  /** by outage, what was said of it last */
+  readonly #told = new Map<string, string>()
+
+  constructor(of: (system: string) => Storyteller | undefined, measured: LiveMeasures) {
+    this.#of = of
+    this.#measured = measured
+  }
+
+  /** The run's time, by the last event. */
+  get t(): number {
+    return this.#t
+  }
+
+  take(events: HistoryEvent[]): Change[] {
+    return events.flatMap(event => {
+      this.#t = Math.max(this.#t, event.t)
+      this.#events.push(event)
+      return [...this.#take(event), ...this.#passed()]
+    })
+  }
+
+  #take(event: HistoryEvent): Change[] {
+    const { t } = event
+    switch (event.type) {
+      case 'run':
+        this.#run = event
+        this.#system = this.#of(event.target.system)
+        return [{ t, ...runChange(event) }]
+      case 'scenario':
+        return this.#scenario(event)
+      case 'step':
+        return [
+          { t, ...stepChange(event) },
+          ...(event.evidence ?? []).flatMap((evidence): Change[] => {
+            const kind = kindOf(evidence)
+            return kind ? [{ t, of: 'evidence', title: evidence.title, kind, path: evidence.path }] : []
+          }),
+        ]
+      case 'fault': {
+        const { title, effect, blow } = takeFault(this.#faults, event)
+        const { id, node, phase } = event
+        if (phase === 'proven-healed') this.#measureT = this.#t
+        return [{ t, of: 'fault', id, node, phase, title, effect, blow }]
+      }
+      case 'sample': {
+        if (!this.#system) return []
+        const news = takeSample({ words: this.#words, silent: this.#silent, t: this.#t }, event, this.#system.present)
+        if (!news) return []
+        const { about, name } = news.about
+        if (about === 'door' && event.node !== undefined) this.#nodeOf.set(name, event.node)
+        if (news.back) this.#measureT = this.#t
+        return [{ t, ...this.#thing(about, name) }]
+      }
+      case 'op':
+        return this.#count(event)
+      case 'verdict': {
+        const { check, verdict, why, short, undecided } = event
+        // A check that the target cannot support is not passed by one assertion under its name.
+        if (verdict === 'pass' && this.#begin?.unseen?.some(one => one.check === check)) return []
+        const checks = [...customChecksIn({ begin: this.#begin }), ...(this.#system?.checks ?? [])]
+        const statement = checks.find(({ name }) => name === check)?.statement ?? check
+        return [{ t, of: 'verdict', check, statement, verdict, why: inShort({ why, short }), undecided }]
+      }
+      case 'pause': {
+        const { type: _, ...pause } = event
+        return [{ of: 'pause', ...pause }]
+      }
+      case 'remark': {
+        const { type: _, ...remark } = event
+        return [{ of: 'remark', ...remark }]
+      }
+      case 'end':
+        return []
+    }
+  }
+
+  #scenario(event: ScenarioEvent): Change[] {
+    const { t, phase, error } = event
+    const title = event.title ?? this.#begin?.title ?? event.scenario
+    this.#stalls.clear()
+    if (phase === 'end') {
+      const measured = this.#measure(true)
+      const unchecked = this.#events.filter(({ type, ...event }) => type === 'step' && 'unwatched' in event)
+      const unseen = (this.#begin?.unseen?.length ?? 0) + unchecked.length
+      return [...measured, { t, of: 'scenario', phase, title, error, unseen }]
+    }
+    this.#begin = event
+    this.#events = [event]
+    this.#made.clear()
+    return [{ t, of: 'scenario', phase, title, limitMs: outageLimit(this.#run, event) }]
+  }
+
+  #thing(about: Lane['about'], name: string): ThingChange {
+    const words = [...this.#words.values()]
+      .filter(word => word.about === about && word.name === name && word.t > this.#t - freshMs)
+      .toSorted((a, b) => a.by.localeCompare(b.by))
+      .map(({ style, text, holder }) => ({ style, text, holder }))
+    return { of: 'thing', about, name, words, node: this.#nodeOf.get(name), silentT: this.#silent.get(name) }
+  }
+
+  #count({ t, f, phase }: OpEvent): Change[] {
+    const writes = this.#system?.allWrites.find(({ create }) => create === f)
+    if (!writes) return []
+    const { thing } = writes
+    const stall = this.#stalls.get(thing) ?? new WriteStall()
+    this.#stalls.set(thing, stall)
+    stall.take({ t, phase })
+    if (phase === 'invoke') return []
+    const counts = this.#made.get(thing) ?? { of: 'made', thing, acknowledged: 0, refused: 0, unknown: 0 }
+    counts[({ ok: 'acknowledged', fail: 'refused', info: 'unknown' } as const)[phase]] += 1
+    this.#made.set(thing, counts)
+    this.#countsNew = true
+    return []
+  }
+
+  /** What time alone brings. */
+  #passed(): Change[] {
+    const changes = this.#stallNews()
+    const t = this.#t
+    if (this.#countsNew && t - this.#countsToldT >= countsEveryMs) changes.push(...this.#counts())
+    if (t - this.#staleT >= staleEveryMs) {
+      this.#staleT = t
+      for (const [key, word] of this.#words) {
+        if (word.t > t - freshMs) continue
+        this.#words.delete(key)
+        changes.push({ t: word.t + freshMs, ...this.#thing(word.about, word.name) })
+      }
+      if (this.#silent.size > 0 || this.#stalled) this.#measureT = Math.min(this.#measureT, t + this.#measureEveryMs)
+    }
+    if (t >= this.#measureT) changes.push(...this.#measure())
+    return changes
+  }
+
+  #stallNews(): Change[] {
+    const since = [...this.#stalls.values()].flatMap(stall => stall.since(this.#t) ?? [])
+    if (this.#stalled === since.length > 0) return []
+    this.#stalled = !this.#stalled
+    if (!this.#stalled) this.#measureT = this.#t
+    return [{ t: Math.min(this.#t, ...since), of: 'stall', lasts: this.#stalled }]
+  }
+
+  #counts(): Change[] {
+    this.#countsNew = false
+    this.#countsToldT = this.#t
+    return [...this.#made.values()].map(counts => ({ t: this.#t, ...counts }))
+  }
+
+  #measure(atEnd = false): Change[] {
+    this.#measureT = Infinity
+    if (!this.#begin) return []
+    const from = performance.now()
+    const events = this.#events
+    const view: ScenarioView = {
+      scenario: this.#begin.scenario,
+      run: this.#run,
+      begin: this.#begin,
+      end: undefined,
+      bounds: { ...this.#run?.bounds, ...this.#begin.bounds },
+      get events() {
+        return events.toSorted((a, b) => a.t - b.t)
+      },
+    }
+    const lasting = !atEnd && (this.#silent.size > 0 || this.#stalled)
+    const outages = this.#measured
+      .outages(view, this.#t)
+      // That there was none is known when the fault is undone.
+      .filter(({ ms, id }) => ms > 0 || !this.#faults.has(id))
+      .flatMap(outage => [outage.id, ...(outage.alsoFaults ?? [])].map(id => this.#outage({ ...outage, id }, lasting)))
+    const changes: Change[] = outages.filter(({ id, ms, toT }) =>
+      this.#isNews(id, toT === undefined ? 'lasts' : `${ms}`),
+    )
+    if (lasting) {
+      const counts = outages.some(({ toT }) => toT === undefined)
+      if (this.#isNews('silence', `${counts}`)) changes.push({ t: this.#t, of: 'silence', counts })
+    } else this.#told.delete('silence')
+    if (atEnd) {
+      for (const { thing, acknowledged, refused, unknown, lost } of this.#measured.made(view))
+        this.#made.set(thing, { of: 'made', thing, acknowledged, refused, unknown, lost: lost?.length })
+      changes.push(...this.#counts())
+    }
+    this.#measureEveryMs = Math.max(measureEveryMs, mostShare * (performance.now() - from))
+    return changes
+  }
+
+  /** Dated by its beginning; one that nobody saw, by when that is known. */
+  #outage({ id, ms, from, to, countedFrom, limitName }: Outage, lasting: boolean): OutageChange & { t: number } {
+    const open = lasting && this.#t - to < measureEveryMs
+    return {
+      t: ms > 0 ? from : this.#t,
+      of: 'outage',
+      id,
+      ms,
+      countedFrom,
+      limitMs: outageLimit(this.#run, this.#begin, limitName),
+      ...(open ? {} : { toT: ms > 0 ? to : this.#t }),
+    }
+  }
+
+  #isNews(what: string, said: string): boolean {
+    if (this.#told.get(what) === said) return false
+    this.#told.set(what, said)
+    return true
+  }
+}
+
+function runChange({ target, clock }: RunEvent): RunChange {
+  return {
+    of: 'run',
+    name: target.name,
+    startedAt: clock.utc,
+    twin: target.twin,
+    nodes: target.nodes.map(({ name, addresses }) => ({ name, address: Object.values(addresses)[0] ?? '' })),
+  }
+}
+
+function stepChange({ step, phase, title, stage = '', check, observed, outcome, within }: StepEvent): StepChange {
+  return {
+    of: 'step',
+    step,
+    phase,
+    title,
+    stage,
+    check,
+    observed,
+    outcome,
+    ...(within === undefined ? {} : { limitMs: milliseconds(within) }),
+  }
+}
+
+/** Logs are evidence for those who look for a cause; nobody reads them from a distance. */
+function kindOf({ contentType, path }: Evidence): EvidenceChange['kind'] | undefined {
+  if (/^image\/(png|jpeg|webp)/.test(contentType)) return 'picture'
+  return contentType.startsWith('text/plain') && !path.endsWith('.log') ? 'text' : undefined
+}
+
+function outageLimit(
+  run: RunEvent | undefined,
+  begin: ScenarioEvent | undefined,
+  name = 'outageMs',
+): number | undefined {
+  const limits: LimitValues = { ...run?.bounds, ...begin?.bounds }
+  const sources = { ...run?.boundSources, ...begin?.boundSources }
+  return sources[name]?.startsWith(nobodyStates) ? undefined : limits[name]
+}

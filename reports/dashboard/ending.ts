@@ -1,0 +1,50 @@
+// The dashboard's last word on a run: the verdict that the run's acceptance report would have.
+import { basename } from 'node:path'
+import type { RemarkEvent } from '../../harness/history/history.ts'
+import type { ReportWording } from '../acceptance/report.ts'
+import { findingLine } from '../acceptance/findings.ts'
+import { readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
+import { openIssuesIn, acceptanceDecisionOf } from '../acceptance/decision.ts'
+import type { Glossary } from '../glossary.ts'
+import type { JudgedRun } from '../verdict/conclusion.ts'
+import type { Opening } from '../verdict/open-run.ts'
+import type { EndChange } from './change.ts'
+
+export class RunEnd {
+  /** with its reruns */
+  readonly run: JudgedRun
+  /** of the folder's own history, which is the one that the dashboard plays */
+  readonly own: JudgedRun
+  readonly #parts: AcceptanceRun[]
+
+  constructor(runDir: string, glossary: Glossary, opening: Opening) {
+    this.#parts = readRuns(new Map([[basename(runDir), runDir]]), glossary, opening)
+    const first = this.#parts.find(({ retake }) => !retake) as AcceptanceRun
+    this.own = first.judged
+    this.run = first.concluded ?? first.judged
+  }
+
+  get reruns(): AcceptanceRun[] {
+    return this.#parts.filter(({ retake }) => retake)
+  }
+
+  /** A reservation may change the verdict after the run is over. */
+  add(remark: RemarkEvent): void {
+    this.#parts[0]?.remarks.push(remark)
+  }
+
+  change(words: ReportWording): EndChange {
+    const parts = this.#parts
+    const { decision, findings, scope } = acceptanceDecisionOf(testedIn(parts), parts, openIssuesIn(parts, {}))
+    const { passed, failed, undecided, notChecked } = scope
+    return {
+      of: 'end',
+      ending: this.run.verdict,
+      decision,
+      vetoed: findings.some(({ severity }) => severity === 'blocking'),
+      checks: { passed, failed, undecided, notChecked: notChecked.length },
+      reasons: findings.map(finding => findingLine(finding, words)),
+      scenarios: this.run.scenarios.map(({ title, verdict, why }) => ({ title, ending: verdict, why })),
+    }
+  }
+}

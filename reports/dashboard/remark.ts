@@ -1,0 +1,29 @@
+// What a viewer wants on record, as his page sends it.
+import { severities, type RemarkEvent } from '../../harness/history/history.ts'
+import { oneLine, plain } from '../redact.ts'
+
+const longest = { who: 80, text: 1000 }
+
+/** The remark, or what is wrong with it. */
+export function readRemark(body: string): RemarkEvent | string {
+  let sent: Partial<Record<keyof RemarkEvent, unknown>> | null
+  try {
+    sent = JSON.parse(body) as typeof sent
+  } catch {
+    return 'this is no remark'
+  }
+  const { t, who, text, severity } = sent ?? {}
+  if (typeof who !== 'string' || oneLine(who) === '') return 'a remark needs a name'
+  if (typeof text !== 'string' || plain(text).trim() === '') return 'a remark needs a text'
+  if (who.length > longest.who || text.length > longest.text)
+    return `a name has up to ${longest.who} characters, a remark up to ${longest.text}`
+  const known = severities.find(one => one === severity)
+  if (severity !== undefined && known === undefined) return `a reservation is one of ${severities.join(', ')}`
+  return {
+    t: typeof t === 'number' && Number.isFinite(t) ? t : Infinity,
+    type: 'remark',
+    who: oneLine(who),
+    text: plain(text).trim(),
+    ...(known ? { severity: known } : {}),
+  }
+}

@@ -1,0 +1,257 @@
+// Serves the board: one page, the run as a stream of changes, and what viewers may do. Whoever has one of the two
+// addresses is let in; the secret stands behind their `#`, which a browser sends to nobody.
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
+import { once } from 'node:events'
+import { readdirSync, readFileSync } from 'node:fs'
+import type { Server } from 'node:http'
+import { createRequire } from 'node:module'
+import { isIPv6, type AddressInfo } from 'node:net'
+import { networkInterfaces } from 'node:os'
+import { dirname, extname, join } from 'node:path'
+import { serve, type HttpBindings } from '@hono/node-server'
+import { Hono, type Context } from 'hono'
+import { bodyLimit } from 'hono/body-limit'
+import { secureHeaders } from 'hono/secure-headers'
+import { streamSSE } from 'hono/streaming'
+import { hashOf } from '../html/markup.ts'
+import { catalogueOf, type Language } from '../language/language.ts'
+import type { Glossary } from '../glossary.ts'
+import { Feed } from './feed.ts'
+import { Follower, type ShownRun } from './follow.ts'
+import { phrases } from './phrases.ts'
+import { readRemark } from './remark.ts'
+import type { LiveMeasures } from './change-builder.ts'
+
+/** What the presenter may do with a run that is going on. */
+export interface Controls {
+  /** ends a pause; absent where the run never pauses */
+  goOn?(): void
+  /** heals what was done, and stops: as Ctrl-C does */
+  stop(): void
+}
+
+export interface DashboardOptions {
+  /** `HOST` or `HOST:PORT`; without a port, any that is free */
+  address?: string
+  language?: Language
+  glossary: Glossary
+  measured: LiveMeasures
+  controls?: Controls
+}
+
+export interface Dashboard {
+  /** for the one who leads the demo: it also goes on after a pause, and stops the run */
+  presenter: string
+  viewers: string
+  /** Shows this run from now on. */
+  show(run: ShownRun): Follower
+  close(): Promise<void>
+}
+
+type Role = 'presenter' | 'viewer'
+type Env = { Bindings: HttpBindings; Variables: { role: Role } }
+
+const mostViewers = 50
+const mostBytes = 4096
+/** A viewer who takes nothing for so long is gone, in ms. */
+const stuckMs = 15_000
+/** How often the page hears what time it is, in ms. */
+const tickMs = 1000
+const lastWordMs = 1000
+
+/** Rejects where nobody can listen at that address. */
+export async function serveDashboard({
+  address = '127.0.0.1',
+  language = 'en',
+  glossary,
+  measured,
+  controls,
+}: DashboardOptions): Promise<Dashboard> {
+  const secrets: Record<Role, string> = { presenter: newSecret(), viewer: newSecret() }
+  const feed = new Feed()
+  let shown: Follower | undefined
+  let viewers = 0
+  const page = pageFiles()
+  const inlineScripts = [...(page.get('index.html') ?? '').matchAll(/<script(?: type="importmap")?>([^]*?)<\/script>/g)]
+  const hello = { language, words: templatesIn(language) }
+
+  const app = new Hono<Env>()
+  app.use(
+    secureHeaders({
+      contentSecurityPolicy: {
+        defaultSrc: ["'none'"],
+        scriptSrc: ["'self'", ...inlineScripts.map(([, script = '']) => `'${hashOf(script)}'`)],
+        styleSrc: ["'self'"],
+        connectSrc: ["'self'"],
+        imgSrc: ["'self'", 'blob:'],
+        baseUri: ["'none'"],
+        formAction: ["'none'"],
+        frameAncestors: ["'none'"],
+      },
+      referrerPolicy: 'no-referrer',
+      strictTransportSecurity: false,
+    }),
+  )
+  app.use(async (c, next) => {
+    await next()
+    c.header('Cache-Control', 'no-store')
+  })
+  app.get('/', c => file(c, 'index.html'))
+  app.get('/page/:name', c => file(c, c.req.param('name')))
+  const file = (c: Context<Env>, name: string): Response | Promise<Response> => {
+    const content = page.get(name)
+    return content === undefined
+      ? c.notFound()
+      : c.body(content, 200, { 'Content-Type': types[extname(name)] ?? 'text/plain' })
+  }
+
+  // The secret alone proves who asks: no other site knows it, and a browser never adds this header by itself. Origin
+  // and Host cannot be compared, because a reverse proxy rewrites Host.
+  app.use('/run/*', async (c, next) => {
+    const given = /^Bearer (.+)$/.exec(c.req.header('Authorization') ?? '')?.[1] ?? ''
+    const role = (['presenter', 'viewer'] as const).find(role => same(given, secrets[role]))
+    if (role === undefined) return c.text('this address lacks its secret', 401)
+    c.set('role', role)
+    return next()
+  })
+  app.get('/run/changes', c => {
+    if (viewers >= mostViewers) return c.text(`${mostViewers} viewers are following already`, 503)
+    const [run, seen] = (c.req.header('Last-Event-ID') ?? '').split('.').map(Number)
+    viewers += 1
+    return streamSSE(c, async stream => {
+      const socket = c.env.outgoing
+      let known = run
+      let next = (seen ?? -1) + 1
+      const send = async (event: string, data: unknown, id?: string): Promise<void> => {
+        const stuck = setTimeout(() => socket.destroy(), stuckMs)
+        await stream.writeSSE({ event, data: typeof data === 'string' ? data : JSON.stringify(data), id })
+        clearTimeout(stuck)
+      }
+      const presents = c.get('role') === 'presenter' && controls !== undefined
+      try {
+        await send('hello', { ...hello, presents })
+        while (!socket.destroyed && !stream.aborted) {
+          if (known !== feed.run) {
+            known = feed.run
+            next = 0
+            await send('anew', {})
+          }
+          const message = feed.message(next)
+          if (message !== undefined) {
+            await send('changes', message, `${known}.${next}`)
+            next += 1
+          } else {
+            await send('now', shown?.state ?? {})
+            if (feed.over) break
+            await feed.news(tickMs)
+          }
+        }
+      } finally {
+        viewers -= 1
+      }
+    })
+  })
+  app.get('/run/evidence', c => {
+    const found = shown?.evidence(c.req.query('path') ?? '')
+    if (found === undefined) return c.text('there is no such evidence', 404)
+    return 'text' in found
+      ? c.text(found.text)
+      : c.body(readFileSync(found.picture), 200, { 'Content-Type': types[extname(found.picture)] ?? '' })
+  })
+  app.post(
+    '/run/remarks',
+    bodyLimit({ maxSize: mostBytes, onError: c => c.text('this is too long for a remark', 413) }),
+    async c => {
+      const remark = readRemark(await c.req.text())
+      if (typeof remark === 'string') return c.text(remark, 400)
+      if (!shown) return c.text('no run has begun', 409)
+      const { t, ...event } = remark
+      shown.note(event, t)
+      return c.body(null, 204)
+    },
+  )
+  app.post('/run/:control{go-on|stop}', c => {
+    if (c.get('role') !== 'presenter' || !controls) return c.text("only the presenter's page may do that", 403)
+    if (c.req.param('control') === 'stop') controls.stop()
+    else controls.goOn?.()
+    return c.body(null, 204)
+  })
+  app.onError((error, c) => c.text(error.message, 500))
+
+  const { hostname, port } = new URL(`http://${isIPv6(address) ? `[${address}]` : address}`)
+  const host = hostname.replaceAll(/[[\]]/g, '')
+  const server = serve({ fetch: app.fetch, hostname: host, port: Number(port), overrideGlobalObjects: false }) as Server
+  await once(server, 'listening')
+  const at = `http://${reachable(host)}:${(server.address() as AddressInfo).port}/#`
+  return {
+    presenter: at + secrets.presenter,
+    viewers: at + secrets.viewer,
+    show(run) {
+      const before = shown
+      shown = new Follower(run, { feed, glossary, measured, language })
+      void before?.close()
+      return shown
+    },
+    async close() {
+      await shown?.close()
+      feed.end()
+      // The last word is on its way to everybody who listens.
+      const limit = setTimeout(() => server.closeAllConnections(), lastWordMs)
+      await new Promise(resolve => server.close(resolve))
+      clearTimeout(limit)
+    },
+  }
+}
+
+function newSecret(): string {
+  return randomBytes(16).toString('base64url')
+}
+
+/** Takes the same time whatever was given. */
+function same(given: string, secret: string): boolean {
+  const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
+  return timingSafeEqual(digest(given), digest(secret))
+}
+
+const types: Record<string, string> = {
+  '.html': 'text/html; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.png': 'image/png',
+  '.jpg': 'image/jpeg',
+  '.jpeg': 'image/jpeg',
+  '.webp': 'image/webp',
+}
+
+function pageFiles(): Map<string, string> {
+  const folder = join(import.meta.dirname, 'page')
+  // Despite its name, this file of the library is a self-contained ES module.
+  const library = join(
+    dirname(createRequire(import.meta.url).resolve('intl-messageformat')),
+    'intl-messageformat.iife.js',
+  )
+  return new Map([
+    ...readdirSync(folder).map((name): [string, string] => [name, readFileSync(join(folder, name), 'utf8')]),
+    ['intl-messageformat.js', readFileSync(library, 'utf8')],
+  ])
+}
+
+/** The page fills in the values itself. */
+function templatesIn(language: Language): Record<string, string> {
+  const catalogue = catalogueOf(language)
+  return Object.fromEntries(
+    Object.entries(phrases.english).map(([key, english]) => [
+      key,
+      catalogue.get(`${phrases.prefix}.${key}`) ?? english,
+    ]),
+  )
+}
+
+/** Where others find one who listens at every address of this machine. */
+function reachable(host: string): string {
+  const outward = Object.values(networkInterfaces())
+    .flat()
+    .find(one => one && !one.internal && one.family === 'IPv4')?.address
+  const named = ['0.0.0.0', '::'].includes(host) ? (outward ?? 'localhost') : host
+  return isIPv6(named) ? `[${named}]` : named
+}

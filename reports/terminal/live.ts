@@ -1,0 +1,323 @@
+// While a run lasts: the steps of note, one line each; and on a terminal, below them, what the cluster's doors and nodes
+// say now.
+import { setTimeout as pause } from 'node:timers/promises'
+import { sayMs } from '../../harness/time/duration.ts'
+import type { HistoryEvent, PauseEvent, StepEvent } from '../../harness/history/history.ts'
+import { HistoryTail } from '../../harness/history/tail.ts'
+import type { Lane, Presentation } from '../../harness/presentation.ts'
+import { endingLine } from './end-text.ts'
+import {
+  freshMs,
+  takeFault,
+  takeSample,
+  type Faults,
+  type OpenFault,
+  type Silent,
+  type LatestState,
+  type LatestStates,
+} from '../known.ts'
+import { oneLine, plain } from '../redact.ts'
+import type { ScenarioEnd } from '../run-file.ts'
+import { precise, sayFirst } from '../say.ts'
+import type { Paint, Screen } from './screen.ts'
+import { remindEveryMs, sayWaiting } from './waiting.ts'
+
+/** Five times a second is what an eye follows; more would only take time from the probes. */
+const pollMs = 200
+
+/** What the live view knows, from the events so far. */
+interface LiveState {
+  t: number
+  target: string
+  scenario: { title: string } | undefined
+  step: { title: string; stage: string; t: number } | undefined
+  /** the last event that began or ended something, and whether the run is paused since */
+  since: { t: number; paused: boolean }
+  /** whether the scenario has had a fault */
+  faulted: boolean
+  /** assertions of one stage that held and have no line yet: they share one */
+  held: { first: string; more: number; stage: string; t: number } | undefined
+  faults: Faults
+  words: LatestStates
+  silent: Silent
+  made: Map<string, Record<'ok' | 'fail' | 'info', number>>
+}
+
+export function emptyState(): LiveState {
+  return {
+    t: 0,
+    target: '',
+    scenario: undefined,
+    step: undefined,
+    since: { t: 0, paused: false },
+    faulted: false,
+    held: undefined,
+    faults: new Map(),
+    words: new Map(),
+    silent: new Map(),
+    made: new Map(),
+  }
+}
+
+/** Takes an event into the state, and gives the lines that are to stay: one for each step of note. */
+export function take(state: LiveState, event: HistoryEvent, presentation: Presentation, paint: Paint): string[] {
+  state.t = Math.max(state.t, event.t)
+  if (['scenario', 'step', 'fault', 'pause'].includes(event.type))
+    state.since = { t: event.t, paused: event.type === 'pause' && event.phase === 'begin' }
+  if (event.type === 'scenario' || event.type === 'fault') state.faulted = event.type === 'fault'
+  const line = (text: string): string[] => [...heldSoFar(state, paint), lineAt(event.t, text, paint)]
+  switch (event.type) {
+    case 'run':
+      state.target = event.target.name
+      return []
+    case 'scenario': {
+      state.step = undefined
+      state.scenario = event.phase === 'begin' ? { title: event.title ?? event.scenario } : undefined
+      return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
+    }
+    case 'step':
+      return takeStep(state, event, line, paint)
+    case 'fault': {
+      const fault = takeFault(state.faults, event)
+      const title = oneLine(fault.title)
+      // The node keeps its new version: nothing is undone.
+      if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
+        return line(`${paint('cyan', 'over:')} ${title} (${oneLine(event.detail ?? '')})`)
+      if (event.phase === 'proven') return line(`${paint('cyan', 'in effect:')} ${title}`)
+      return event.phase === 'proven-healed' ? line(`${paint('cyan', 'undone:')} ${title}`) : []
+    }
+    case 'sample': {
+      const back = takeSample(state, event, presentation.present)?.back
+      return back ? line(`${oneLine(back.name)} answers again after ${sayWait(back.afterMs)}`) : []
+    }
+    case 'op': {
+      const writes = presentation.allWrites.find(({ create }) => create === event.f)
+      if (!writes || event.phase === 'invoke') return []
+      const counts = state.made.get(writes.thing) ?? { ok: 0, fail: 0, info: 0 }
+      counts[event.phase] += 1
+      state.made.set(writes.thing, counts)
+      return []
+    }
+    case 'pause':
+      return takePause(event, line, paint)
+    case 'verdict':
+    case 'remark':
+    case 'end':
+      return []
+  }
+}
+
+function lineAt(t: number, text: string, paint: Paint): string {
+  return `${paint('dim', `${(t / 1000).toFixed(1).padStart(7)} s`)}  ${text}`
+}
+
+function heldSoFar(state: LiveState, paint: Paint): string[] {
+  if (!state.held) return []
+  const { t, first, more } = state.held
+  state.held = undefined
+  const others = more > 0 ? paint('dim', `, and ${more} more as expected`) : ''
+  return [lineAt(t, `${paint('green', '✓')} ${oneLine(first)}${others}`, paint)]
+}
+
+function takeStep(
+  state: LiveState,
+  { t, phase, title, stage = '', outcome, observed }: StepEvent,
+  line: (text: string) => string[],
+  paint: Paint,
+): string[] {
+  if (phase === 'begin') {
+    state.step = { title, stage, t }
+    return []
+  }
+  if (state.step?.title === title) state.step = undefined
+  if (outcome === undefined) return []
+  if (outcome !== 'pass') {
+    const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
+    return line(`${mark} ${oneLine(title)}: ${plain(observed ?? 'nothing seen').split('\n')[0]}`)
+  }
+  if (state.held?.stage === stage) {
+    state.held.more += 1
+    state.held.t = t
+    return []
+  }
+  const before = heldSoFar(state, paint)
+  state.held = { first: title, more: 0, stage, t }
+  return before
+}
+
+function takePause(
+  { phase, at, title = '', promised = [], by, limitMs }: PauseEvent,
+  line: (text: string) => string[],
+  paint: Paint,
+): string[] {
+  if (phase === 'end') return by === 'limit' ? line('goes on: a fault may not last longer') : []
+  const next = at === 'fault' ? `next: ${oneLine(title)}` : `shown: ${oneLine(title)}`
+  const last = limitMs === undefined ? '' : `; it goes on by itself in ${sayWait(limitMs)}`
+  return [
+    ...line(paint('bold', next)),
+    ...promised.map(expectation => `${' '.repeat(11)}${paint('dim', 'promised:')} ${oneLine(expectation)}`),
+    `${' '.repeat(11)}${paint('cyan', 'Enter goes on')}${last}`,
+  ]
+}
+
+/** What the run is waiting for and since when, with every endpoint and node that does not look healthy. */
+function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
+  const bad = [...state.words.values()].filter(({ t, style }) => t > nowT - freshMs && ['bad', 'down'].includes(style))
+  const seen = [...new Set(bad.map(({ name, text }) => `${name}: ${text}`))]
+  const waiting = sayWaiting(awaited(state), nowT - (state.step ?? state.since).t)
+  return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
+}
+
+function awaited({ scenario, step, faults, since, faulted }: LiveState): string {
+  if (since.paused) return 'somebody to continue'
+  const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
+  if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be undone'}`
+  if (step) return `the step "${step.title}"`
+  if (!scenario) return 'a healthy cluster, so that a scenario can begin'
+  if (!faulted) return 'the probes and clients to start'
+  const [open] = faults.values()
+  return open ? `the scenario to continue, with "${open.title}" in effect` : 'a healthy cluster, and then its evidence'
+}
+
+/** More doors or nodes than that are told together. */
+const mostLines = 3
+
+/** The block that is redrawn in place. */
+export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] {
+  const { scenario, step, faults, made } = state
+  const row = (name: string, text: string): string => ` ${paint('dim', name.padEnd(11))} ${text}`
+  const fresh = [...state.words.values()].filter(({ t }) => t > nowT - freshMs)
+  const about = (what: Lane['about']): { name: string; word: LatestState }[] =>
+    [...Map.groupBy(fresh, ({ about, name }) => (about === what ? name : undefined))]
+      .flatMap(([name, words]) => (name === undefined ? [] : { name, word: weightiest(words) }))
+      .sort((a, b) => a.name.localeCompare(b.name))
+  const endpoints = about('door')
+  const say = ({ name, word }: { name: string; word: LatestState }): string =>
+    `${oneLine(name)} ${paint(colourOf[word.style], oneLine(word.text))}`
+  return [
+    '',
+    `${paint('bold', oneLine(scenario?.title ?? state.target))}  ${paint('dim', clockText(nowT))}`,
+    row(
+      oneLine(step?.stage || 'step'),
+      step
+        ? `${oneLine(step.title)} ${paint('dim', precise(Math.max(0, nowT - step.t)))}`
+        : paint('dim', oneLine(`waiting for ${awaited(state)}`)),
+    ),
+    ...[...faults.values()].map(fault => row('fault', faultText(fault, nowT, paint))),
+    ...(endpoints.length <= mostLines
+      ? endpoints.map(({ name, word }) =>
+          row(
+            oneLine(name),
+            `${paint(colourOf[word.style], oneLine(word.text))} ${paint('dim', `for ${sayWait(nowT - word.sinceT)}`)}`,
+          ),
+        )
+      : [row('doors', endpoints.map(say).join(', '))]),
+    ...(about('node').length > 0 ? [row('nodes', about('node').map(say).join(', '))] : []),
+    ...(about('cluster').length > 0 ? [row('cluster', about('cluster').map(say).join(', '))] : []),
+    ...[...made].map(([thing, { ok, fail, info }]) =>
+      row(`${thing}s`, `${ok} acknowledged, ${fail} refused, ${info} unknown`),
+    ),
+  ]
+}
+
+const colourOf = {
+  active: 'green',
+  good: 'green',
+  standby: 'cyan',
+  down: 'yellow',
+  warning: 'yellow',
+  bad: 'red',
+} as const
+
+/** Of several witnesses the one with bad news; else the one who knows who served; else the last who spoke. */
+function weightiest(words: LatestState[]): LatestState {
+  const [last] = words.toSorted((a, b) => b.t - a.t)
+  return (
+    words.find(({ style }) => style === 'bad') ??
+    words.find(({ holder: primary }) => primary !== undefined) ??
+    (last as LatestState)
+  )
+}
+
+function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number, paint: Paint): string {
+  const deadline =
+    untilT === undefined || phase === 'healed'
+      ? ''
+      : untilT > nowT
+        ? `, undone by itself in ${sayWait(untilT - nowT)}`
+        : ', overdue'
+  return `${oneLine(title)}: ${paint('cyan', phase)} ${paint('dim', `${sayWait(nowT - requestedT)} old${deadline}`)}`
+}
+
+function sayWait(ms: number): string {
+  return ms < 10_000
+    ? `${(Math.max(0, ms) / 1000).toFixed(1)} s`
+    : ms < 120_000
+      ? sayMs(Math.round(ms / 1000) * 1000)
+      : clockText(ms)
+}
+
+function clockText(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1000))
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+}
+
+interface Live {
+  /** Tells how one of several scenarios ended. */
+  ended(scenario: ScenarioEnd): void
+  /** Reads the rest and takes the block away. */
+  stop(): Promise<void>
+}
+
+/**
+ * Shows a history that is being written. It reads the file and nothing else, so a run is the same with and without it.
+ * Of several scenarios each has one line, when it has ended; of one alone, each step of note.
+ */
+export function followLive(
+  path: string,
+  {
+    screen,
+    presentation,
+    several,
+    now,
+  }: { screen: Screen; presentation: Presentation; several: boolean; /** the run's clock, in ms */ now(): number },
+): Live {
+  const state = emptyState()
+  const history = new HistoryTail(path)
+  const over = new AbortController()
+  let saidAt = now()
+  const say = (lines: string[]): void => {
+    if (lines.length === 0) return
+    screen.say(lines.join('\n'))
+    saidAt = now()
+  }
+  const refresh = (): void =>
+    say(
+      history.read().flatMap(event => {
+        const lines = take(state, event, presentation, screen.paint)
+        return several && event.type !== 'pause' ? [] : lines
+      }),
+    )
+  const following = (async () => {
+    while (!over.signal.aborted) {
+      refresh()
+      if (screen.live) screen.show(blockOf(state, now(), screen.paint))
+      else if (now() - saidAt >= remindEveryMs)
+        say([...(several ? [] : heldSoFar(state, screen.paint)), waitingLine(state, now(), screen.paint)])
+      await pause(pollMs, undefined, { signal: over.signal }).catch(() => undefined)
+    }
+    refresh()
+    if (!several) say(heldSoFar(state, screen.paint))
+    history.close()
+    screen.show([])
+  })()
+  return {
+    ended(scenario) {
+      if (several) say([endingLine(scenario)])
+    },
+    async stop() {
+      over.abort()
+      await following
+    },
+  }
+}

@@ -1,0 +1,120 @@
+// One scenario over many nights: how it ended in each, how long clients were without service, and how long until the cluster
+// was whole.
+import { buildOf, type Ending, type RunFile } from '../run-file.ts'
+import { median, timesIn, type MeasuredTimes } from './spread.ts'
+
+export interface ScenarioNights {
+  nights: Night[]
+  /** what was measured, by fault */
+  measured: MeasuredNights[]
+}
+
+export interface Night {
+  startedAt: string
+  build: string
+  /** the gravest of its runs */
+  ending: Ending
+  runs: number
+  /** how many of them ended so */
+  ended: number
+}
+
+export interface MeasuredNights {
+  /** `without service after power-off` */
+  title: string
+  limitMs: number | undefined
+  /** of each night; undefined where nothing was measured */
+  spreads: ({ leastMs: number; medianMs: number; mostMs: number } | undefined)[]
+}
+
+/** Runs of the same build belong to one night while no more than that lies between the first and the last. */
+const nightMs = 12 * 60 * 60_000
+/** Of so many faults each is shown by itself; of more, the longest time of each run. */
+const mostFaults = 3
+
+const byGravity: Ending[] = ['unhealed', 'fail', 'interrupted', 'inconclusive', 'unfit', 'pass', 'skipped']
+
+export function nightsOf(id: string, runs: RunFile[]): ScenarioNights {
+  const nights = together(runs.filter(({ scenarios }) => scenarios.some(scenario => scenario.id === id)))
+  return {
+    nights: nights.map(([first, ...others]) => {
+      const endings = [first, ...others].flatMap(({ scenarios }) =>
+        scenarios.filter(scenario => scenario.id === id).map(({ verdict }) => verdict),
+      )
+      const ending = byGravity.find(one => endings.includes(one)) ?? 'skipped'
+      return {
+        startedAt: first.startedAt,
+        build: buildOf(first),
+        ending,
+        runs: endings.length,
+        ended: endings.filter(one => one === ending).length,
+      }
+    }),
+    measured: [
+      ...measuredOf(nights, 'without service after', ({ outages }) =>
+        outages.filter(({ scenario }) => scenario === id),
+      ),
+      ...measuredOf(nights, 'until whole again after', ({ convergences = [] }) =>
+        convergences.filter(({ scenario }) => scenario === id),
+      ),
+    ],
+  }
+}
+
+type RunsOfNight = [RunFile, ...RunFile[]]
+
+/** In the order of time; a run that is there twice counts once. */
+function together(runs: RunFile[]): RunsOfNight[] {
+  const each = new Map(runs.map(run => [`${run.startedAt} ${run.seed}`, run]))
+  const nights: RunsOfNight[] = []
+  for (const run of [...each.values()].toSorted((a, b) => a.startedAt.localeCompare(b.startedAt))) {
+    const last = nights.at(-1)
+    const isSame =
+      last && buildOf(last[0]) === buildOf(run) && Date.parse(run.startedAt) - Date.parse(last[0].startedAt) < nightMs
+    if (isSame) last.push(run)
+    else nights.push([run])
+  }
+  return nights
+}
+
+function measuredOf(
+  nights: RunsOfNight[],
+  what: string,
+  measured: (run: RunFile) => (MeasuredTimes & { boundMs?: number })[],
+): MeasuredNights[] {
+  const runs = nights.flatMap((runs, night) => runs.map(run => ({ night, times: measured(run) })))
+  const limitMs = runs.flatMap(({ times }) => times.flatMap(({ boundMs }) => boundMs ?? [])).at(-1)
+  const faults = timesIn(
+    runs.map(({ times }) => times),
+    ({ fault }) => fault,
+  )
+  const shown =
+    faults.size <= mostFaults
+      ? [...faults]
+      : [
+          [
+            `any of ${faults.size} faults, the longest`,
+            runs.flatMap(({ times }, run) => {
+              const known = times.flatMap(({ ms, errorMs = 0 }) => (ms === null ? [] : [{ run, ms, errorMs }]))
+              return known.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
+            }),
+          ] as const,
+        ]
+  return shown.map(([fault, times]) => ({
+    title: `${what} ${fault}`,
+    limitMs,
+    spreads: nights.map((_, night) => {
+      const own = times.filter(({ run }) => runs[run]?.night === night)
+      const sorted = own.map(({ ms }) => ms).toSorted((a, b) => a - b)
+      // Of a single run it is not known how far others would differ, but how exact it is.
+      const errorMs = own.length === 1 ? (own[0]?.errorMs ?? 0) : 0
+      return sorted.length === 0
+        ? undefined
+        : {
+            leastMs: Math.max(0, (sorted[0] ?? 0) - errorMs),
+            medianMs: median(sorted),
+            mostMs: (sorted.at(-1) ?? 0) + errorMs,
+          }
+    }),
+  }))
+}

@@ -1,0 +1,93 @@
+// How far what was measured differs from run to run: how long clients were without service, and how long until the
+// cluster was whole.
+import type { RunFile } from '../run-file.ts'
+
+export interface Spread {
+  /** the fault, and in which scenario or on which node */
+  title: string
+  runs: number
+  minMs: number
+  medianMs: number
+  p95Ms: number
+  maxMs: number
+  /** the largest error bar of them */
+  errorMs: number
+}
+
+export interface MeasuredTimes {
+  scenario?: string
+  fault: string
+  node?: string
+  /** null: not known */
+  ms: number | null
+  errorMs?: number
+}
+
+/** What one run measured of an event that all runs have. */
+export interface Time {
+  title: string
+  scenario: string | undefined
+  /** its place among the runs */
+  run: number
+  ms: number
+  errorMs: number
+}
+
+export function spreadsOf(runs: RunFile[]): Spread[] {
+  return spreads(
+    runs.map(({ outages }) => outages),
+    faultIn,
+  )
+}
+
+export function faultIn({ scenario, fault, node }: MeasuredTimes): string {
+  return scenario ? `${scenario}: ${fault}` : `${fault}${node ? ` on ${node}` : ''}`
+}
+
+export function spreads<T extends MeasuredTimes>(runs: T[][], nameOf: (measured: T) => string): Spread[] {
+  return [...timesIn(runs, nameOf).values()].map(spreadOf)
+}
+
+/**
+ * By title. What was measured in a scenario comes in the order of its faults: the n-th of each name is the same event in
+ * every run, whichever server it hit.
+ */
+export function timesIn<T extends MeasuredTimes>(
+  runs: T[][],
+  nameOf: (measured: T) => string = faultIn,
+): Map<string, [Time, ...Time[]]> {
+  const all = runs.flatMap((measured, run) => {
+    const seen = new Map<string, number>()
+    return measured.flatMap(one => {
+      const name = nameOf(one)
+      const number = (seen.get(name) ?? 0) + 1
+      seen.set(name, number)
+      const title = number === 1 ? name : `${name}, time ${number}`
+      return one.ms === null ? [] : [{ title, scenario: one.scenario, run, ms: one.ms, errorMs: one.errorMs ?? 0 }]
+    })
+  })
+  return Map.groupBy(all, ({ title }) => title) as Map<string, [Time, ...Time[]]>
+}
+
+export function spreadOf(times: [Time, ...Time[]]): Spread {
+  const sorted = times.map(({ ms }) => ms).sort((a, b) => a - b)
+  return {
+    title: times[0].title,
+    runs: sorted.length,
+    minMs: quantile(sorted, 0),
+    medianMs: median(sorted),
+    p95Ms: quantile(sorted, 0.95),
+    maxMs: quantile(sorted, 1),
+    errorMs: Math.max(...times.map(({ errorMs }) => errorMs)),
+  }
+}
+
+/** Nearest rank: a value that was really measured. */
+export function quantile(sorted: number[], share: number): number {
+  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? NaN
+}
+
+export function median(sorted: number[]): number {
+  const upper = sorted[Math.floor(sorted.length / 2)] ?? NaN
+  return sorted.length % 2 === 1 ? upper : ((sorted[sorted.length / 2 - 1] ?? NaN) + upper) / 2
+}

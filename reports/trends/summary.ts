@@ -1,0 +1,130 @@
+// What N runs of the same scenarios say together.
+import type { Tally } from '../../harness/presentation.ts'
+import { words } from '../terminal/end-text.ts'
+import { madeIn, type RunFile } from '../run-file.ts'
+import { precise, triedIn } from '../say.ts'
+import { faultIn, median, quantile, spreads, spreadsOf, type Spread } from './spread.ts'
+
+/**
+ * Of several runs of the same scenarios: how often each ended how, how long clients were without service (as each place saw it),
+ * how long until the cluster was whole, and what became of what clients made.
+ */
+export function repeatSummary(runs: RunFile[]): string {
+  return [
+    `${runs.length} runs`,
+    ...textTable(scenariosIn(runs).map(id => [id, ...endings(id, runs)])),
+    ...spreadTable('without service', spreadsOf(runs)),
+    ...spreadTable(
+      'without service, by place',
+      spreads(
+        runs.map(({ sightings = [] }) => sightings),
+        observation => `${faultIn(observation)}, by ${observation.seenBy ?? 'somebody'}`,
+      ).filter(({ maxMs }) => maxMs > 0),
+    ),
+    ...spreadTable(
+      'whole again after',
+      spreads(
+        runs.map(({ convergences = [] }) => convergences),
+        faultIn,
+      ),
+    ),
+    ...[...Map.groupBy(runs.flatMap(madeIn), ({ thing }) => thing).values()].flatMap(madeTable),
+  ].join('\n')
+}
+
+function spreadTable(title: string, spreads: Spread[]): string[] {
+  if (spreads.length === 0) return []
+  return [
+    '',
+    ...textTable([
+      [title, 'runs', 'min', 'median', 'p95', 'max'],
+      ...spreads.map(({ title, runs, minMs, medianMs, p95Ms, maxMs }) => [
+        title,
+        String(runs),
+        ...[minMs, medianMs, p95Ms, maxMs].map(precise),
+      ]),
+    ]),
+  ]
+}
+
+/** Of one thing that clients made, a tally for each run. */
+function madeTable(all: Tally[]): string[] {
+  if (all.every(tally => triedIn(tally) === 0)) return []
+  const row = (name: string, numbers: number[]): string[] => {
+    const sorted = numbers.toSorted((a, b) => a - b)
+    return [
+      name,
+      ...[
+        quantile(sorted, 0),
+        median(sorted),
+        quantile(sorted, 1),
+        sorted.reduce((sum, number) => sum + number, 0),
+      ].map(String),
+    ]
+  }
+  const readBack = all.flatMap(({ lost }) => lost ?? [])
+  return [
+    '',
+    ...textTable([
+      [`${all[0]?.thing}s, in each run`, 'min', 'median', 'max', 'in all'],
+      row(
+        'acknowledged',
+        all.map(({ acknowledged }) => acknowledged),
+      ),
+      row(
+        'refused',
+        all.map(({ refused }) => refused),
+      ),
+      row(
+        'unknown',
+        all.map(({ unknown }) => unknown),
+      ),
+      all.some(({ lost }) => lost === null)
+        ? ['lost', '', '', '', `${readBack.length}, not read back in ${all.filter(({ lost }) => lost === null).length}`]
+        : row(
+            'lost',
+            all.map(({ lost }) => lost?.length ?? 0),
+          ),
+    ]),
+  ]
+}
+
+export function scenariosIn(runs: RunFile[]): string[] {
+  return [...new Set(runs.flatMap(run => run.scenarios.map(({ id }) => id)))]
+}
+
+/**
+ * How many runs of a scenario passed, and how the others ended: *unstable* where they differ. One that somebody broke
+ * off says nothing of that.
+ */
+function endings(id: string, runs: RunFile[]): [passed: string, others: string] {
+  const of = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id).map(({ verdict }) => verdict))
+  const passed = of.filter(verdict => verdict === 'pass').length
+  const others = [
+    ...Map.groupBy(
+      of.filter(verdict => verdict !== 'pass'),
+      verdict => verdict,
+    ),
+  ].map(([verdict, group]) => `${group.length} ${words[verdict].toLowerCase()}`)
+  const differ = new Set(of.filter(verdict => verdict !== 'interrupted')).size > 1
+  return [`${passed} of ${of.length} passed`, `${differ ? 'unstable: ' : ''}${others.join(', ')}`]
+}
+
+/** How a scenario ended, in one run or several. */
+export function sayEndings(id: string, runs: RunFile[]): string {
+  const [only, ...more] = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id))
+  if (!only) return 'not run'
+  return more.length === 0
+    ? words[only.verdict].toLowerCase()
+    : endings(id, runs)
+        .filter(part => part !== '')
+        .join(', ')
+}
+
+/** In columns: the first so many flush left, the others flush right. */
+export function textTable(rows: string[][], { left = 1 } = {}): string[] {
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map(row => (row[column] ?? '').length)))
+  return rows.map(row =>
+    `  ${row.map((cell, column) => (column < left ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0))).join('  ')}`.trimEnd(),
+  )
+}

@@ -1,0 +1,91 @@
+// All that a cluster shows is read before the faults, and after them until it is the same.
+import { expect, test, vi } from 'vitest'
+import { differencesIn } from '../../../harness/checks/analysis/snapshots.ts'
+import { readHistory } from '../../../harness/history/history.ts'
+import { StateSnapshots, mayDifferIn } from '../../../app/scenario/state-snapshots.ts'
+import { runFiles } from '../../run-files.ts'
+import { timeStandsStill, untilEnd } from '../../until-end.ts'
+
+const reading = { reading: 'alarms', called: 'the alarms', source: 'its manual', told: '' }
+
+function watched(...shown) {
+  const { folder, history } = runFiles()
+  const asked = []
+  const snapshots = new StateSnapshots({
+    history,
+    twin: true,
+    mayDiffer: [],
+    async read(only) {
+      const nodes = ['a', 'b'].filter(node => only({ name: 'alarms', node }))
+      asked.push(nodes.join(''))
+      const next = shown.length > 1 ? shown.shift() : shown[0]
+      return nodes.map(node => ({ ...reading, node, ...(next[node] ?? next) }))
+    },
+  })
+  const told = () =>
+    readHistory(`${folder}/history.jsonl`).map(({ node, value }) => [value.at, node, value.facts ?? value.unread])
+  return { faces: snapshots, told, asked }
+}
+
+test('an alarm that goes is waited for, where it was seen', async () => {
+  const gone = { facts: { Alarms: '' } }
+  const { faces: snapshots, told, asked } = watched(gone, { a: gone, b: { facts: { Alarms: 'no peer' } } }, gone)
+  await snapshots.before(untilEnd())
+  await snapshots.after(untilEnd())
+  expect(asked).toEqual(['ab', 'ab', 'b'])
+  expect(told()).toEqual([
+    ['before', 'a', { Alarms: '' }],
+    ['before', 'b', { Alarms: '' }],
+    ['after', 'a', { Alarms: '' }],
+    ['after', 'b', { Alarms: '' }],
+  ])
+})
+
+test('what could not be read before is not asked for again; a secret is compared, and not told', async () => {
+  const Zones = 'Name: A, SIP Password: a, b, Port: 5061\nName: B, SIP Password: c'
+  const {
+    faces: snapshots,
+    told,
+    asked,
+  } = watched(
+    { a: { facts: { 'Admin password': 'x', Zones } }, b: { differs: 'no such page' } },
+    { facts: { 'Admin password': 'x', Zones } },
+  )
+  await snapshots.before(untilEnd())
+  await snapshots.after(untilEnd())
+  expect(asked).toEqual(['ab', 'a'])
+  const [before, unread, after] = told()
+  expect(before[2]['Admin password']).toMatch(/^secret [0-9a-f]{8}$/)
+  expect(before[2].Zones.replaceAll(/secret [0-9a-f]{8}/g, 'SEALED')).toBe(
+    'Name: A, SIP Password: SEALED, Port: 5061\nName: B, SIP Password: SEALED',
+  )
+  expect(unread).toEqual(['before', 'b', 'no such page'])
+  expect(after[2]).toEqual(before[2])
+})
+
+test('what stays different is told in the end, and ends nothing', async () => {
+  const { faces: snapshots, told } = watched({ facts: { Disk: 'healthy' } }, { differs: 'timeout' })
+  await snapshots.before(untilEnd())
+  timeStandsStill()
+  const after = snapshots.after(untilEnd())
+  await vi.advanceTimersByTimeAsync(61_000)
+  await after
+  expect(told().slice(2)).toEqual([
+    ['after', 'a', 'timeout'],
+    ['after', 'b', 'timeout'],
+  ])
+})
+
+test('what this run makes may differ', () => {
+  const mayDiffer = mayDifferIn(
+    {},
+    { mayDiffer: [] },
+    { workload: { prefix: 'qa.lab', perSecond: 1, cleanUp: 'remove' } },
+    'mxxrke',
+  )
+  const snapshot = (facts: Record<string, string>) => [{ t: 1, at: 'before' as const, ...reading, facts }]
+  const differ = (facts: Record<string, string>) =>
+    differencesIn(snapshot({ Rules: '1 deny' }), snapshot(facts), mayDiffer).map(({ fact }) => fact)
+  expect(differ({ Rules: '1 deny\n2 qa.lab-7\n3 TEST mxxrke', 'qa.lab-8': 'Active' })).toEqual([])
+  expect(differ({ Rules: '1 deny\n2 qaxlab-7', 'qaxlab-8': 'Active' })).toEqual(['Rules', 'qaxlab-8'])
+})

@@ -1,0 +1,92 @@
+// The dashboard ends with the acceptance report's verdict, and is never green while writes stall.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { historyLine, type HistoryEvent, type Severity } from '../../../harness/history/history.ts'
+import { outageNow } from '../../../reports/dashboard/page/figures.js'
+import { sayGoLive } from '../../../reports/dashboard/page/story.js'
+import { Tape } from '../../../reports/dashboard/page/tape.js'
+import { ChangeBuilder } from '../../../reports/dashboard/change-builder.ts'
+import type { RunFile } from '../../../reports/run-file.ts'
+import { replayed } from './dashboard.ts'
+import { begin, ended, glossary, run, temporaryFolder, verdict } from '../literal.ts'
+
+function recorded(
+  ending: RunFile['verdict'],
+  { twin = false, ...more }: { twin?: boolean } & Partial<RunFile>,
+): string {
+  const folder = temporaryFolder()
+  const events = [
+    ...begin.map(event => (event.type === 'run' ? { ...event, target: { ...event.target, twin } } : event)),
+    ended,
+    verdict('one-active-at-a-time', ending === 'pass' || ending === 'fail' ? ending : 'unknown', 'as seen'),
+  ]
+  writeFileSync(join(folder, 'history.jsonl'), events.map(historyLine).join(''))
+  writeFileSync(join(folder, 'run.json'), JSON.stringify(run(ending, more)))
+  return folder
+}
+
+test.each<[RunFile['verdict'], Parameters<typeof recorded>[1], Severity | undefined, string]>([
+  ['pass', {}, undefined, '✓ Accepted: nothing shown here speaks against going live'],
+  ['fail', {}, undefined, '✗ Refused: not ready to go live'],
+  ['inconclusive', {}, undefined, '✗ Refused: whether it may go live is still open'],
+  ['pass', { without: ['views-agree'] }, undefined, '✗ Refused: whether it may go live is still open'],
+  ['pass', {}, 'before go-live', 'Accepted with reservations: review them before going live'],
+  ['pass', { twin: true }, undefined, '✓ Accepted: on a twin; the real cluster has yet to show it'],
+  ['pass', { twin: true }, 'minor', 'Accepted with reservations: on a twin; the real cluster has yet to show it'],
+  ['pass', { twin: true }, 'blocking', '✗ Refused: not ready to go live'],
+])('%s, %o, then a reservation that is %s: %s', async (ending, more, severity, headline) => {
+  const remarks = severity ? [{ type: 'remark', who: 'Ann', text: 'slow', severity } as const] : []
+  const moment = (await replayed(recorded(ending, more), glossary, remarks)).at(Infinity)
+  expect(moment.end && sayGoLive(moment.end, moment)).toBe(headline)
+})
+
+test.each([
+  ['hang', (t: number) => (t === 3000 ? [write(t, 'invoke')] : t === 6800 ? [write(6950, 'ok')] : [])],
+  ['are refused', (t: number) => [write(t, 'invoke'), write(t + 5, 'fail')]],
+])('while writes %s the dashboard shows a stall, although the endpoint answers', (_, failing) => {
+  const tape = played(t => (t >= 3000 && t < 7000 ? failing(t) : acknowledged(t)))
+  expect([2900, 3500, 6900, 7300].map(t => outageNow(tape.at(t)))).toMatchObject([
+    { state: 'none' },
+    { state: 'stalled', ms: 500 },
+    { state: 'stalled', ms: 3900 },
+    { state: 'none' },
+  ])
+})
+
+test('clients that write seldom, or have stopped after a refusal, are no stall', () => {
+  expect(played(t => (t % 3000 === 0 ? acknowledged(t) : [])).all.filter(({ of }) => of === 'stall')).toEqual([])
+  const stopped = played(t => (t < 3000 ? acknowledged(t) : t === 3000 ? [write(t, 'invoke'), write(t, 'fail')] : []))
+  expect(stopped.all.filter(({ of }) => of === 'stall')).toEqual([])
+})
+
+test('a stall of writes is compared with its own limit, and simultaneous faults share it', () => {
+  const stall = { fault: 'cut', node: 'a', id: 'f1', ms: 40_000, errorMs: 0, from: 10, to: 40_010, seenBy: 'writes' }
+  const outages = [{ ...stall, alsoFaults: ['f2'], limitName: 'writeStallMs' }]
+  const story = new ChangeBuilder(system => glossary.systems[system], { outages: () => outages, made: () => [] })
+  const events = begin.map(event => ({ ...event, bounds: { outageMs: 30_000, writeStallMs: 60_000 } }))
+  expect(story.take([...events, ended]).filter(({ of }) => of === 'outage')).toMatchObject([
+    { id: 'f1', ms: 40_000, limitMs: 60_000 },
+    { id: 'f2', ms: 40_000, limitMs: 60_000 },
+  ])
+})
+
+function write(t: number, phase: 'invoke' | 'ok' | 'fail'): HistoryEvent {
+  return { t, type: 'op', f: glossary.systems.ssm?.allWrites[0]?.create, phase, id: `${t}`, value: {} } as HistoryEvent
+}
+
+function acknowledged(t: number): HistoryEvent[] {
+  return [write(t, 'invoke'), write(t + 5, 'ok')]
+}
+
+/** Eight seconds in which the endpoint always answers. */
+function played(writesAt: (t: number) => HistoryEvent[]): Tape {
+  const events = Array.from({ length: 40 }, (_, index) => 200 * (index + 1)).flatMap((t): HistoryEvent[] => [
+    { t, type: 'sample', probe: 'vip-tcp', from: 'harness', value: { connected: true } },
+    ...writesAt(t),
+  ])
+  const tape = new Tape()
+  const story = new ChangeBuilder(system => glossary.systems[system], { outages: () => [], made: () => [] })
+  tape.add(story.take([...begin, ...events]))
+  return tape
+}

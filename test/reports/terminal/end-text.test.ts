@@ -1,0 +1,196 @@
+// The last lines of a run lead with the real cause, and a pass says what it left out.
+import { expect, test } from 'vitest'
+import type { Outage } from '../../../harness/check.ts'
+import type { HistoryEvent, ScenarioEvent } from '../../../harness/history/history.ts'
+import { nobodyStates } from '../../../harness/scenario.ts'
+import { presentation } from '../../../harness/systems/ssm/presentation.ts'
+import { caveatsOf } from '../../../app/run/caveats.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
+import { Exhibits } from '../../../reports/evidence.ts'
+import { htmlReport } from '../../../reports/html/report.ts'
+import { reportOf, type Glossary } from '../../../reports/model.ts'
+import type { ScenarioEnd } from '../../../reports/run-file.ts'
+import { begin, ended, fault, glossary, judged, run, temporaryFolder, verdict } from '../literal.ts'
+
+const [runEvent, scenarioBegin] = begin as [HistoryEvent, ScenarioEvent]
+const healed = [
+  fault(2, 'requested', 'power off a'),
+  fault(3, 'proven'),
+  fault(50, 'healed'),
+  fault(51, 'proven-healed'),
+]
+const endedBy = (error: string, t = 9000): HistoryEvent => ({ ...ended, t, error }) as HistoryEvent
+const cutShort = (check: string): HistoryEvent => verdict(check, 'unknown', 'ended early', { undecided: 'ended early' })
+const overloaded = 'the host was overloaded'
+
+/** The lines between the scenario's title and the path of the report. */
+function told(
+  events: HistoryEvent[],
+  end: Pick<ScenarioEnd, 'verdict' | 'why' | 'spoiled'>,
+  known = glossary,
+): string[] {
+  const stored = run(end.verdict, { scenarios: [{ id: 'ssm/power-loss', covers: [], ...end }] })
+  const [, headline = '', , ...lines] = endText('RUN', judged(events, stored, known)).split('\n')
+  return [headline, ...lines.filter(line => line.startsWith(' ')).map(line => line.slice(2))]
+}
+
+const outage = 'without service: 4.31 s ± 14 ms after power-off on a (limit 30 s)'
+
+test('a fault that never took effect comes before the overloaded host', () => {
+  const events = [
+    ...begin,
+    fault(2, 'requested', 'kill etcd'),
+    endedBy('PID 1 cannot be killed'),
+    cutShort('views-agree'),
+  ]
+  expect(told(events, { verdict: 'inconclusive', spoiled: overloaded })).toEqual([
+    'INCONCLUSIVE: 1 check undecided',
+    'the fault "kill etcd" never took effect',
+    '1 check undecided because the scenario ended early: PID 1 cannot be killed',
+    overloaded,
+    outage,
+  ])
+})
+
+test('a node that stays silent after its fault was undone comes before the overloaded host', () => {
+  const samples = [10, 20, 30, 40].flatMap((seconds): HistoryEvent[] => [
+    {
+      t: seconds * 1000,
+      type: 'sample',
+      probe: 'word',
+      node: 'a',
+      ...(seconds > 10 ? { error: 'timeout' } : { value: {} }),
+    },
+    {
+      t: seconds * 1000,
+      type: 'sample',
+      probe: 'word',
+      node: 'b',
+      ...(seconds < 40 ? { value: {} } : { error: 'reset' }),
+    },
+  ])
+  const events = [...begin, ...healed, ...samples, endedBy('not healthy within 30s', 45_000), cutShort('views-agree')]
+  expect(told(events, { verdict: 'inconclusive', spoiled: overloaded }).slice(1, -1)).toEqual([
+    'a has not answered since 20 s and may be off or fenced: timeout',
+    '1 check undecided because the scenario ended early: not healthy within 30s',
+    overloaded,
+  ])
+})
+
+test('failed checks are shown beside an incomplete heal, and stay text', () => {
+  const failed = ['a', 'b', 'c', 'd', 'e'].map(check => verdict(check, 'fail', 'two\n\u001B[2Jfor 3 s'))
+  const why = 'what the workload made is left\n  by hand: delete hw-*'
+  expect(told([...begin, ...healed, ended, ...failed], { verdict: 'unhealed', why })).toEqual([
+    'NOT HEALED: 5 checks failed',
+    ...['a', 'b', 'c', 'd'].map(check => `${check}: two … for 3 s`),
+    'and 1 more check, in the report',
+    ...why.split('\n'),
+    outage,
+  ])
+})
+
+test('a failure says how many checks it left undecided, and why', () => {
+  const others = Array.from({ length: 12 }, (_, index) => cutShort(`check-${index}`))
+  const events = [
+    ...begin,
+    ...healed,
+    endedBy('nobody took over'),
+    verdict('service-is-held', 'fail', 'nobody'),
+    ...others,
+  ]
+  expect(told(events, { verdict: 'fail' })).toEqual([
+    'FAILED: 1 check failed, 12 undecided',
+    'service-is-held: nobody',
+    '12 checks undecided because the scenario ended early: nobody took over',
+    outage,
+  ])
+})
+
+test('a pass names what was not checked, suggests no limit, and counts no check twice', () => {
+  const unseen = ['cluster-converges', 'no-acknowledged-record-lost'].map(check => ({ check, why: 'no command' }))
+  const events: HistoryEvent[] = [
+    runEvent,
+    { ...scenarioBegin, unseen, boundSources: { outageMs: nobodyStates } },
+    ...healed,
+    { t: 60, type: 'step', step: '#1', phase: 'end', title: 'the page', check: 'views-agree', unwatched: 'no page' },
+    ended,
+    verdict('cluster-converges', 'pass', 'its one assertion held: healthy'),
+    verdict('views-agree', 'pass', 'they agree'),
+  ]
+  const long: Glossary = {
+    ...glossary,
+    measure: view => ({ outages: glossary.measure(view).outages?.map(one => ({ ...one, ms: 540_000 })) }),
+    caveats: caveatsOf,
+  }
+  expect(told(events, { verdict: 'pass' }, long)).toEqual([
+    'PASSED: 1 check passed, 3 not checked (data loss, recovery, the page); no limit set for the 540 s outage',
+    'without service: 540.0 s ± 14 ms after power-off on a',
+    'not checked: cluster-converges, no-acknowledged-record-lost (no command)',
+    'not checked: the page (no page)',
+    'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
+    'note: durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive',
+  ])
+  const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios
+  expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
+})
+
+test('tolerances that were applied are in run.json, on the console and in the report', () => {
+  const tolerance = { name: 'lost-packet', allows: 'one request without an answer', reason: 'Networks lose packets.' }
+  const checks = [
+    { name: 'no-gap', statement: '', bounds: [], tolerances: [tolerance, { ...tolerance, name: 'unused' }] },
+  ]
+  const known = { ...glossary, systems: { ssm: { ...presentation, checks } } }
+  const events = [...begin, ended, verdict('no-gap', 'pass', 'none', { tolerances: ['lost-packet'] })]
+  const result = judged(events, run('pass'), known)
+  expect(result.scope.tolerances).toEqual([{ ...tolerance, check: 'no-gap' }])
+  expect(told(events, { verdict: 'pass' }, known)).toEqual(['PASSED: 1 check passed', 'tolerated: lost-packet'])
+  expect(htmlReport(reportOf(events, result, known), events, new Exhibits(temporaryFolder()))).toContain(
+    'lost-packet</span>: in no-gap, not counted: one request without an answer. Networks lose packets.',
+  )
+})
+
+test('simultaneous faults share one line, with reads, writes and kept connections where they differ', () => {
+  const common = {
+    fault: 'isolate',
+    node: 'a',
+    id: 'f1',
+    alsoFaults: ['f2', 'f3'],
+    errorMs: 50,
+    from: 0,
+    to: 1,
+    seenBy: '',
+  }
+  const measuring = (writesMs: number): Glossary => {
+    const writes: Outage = { ...common, affects: 'writes', ms: writesMs, limitName: 'writeStallMs' }
+    const reads: Outage = { ...common, affects: 'reads', ms: 3800 }
+    const kept: Outage = { ...writes, affects: 'kept connections' }
+    return {
+      ...glossary,
+      measure: () => ({ outages: [writes], sightings: [{ ...common, ms: 32_000 }, reads, writes, kept] }),
+    }
+  }
+  const limits = { outageMs: 10_000, writeStallMs: 20_000 }
+  const events = [runEvent, { ...scenarioBegin, bounds: limits }, ended, verdict('views-agree', 'pass', '')]
+  expect(told(events, { verdict: 'pass' }, measuring(16_000)).slice(1)).toEqual([
+    'without service: 16.00 s ± 50 ms after isolate on a and 2 simultaneous faults (limit 20 s)',
+    '  reads 3.80 s, writes 16.00 s, kept connections 16.00 s',
+  ])
+  expect(told(events, { verdict: 'pass' }, measuring(3850))).toHaveLength(2)
+})
+
+test('of several scenarios, each that did not pass has its reasons', () => {
+  const skipped = { id: 'ssm/cut', verdict: 'skipped' as const, covers: [], why: 'the target has no nft' }
+  const stored = run('fail', { scenarios: [...run('fail').scenarios, skipped] })
+  const events = [...begin, ended, verdict('one-active-at-a-time', 'fail', 'two for 3 s')]
+  expect(endText('RUN', judged(events, stored)).split('\n')).toEqual([
+    '',
+    'FAILED: 1 check failed; 1 scenario skipped',
+    '  0 of 2 scenarios passed',
+    '  FAILED  power loss hands over',
+    '    one-active-at-a-time: two for 3 s',
+    '  SKIPPED  ssm/cut',
+    '    the target has no nft',
+    'run     RUN',
+    'again   npx haywire run ssm/power-loss --target lab',
+  ])
+})

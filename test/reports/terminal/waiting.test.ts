@@ -1,0 +1,52 @@
+// Without a terminal, a long wait still says what it is waiting for.
+import { appendFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { historyLine, type HistoryEvent } from '../../../harness/history/history.ts'
+import { presentation } from '../../../harness/systems/ssm/presentation.ts'
+import { followLive } from '../../../reports/terminal/live.ts'
+import { openScreen } from '../../../reports/terminal/screen.ts'
+import { whileWaiting } from '../../../reports/terminal/waiting.ts'
+import { begin, fault, temporaryFolder } from '../literal.ts'
+
+test('a run that is silent for 20 s says what it waits for, also among several scenarios', async () => {
+  const path = join(temporaryFolder(), 'history.jsonl')
+  writeFileSync(path, '')
+  let t = 0
+  let printed = Promise.withResolvers<string>()
+  const screen = openScreen({ write: text => printed.resolve(text.trim()) })
+  const live = followLive(path, { screen, presentation, several: true, now: () => t })
+  onTestFinished(() => live.stop())
+  const after = (...events: HistoryEvent[]): Promise<string> => {
+    appendFileSync(path, events.map(historyLine).join(''))
+    printed = Promise.withResolvers()
+    t += 20_000
+    return printed.promise
+  }
+  expect(await after(...begin.slice(0, 1))).toBe(
+    '20.0 s  waiting for a healthy cluster, so that a scenario can begin (20 s)',
+  )
+  expect(await after(...begin.slice(1), fault(21_000, 'requested', 'power off a'))).toBe(
+    '40.0 s  waiting for "power off a" to take effect (19 s)',
+  )
+  expect(
+    await after(
+      fault(41_000, 'proven'),
+      { t: 42_000, type: 'step', step: '#1', phase: 'begin', title: 'b takes over' },
+      { t: 59_900, type: 'sample', probe: 'vip-tcp', from: 'harness', error: 'timeout' },
+    ),
+  ).toBe('60.0 s  waiting for the step "b takes over" (18 s); VIP: no answer')
+})
+
+test('a wait outside a scenario reminds until it is over', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const lines: string[] = []
+  const work = Promise.withResolvers<number>()
+  const waited = whileWaiting(work.promise, 'the twin to start', line => lines.push(line))
+  await vi.advanceTimersByTimeAsync(45_000)
+  work.resolve(7)
+  expect(await waited).toBe(7)
+  await vi.advanceTimersByTimeAsync(45_000)
+  expect(lines).toEqual(['waiting for the twin to start (20 s)', 'waiting for the twin to start (40 s)'])
+})

@@ -1,0 +1,70 @@
+// A target's own bounds make the scenarios wait longer, never shorter: a slow cluster is judged by its bound, not by a
+// wait that ended early.
+import { expect, test } from 'vitest'
+import type { LimitValues } from '../../../harness/history/history.ts'
+import { limitsFor, limitFor } from '../../../harness/scenario.ts'
+import {
+  atLeast,
+  convergence,
+  hostLate,
+  letGo,
+  timeoutsFor,
+  plannedOutage,
+  takeOver,
+} from '../../../harness/systems/ssm/limits.ts'
+
+test('waits are longer than the bounds of the target', () => {
+  const on = (limits: LimitValues, twin = true) => timeoutsFor({ twin, bounds: limits })
+  const usual = on({})
+  expect(usual).toMatchObject({ handover: '20s', rejoin: '50s', view: '15s' })
+  expect(on({ outageMs: 1000, convergenceMs: 1000, viewsAgreeMs: 1000, writeStallMs: 1000 })).toEqual(usual)
+  expect(on({ outageMs: 120_000, convergenceMs: 300_000, viewsAgreeMs: 60_000 })).toEqual({
+    ...usual,
+    takeover: '130000ms',
+    handover: '130000ms',
+    service: '130000ms',
+    rejoin: '310000ms',
+    mended: '310000ms',
+    alone: '300000ms',
+    view: '60000ms',
+    page: '70000ms',
+  })
+  // Nobody has said how long a real cluster may take, but for what its file says.
+  expect(on({}, false)).toMatchObject({ handover: '610000ms', rejoin: '610000ms', alone: '40s' })
+  expect(on({ outageMs: 60_000 }, false)).toMatchObject({ handover: '70000ms', rejoin: '610000ms' })
+})
+
+test('of a real cluster the order is judged and not when another takes over, and a lasting split is no moment', () => {
+  const { bounds: limits } = limitsFor(
+    { bounds: { takeOverMs: takeOver, letGoMs: letGo } },
+    { twin: false, bounds: {} },
+  )
+  expect(limits).toEqual({ takeOverMs: 0, letGoMs: 60_000 })
+})
+
+test('a fault lasts as long as the outage that it may bring', () => {
+  expect([atLeast('60s', 0), atLeast('60s', 90_000)]).toEqual(['60s', '90000ms'])
+})
+
+test('the limit of a scenario grows with what it waits for, not with how late the host may be', () => {
+  const scenario = {
+    limit: '5min' as const,
+    bounds: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
+  }
+  const usuallyMs = plannedOutage.limit + convergence.limit
+  expect(limitFor(scenario, { twin: true, bounds: {} })).toBe(300_000)
+  expect(limitFor(scenario, { twin: true, bounds: { hostLateMs: 60_000, outageMs: 1 } })).toBe(300_000)
+  expect(limitFor(scenario, { twin: true, bounds: { convergenceMs: convergence.limit + usuallyMs } })).toBe(600_000)
+  expect(
+    limitFor(
+      {
+        limit: '5min',
+        bounds: { outageMs: { ...plannedOutage, real: { limit: 4 * plannedOutage.limit, source: '' } } },
+      },
+      { twin: false, bounds: {} },
+    ),
+  ).toBe(1_200_000)
+  expect(
+    limitFor({ limit: '5min', bounds: { hostLateMs: hostLate } }, { twin: true, bounds: { hostLateMs: 60_000 } }),
+  ).toBe(300_000)
+})
