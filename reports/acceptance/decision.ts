@@ -1,4 +1,4 @@
-// Whether what the runs show may be accepted: only what was proven accepts anything. docs/acceptance.md has the rules.
+// Whether what the runs show may be accepted: only what was proven accepts anything. docs/acceptance-report.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
 import type { ScenarioReport } from '../model.ts'

@@ -18,8 +18,9 @@ export function targetFileOf({ text, marks: { system = 'described', under } }: B
   return stringify(merged(base, part))
 }
 
+/** A mapping that names a `driver` replaces the base's, because each driver has its own keys. */
 function merged(base: unknown, part: unknown): unknown {
-  if (!isMapping(base) || !isMapping(part)) return part
+  if (!isMapping(base) || !isMapping(part) || 'driver' in part) return part
   return { ...base, ...Object.fromEntries(Object.entries(part).map(([key, value]) => [key, merged(base[key], value)])) }
 }
 

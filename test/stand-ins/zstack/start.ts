@@ -120,7 +120,7 @@ async function serves() {
   }
 }
 
-/** The file that a user would write with docs/targets.md at hand. */
+/** The file that a user would write with docs/real-clusters.md at hand. */
 function targetFile() {
   const login = (host: string, machine: string, secret: string) => {
     const key = readFileSync(`${folder}/${machine}/disk/etc/ssh/ssh_host_ed25519_key.pub`, 'utf8').trim()
