@@ -1,5 +1,5 @@
-// Peers with two network cards each know each other by the inner one. The cluster is told another address for a name: all
-// peers go by that, whatever DNS says, also where they verify certificates.
+// Peers with two network cards connect over the internal one. Once the cluster maps their names to other addresses,
+// every peer must use the mapping instead of DNS, also with TLS verification enforced.
 import { message, type ClusterNode } from 'haywire'
 import {
   clustered,
@@ -21,7 +21,7 @@ const mappingOn = { 'Cluster address mapping enabled': 'On' }
 export default plainScenario(
   'expressway/address-mapping',
   {
-    title: 'An address mapping set on the primary overrides DNS on every peer, also where certificates are verified',
+    title: 'Address mapping set on the primary: overrides DNS on every peer, also with TLS verification enforced',
     covers: ['EXP-14', 'EXP-43', 'EXP-44', 'EXP-45'],
     checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
     limit: '120min',
@@ -34,14 +34,14 @@ export default plainScenario(
       const [inner = '', outer = ''] = Object.values(node.addresses)
       return { node, fqdn: expressway.fullName(node), inner, outer }
     })
-    /** Each page says by which of their addresses it knows the others. */
+    /** Expects each peer's Clustering page to resolve the other peers to their addresses on this network. */
     const expectKnownBy = async (network: 'inner' | 'outer', rows: string[]): Promise<void> => {
-      for (const seer of cluster.nodes)
+      for (const viewer of cluster.nodes)
         for (const { node, fqdn, [network]: address } of peers)
-          if (node !== seer)
+          if (node !== viewer)
             await expectState(
               expressway,
-              seer,
+              viewer,
               fqdn,
               new RegExp(`^Active .*'${fqdn}' as '${address.replaceAll('.', '\\.')}'`),
               { rows, within: timeouts.copy },
@@ -52,7 +52,7 @@ export default plainScenario(
     await expectKnownBy('inner', ['EXP-14'])
     await expectCertifiedNamesOnly(expressway, primary, lastPeer)
 
-    // Between real peers the document forbids the outer addresses. The cards of a twin are alike.
+    // Cisco's document forbids clustering over the external addresses. On a twin both network cards are equivalent.
     if (!cluster.target.twin) return
 
     story.stage('fault')
@@ -61,7 +61,7 @@ export default plainScenario(
     await using enabled = await cluster.inject(clustered(primary, mappingOn))
     story.stage('observe')
     await expectKnownBy('outer', ['EXP-43', 'EXP-44'])
-    // DNS has the inner addresses: a peer that was rebooted must still have the mapping.
+    // DNS returns the internal addresses, so this shows that the mapping survives a reboot.
     await restartByPage(expressway, lastPeer, 'Reboot')
     await expectKnownBy('outer', ['EXP-43', 'EXP-44'])
     await using enforced = await cluster.inject(clustered(primary, enforce))
@@ -78,7 +78,10 @@ export default plainScenario(
   },
 )
 
-/** A peer is found by a name that only the mapping has. Its certificate lacks that: nobody can enforce verification. */
+/**
+ * Renames a peer to a name that only the mapping resolves. Its certificate lacks that name, so Enforce must be
+ * rejected.
+ */
 async function expectCertifiedNamesOnly(
   expressway: Expressway,
   primary: ClusterNode,
@@ -90,11 +93,11 @@ async function expectCertifiedNamesOnly(
   story.stage('fault')
   await using mapping = await cluster.inject(mapped(primary, { fqdn, address: peer.address('public') }))
   await using enabled = await cluster.inject(clustered(primary, mappingOn))
-  // A peer does not take an address that it cannot find.
+  // A peer rejects an address that it cannot resolve, so wait for the mapping first.
   await expressway.bySurface(cluster.nodes, {
-    title: node => message('step.has-mapping', '{node} has the mapping for {name}', { node, name: fqdn }),
+    title: node => message('step.has-mapping', '{node} has the address mapping for {name}', { node, name: fqdn }),
     check: 'configuration-follows-the-primary',
-    expected: `On, and ${fqdn}`,
+    expected: `mapping enabled, with an entry for ${fqdn}`,
     rows: ['EXP-43'],
     within: timeouts.copy,
     surfaces: {
@@ -109,10 +112,12 @@ async function expectCertifiedNamesOnly(
     }),
   })
   await story.expect(
-    message('step.mapping-on-system-clustering', 'the mapping on System > Clustering of {node}', { node: primary }),
+    message('step.mapping-on-system-clustering', 'the address mapping on System > Clustering of {node}', {
+      node: primary,
+    }),
     {
       check: 'gui-as-documented',
-      expected: 'fields for names and addresses, and a link that fills them',
+      expected: 'fields for the FQDN and the IP address, and a link that suggests mappings',
       rows: ['EXP-43'],
       look: async signal => {
         const fields = ['FQDN:', 'IP:']
@@ -121,7 +126,11 @@ async function expectCertifiedNamesOnly(
           ...fields.filter(label => !labels.includes(label)),
           ...['Suggest mappings based on system information'].filter(link => !links.includes(link)),
         ]
-        return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'all of it' }
+        return {
+          value: missing,
+          satisfied: missing.length === 0,
+          observed: missing.length > 0 ? `missing: ${missing.join(', ')}` : 'all present',
+        }
       },
     },
   )
@@ -132,7 +141,7 @@ async function expectCertifiedNamesOnly(
   await expectNotSaved(expressway, primary, enforce, {
     what: message(
       'step.enforce-with-mapped-name-that-certificate',
-      'Enforce with a mapped name that the certificate lacks',
+      'Enforce with a mapped name that is not in the certificate',
     ),
     rows: ['EXP-45'],
   })

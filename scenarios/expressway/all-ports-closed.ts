@@ -1,9 +1,9 @@
-// A firewall closes every port that peers have between them, and leaves clients alone: the peers are apart, and serve on.
+// A firewall blocks every cluster port but no client port: the peers are partitioned and keep serving.
 import { lostPeers } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
 export default lostPeers('expressway/all-ports-closed', {
-  title: 'With all ports between them closed, peers serve on; once they are open, the primary’s configuration wins',
+  title: 'All cluster ports blocked: peers keep serving, and the primary’s configuration wins afterwards',
   rows: ['EXP-18'],
   fault: node => closePorts(node, ['tcp 4371', 'tcp 4372', 'udp 1719']),
   runOn: true,

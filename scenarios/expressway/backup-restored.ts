@@ -1,5 +1,5 @@
-// A peer is beyond repair: it is taken out of its cluster, which resets it, its database is destroyed, and its backup brings
-// it back to where it was.
+// A peer is beyond repair. It leaves the cluster, which triggers a factory reset, its database is destroyed, and it is
+// restored from its backup.
 import {
   backUp,
   clearedAddresses,
@@ -20,7 +20,7 @@ const ownName = 'named-before-the-backup'
 export default plainScenario(
   'expressway/backup-restored',
   {
-    title: 'A peer that was reset gets its own settings back from its backup, and all shared ones from the primary',
+    title: 'Peer reset and restored: its own settings come from the backup, shared settings from the primary',
     destroys: 'for a while',
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63', 'EXP-68'],
     checks: [
@@ -54,7 +54,7 @@ export default plainScenario(
     await rejoin(expressway, peer, { backup, addresses })
     story.stage('settle')
     await expectFollowing(expressway, primary, { changes: [change] })
-    // A copy that had come since would have overwritten it.
+    // If replication overwrote the peer's own settings, the name would be gone by now.
     await expectSetting(expressway, peer, name, ownName, {
       check: 'console-as-documented',
       rows: ['EXP-63', 'EXP-68'],

@@ -1,4 +1,4 @@
-// Nonsense that is typed into a form, or sent to a port between peers, changes nothing.
+// Invalid input in a form, or garbage sent to a cluster port, must change nothing.
 import { message, nested, type ClusterNode } from 'haywire'
 import {
   changedCertificate,
@@ -12,31 +12,31 @@ import {
 } from 'haywire/expressway'
 
 const ports = ['tcp/4372', 'tcp/4371', 'udp/1719']
-/** What a peer might be called: none of it is an address. */
+/** Invalid values for a peer's address field. */
 const malformed = {
-  [message('step.half-address', 'half an address')]: '10.15.13',
-  [message('step.tag', 'a tag')]: '<b>expc02</b>',
-  'a command': 'expc02.example;reboot',
+  [message('step.half-address', 'an incomplete IP address')]: '10.15.13',
+  [message('step.tag', 'an HTML tag')]: '<b>expc02</b>',
+  'a shell command': 'expc02.example;reboot',
 }
 
 const pem = (what: string): string => `-----BEGIN ${what}-----\nbm9uc2Vuc2U=\n-----END ${what}-----\n`
 const brokenCertificates = {
-  [message('step.files-without-certificate', 'files without a certificate')]: {
+  [message('step.files-without-certificate', 'files that contain no certificate')]: {
     certificate: 'no certificate',
     key: 'no key',
   },
-  [message('step.certificate-that-holds-nonsense', 'a certificate that holds nonsense')]: {
+  [message('step.certificate-that-holds-nonsense', 'a corrupt certificate')]: {
     certificate: pem('CERTIFICATE'),
     key: pem('PRIVATE KEY'),
   },
 }
-/** Both times are whole seconds. */
+/** Tolerance for comparing two uptimes, each of which is rounded to seconds. */
 const roundedMs = 2000
 
 export default plainScenario(
   'expressway/bad-input',
   {
-    title: 'Malformed addresses, broken certificates, and garbage on each port between peers change nothing',
+    title: 'Malformed addresses, broken certificates and garbage on the cluster ports: nothing changes',
     covers: ['EXP-18'],
     checks: [
       'alarms-as-documented',
@@ -59,11 +59,11 @@ export default plainScenario(
     await expectGreen(expressway, cluster.nodes)
     for (const [what, address] of Object.entries({
       ...malformed,
-      [message('step.peer-named-twice', 'a peer named twice')]: own,
+      [message('step.peer-named-twice', 'a duplicate peer address')]: own,
     }))
       await expectNotSaved(expressway, primary, { [field]: address }, { what, rows: [] })
 
-    // One that took them would have them from its next restart on.
+    // Only on a twin: a real peer that accepted them would use them after its next restart.
     for (const [what, files] of Object.entries(cluster.target.twin ? brokenCertificates : {}))
       await expectNotInstalled(expressway, peer, what, files)
 
@@ -79,10 +79,10 @@ export default plainScenario(
       [primary, peer],
     ] as const)
       for (const port of ports) await sendGarbage(expressway, { from, to, port })
-    await story.step(message('step.what-came-has-time-to-do', 'what came has time to do harm'), () =>
+    await story.step(message('step.what-came-has-time-to-do', 'wait for any effect of the garbage'), () =>
       expressway.wait('10s'),
     )
-    // Which lines a real one has for it is not documented.
+    // Only on a twin: what a real peer logs for garbage is not documented.
     for (const [node, lines] of logged) await expectGarbageLogged(expressway, node, lines)
     for (const [node, before] of started) await expectNotRestarted(expressway, node, before)
     await expectGreen(expressway, cluster.nodes)
@@ -90,46 +90,43 @@ export default plainScenario(
   },
 )
 
-/** The page says why it does not take them, and nothing waits for a restart. */
+/** Expects the page to reject the files with a reason, and no alarm that asks for a restart. */
 async function expectNotInstalled(
   expressway: Expressway,
   node: ClusterNode,
   what: string,
   { certificate, key }: { certificate: string; key: string },
 ): Promise<void> {
-  await expressway.story.expect(
-    message('step.does-not-take', '{node} does not take {what}', { node, what: nested(what) }),
-    {
-      check: 'gui-as-documented',
-      expected: 'the page says why, and no alarm asks for a restart',
-      acts: true,
-      look: async signal => {
-        const said = await expressway
-          .pagesOf(node)
-          .administer(
-            ['Maintenance', 'Security', 'Server certificate'],
-            [
-              { choose: 'Select the server private key file', file: { name: 'server.key', content: key } },
-              { choose: 'Select the server certificate file', file: { name: 'server.pem', content: certificate } },
-              { press: 'Upload server certificate data' },
-            ],
-            signal,
-          )
-        const isInstalled = (await expressway.console.alarms(node, signal)).includes(changedCertificate)
-        return {
-          value: said,
-          satisfied: said !== '' && !isInstalled,
-          observed: `${isInstalled ? 'installed' : 'not installed'}: ${said || 'without a word'}`,
-        }
-      },
+  await expressway.story.expect(message('step.does-not-take', '{node} rejects {what}', { node, what: nested(what) }), {
+    check: 'gui-as-documented',
+    expected: 'the page gives a reason, and no alarm asks for a restart',
+    acts: true,
+    look: async signal => {
+      const said = await expressway
+        .pagesOf(node)
+        .administer(
+          ['Maintenance', 'Security', 'Server certificate'],
+          [
+            { choose: 'Select the server private key file', file: { name: 'server.key', content: key } },
+            { choose: 'Select the server certificate file', file: { name: 'server.pem', content: certificate } },
+            { press: 'Upload server certificate data' },
+          ],
+          signal,
+        )
+      const isInstalled = (await expressway.console.alarms(node, signal)).includes(changedCertificate)
+      return {
+        value: said,
+        satisfied: said !== '' && !isInstalled,
+        observed: `${isInstalled ? 'installed' : 'not installed'}: ${said || 'no message'}`,
+      }
     },
-  )
+  })
 }
 
-/** By the connections that the kernel of a peer lists. */
+/** Checks the ports of the established database connections, as the peer's kernel lists them. */
 async function expectDocumentedPorts(expressway: Expressway, node: ClusterNode): Promise<void> {
   const database = 4372
-  await expressway.story.expect(message('step.ports-for-database', 'the ports of {node} for the database', { node }), {
+  await expressway.story.expect(message('step.ports-for-database', 'the database ports of {node}', { node }), {
     check: 'console-as-documented',
     expected: `${database} at one end, and 30000 to 35999 at the other`,
     rows: ['EXP-18'],
@@ -145,14 +142,14 @@ async function expectDocumentedPorts(expressway: Expressway, node: ClusterNode):
   })
 }
 
-/** By port, what a twin notes of garbage that came there. */
+/** For each port, the line that a twin logs when it receives garbage there. */
 const ignored = {
   'tcp/4372': 'developer.clusterdb.tls',
   'tcp/4371': 'developer.clusterdb.recovery.*Ignored',
   'udp/1719': 'No RAS message, ignored',
 }
 
-/** How many such lines a peer has, by port. */
+/** Counts those lines in a peer's logs, for each port. */
 async function garbageLines(
   expressway: Expressway,
   node: ClusterNode,
@@ -166,48 +163,53 @@ async function garbageLines(
   return counts
 }
 
-/** What no peer understands is ignored with a line, whichever port it came to. */
+/** Expects a new log line for the garbage on each port. */
 async function expectGarbageLogged(
   expressway: Expressway,
   node: ClusterNode,
   before: Record<string, number>,
 ): Promise<void> {
   await expressway.story.expect(
-    message('step.logs-report-of-garbage', 'the logs of {node} tell of the garbage', { node }),
+    message('step.logs-report-of-garbage', 'the logs of {node} report the garbage', { node }),
     {
       check: 'console-as-documented',
       expected: 'a new line for each port',
       look: async signal => {
         const now = await garbageLines(expressway, node, signal)
         const missing = Object.keys(ignored).filter(port => !((now[port] ?? 0) > (before[port] ?? 0)))
-        return { value: missing, satisfied: missing.length === 0, observed: missing.join(', ') || 'just that' }
+        return {
+          value: missing,
+          satisfied: missing.length === 0,
+          observed: missing.length > 0 ? `no new line for ${missing.join(', ')}` : 'as expected',
+        }
       },
     },
   )
 }
 
-/** It has not crashed, or it would have started anew. */
+/** A crash would show as a later start time. */
 async function expectNotRestarted(expressway: Expressway, node: ClusterNode, before: number): Promise<void> {
   await expressway.story.expect(message('step.has-not-restarted', '{node} has not restarted', { node }), {
     check: 'console-as-documented',
-    expected: 'it has been up since before',
+    expected: 'the same start time as before',
     look: async signal => {
-      // Counted from before the question, and at first from after the answer: a slow console is no crash.
+      // This time is taken before the request and the first one after the reply, so a slow console cannot pass for a
+      // restart.
       const asked = performance.now()
       const later = asked - (await uptimeMs(expressway, node, signal)) - before
       return {
         value: later,
         satisfied: later < roundedMs,
-        observed: later < roundedMs ? 'it has' : `it started ${sayMs(later)} later than it had said before`,
+        observed: later < roundedMs ? 'the same start time' : `a start time ${sayMs(later)} later than before`,
       }
     },
   })
 }
 
-/** When it started, by this host's clock, in ms. */
+/** When the peer started, in ms on the test host's clock. */
 async function startOf(expressway: Expressway, node: ClusterNode): Promise<number> {
   const started = await expressway.story.expect(
-    message('step.says-how-long-it-has-been', '{node} says how long it has been up', { node }),
+    message('step.says-how-long-it-has-been', '{node} reports its uptime', { node }),
     {
       check: 'console-as-documented',
       expected: 'a number of seconds',
@@ -225,7 +227,7 @@ async function uptimeMs(expressway: Expressway, node: ClusterNode, signal: Abort
   return 1000 * Number(await systemUnit(expressway, node, 'Uptime', signal))
 }
 
-/** In several lengths. The port may close the connection before it has read everything. */
+/** Sends random bytes in several lengths. The peer may close the connection before it has read them all. */
 function sendGarbage(
   expressway: Expressway,
   { from, to, port }: { from: ClusterNode; to: ClusterNode; port: string },
@@ -242,7 +244,7 @@ function sendGarbage(
     {
       check: 'console-as-documented',
       expected: 'sent',
-      // UDP is sent to a closed port, too.
+      // Sending by UDP also succeeds if the port is closed, so it proves nothing about the port.
       rows: protocol === 'tcp' ? ['EXP-18'] : [],
       acts: true,
       look: async signal => {

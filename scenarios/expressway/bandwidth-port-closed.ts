@@ -1,5 +1,5 @@
-// A firewall closes the port by which gatekeepers speak of bandwidth. Consoles call the other's gatekeeper failed then,
-// while pages tell of the database, which replicates as before.
+// A firewall blocks the port on which gatekeepers exchange bandwidth data. Consoles then show the other gatekeeper as
+// failed. The web UI shows the database, which still replicates.
 import { message } from 'haywire'
 import { expectFollowing, expectLogged, logsFrom, plainScenario, noAnswerReported } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
@@ -7,7 +7,7 @@ import { closePorts } from 'haywire/faults'
 export default plainScenario(
   'expressway/bandwidth-port-closed',
   {
-    title: 'With port 1719 between them closed, gatekeepers time out, and changes still reach every peer',
+    title: 'Port 1719 blocked between peers: gatekeepers time out, changes still replicate',
     covers: ['EXP-20', 'EXP-32', 'EXP-57', 'EXP-58'],
     checks: [
       'alarms-as-documented',
@@ -32,7 +32,7 @@ export default plainScenario(
       log,
       [/Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/],
       {
-        what: message('step.that-other-gatekeeper-timed-out', 'that the other’s gatekeeper timed out'),
+        what: message('step.that-other-gatekeeper-timed-out', 'that the other peer’s gatekeeper timed out'),
         rows: ['EXP-57'],
         within: timeouts.silence,
       },

@@ -1,12 +1,12 @@
-// A peer is cut off for moments, as by a switch that restarts a port. Some databases of this kind stay apart for good
-// after 5 ms, and look joined.
+// A peer's link flaps, as when a switch resets a port. Some databases of this kind stay partitioned after a 5 ms flap
+// while they still appear connected.
 import { expectFollowing, expresswayScenario } from 'haywire/expressway'
 import { flapLinks } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/blips',
   {
-    title: 'After short cuts of its network a peer still gets the primary’s changes, and keeps none of its own',
+    title: 'Link flaps on a subordinate: it still gets the primary’s changes, and its own are overwritten',
     covers: ['EXP-32', 'EXP-33', 'EXP-58'],
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'nft'],

@@ -1,10 +1,10 @@
-// The product's table of capacities is one for clusters of four: they say what it has, and take as many calls.
+// Cisco's capacity table is for clusters of four peers. The peers must report its figures and accept that many calls.
 import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity-of-four-peers',
   {
-    title: 'A cluster of four carries what the table of capacities says for its platform',
+    title: 'Cluster of four: capacity matches Cisco’s table for its platform',
     covers: ['EXP-05'],
     checks: ['console-as-documented'],
     limit: '15min',

@@ -1,10 +1,10 @@
-// Small virtual machines are clustered for resilience alone.
+// Small VMs are clustered only for resilience, not for capacity.
 import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity-of-small-machines',
   {
-    title: 'Small virtual machines carry no more together than one of them',
+    title: 'Cluster of small VMs: no more capacity than a single peer',
     covers: ['EXP-04'],
     checks: ['console-as-documented'],
     limit: '5min',

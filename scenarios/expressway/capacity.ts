@@ -1,11 +1,11 @@
-// Each peer says how much the whole cluster carries: four times what one does, whether it has four peers or six. Calls fill
-// the first four, and the others take none.
+// Each peer reports the cluster's capacity, which is four times that of one peer with either four or six peers. Calls
+// fill the first four peers, and the others accept none.
 import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/capacity',
   {
-    title: 'A cluster carries up to four times what one peer does, and its fifth and sixth peer add nothing to that',
+    title: 'Cluster of six: four times the capacity of one peer, as the fifth and sixth add none',
     covers: ['EXP-03'],
     checks: ['console-as-documented'],
     limit: '10min',

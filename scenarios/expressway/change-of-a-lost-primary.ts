@@ -1,5 +1,5 @@
-// The primary has no power, and another peer takes its place. When the former one is back it still calls itself primary:
-// it must be told, and must not have overwritten anybody until then.
+// The primary is powered off and another peer is made primary. The old primary returns still configured as primary, and
+// must overwrite nothing until it is reconfigured.
 import { message } from 'haywire'
 import {
   administeredScenario,
@@ -16,8 +16,7 @@ import { powerOff } from 'haywire/faults'
 export default administeredScenario(
   'expressway/change-of-a-lost-primary',
   {
-    title:
-      'Another peer can become primary while the old one is off, which returns with an alarm and overwrites nothing',
+    title: 'Primary replaced while powered off: it returns with an alarm and overwrites nothing',
     covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-41', 'EXP-56', 'EXP-58'],
     limit: '30min',
     needs: ['second-peer', 'power'],
@@ -37,7 +36,7 @@ export default administeredScenario(
       rows: ['EXP-56'],
       within: timeouts.alarms,
     })
-    // It starts with what it has: there is no primary to wait for.
+    // The peer must start from its own copy of the configuration, without waiting for a primary.
     await restart(expressway, next)
     await expressway.expectToHave(next, before, { rows: ['EXP-33'] })
     await expectToServe(expressway, [next])
@@ -55,16 +54,19 @@ export default administeredScenario(
       within: timeouts.copy,
     })
     await story.step(
-      message('step.former-primary-has-time-to-overwrite', 'the former primary has time to overwrite the others'),
+      message(
+        'step.former-primary-has-time-to-overwrite',
+        'wait to see whether the former primary overwrites the others',
+      ),
       () => expressway.wait(timeouts.copy),
     )
     await expressway.expectToHave(others, after, { rows: ['EXP-39'] })
-    const told = await makePrimary(expressway, next, [former])
+    const onFormer = await makePrimary(expressway, next, [former])
     await expressway.expectToHave(cluster.nodes, after, { rows: ['EXP-40'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-40', 'EXP-58'] })
 
     story.stage('heal')
-    for (const change of [...told, ...changes]) await change.heal()
+    for (const change of [...onFormer, ...changes]) await change.heal()
     story.stage('settle')
     await expectFollowing(expressway, former, { changes: [before, after] })
   },

@@ -1,5 +1,5 @@
-// Another peer becomes the configuration primary while the former one runs, and then the former one again: each time the
-// new one has the last word, and nothing is lost.
+// The primary role moves to another peer while the old primary runs, and then moves back. Each time the new primary's
+// configuration must win, with no data loss.
 import {
   administeredScenario,
   expectFollowing,
@@ -12,7 +12,7 @@ import {
 export default administeredScenario(
   'expressway/change-of-primary',
   {
-    title: 'Once every peer is told of a new primary, its changes reach all of them, and no other peer’s do',
+    title: 'Primary changed on every peer: only the new primary’s changes replicate',
     covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-58'],
     limit: '30min',
     needs: ['second-peer'],
@@ -36,7 +36,7 @@ export default administeredScenario(
     const own = await expressway.change(former, 'on-the-former-one-again')
     await expressway.expectToHave(cluster.nodes, after, { rows: ['EXP-39'] })
     await expressway.expectToLack(cluster.nodes, own, { rows: ['EXP-39'] })
-    // It is still the primary when it has started anew.
+    // The role must survive a restart.
     await restart(expressway, next)
     await expectGreen(expressway, cluster.nodes, { rows: ['EXP-40'] })
     await expectPrimary(expressway, cluster.nodes, next, { rows: ['EXP-39', 'EXP-40'] })

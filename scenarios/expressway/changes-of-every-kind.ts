@@ -1,5 +1,5 @@
-// Peers share lists and single settings. What is removed or set on the primary is so everywhere and takes effect there, and
-// what another peer removes comes back. What a peer has of its own stays its own.
+// Peers share lists and single settings. Changes and deletions on the primary must take effect on every peer, and a
+// deletion on a subordinate must be reverted. Per-peer settings must not replicate.
 import { message, type ClusterNode } from 'haywire'
 import {
   administeredScenario,
@@ -15,18 +15,18 @@ import {
   type Expressway,
 } from 'haywire/expressway'
 
-/** For how many seconds an endpoint may be registered that asks for more. */
+/** The longest registration that a peer grants to a SIP endpoint, in seconds. */
 const refresh = 'SIP Registration Standard Refresh Maximum'
 const policy = 'Registration RestrictionPolicy Mode'
-/** By default it is 60. */
+/** The default is 60. */
 const shorter = 50
-/** Pages have a dagger beside it. */
+/** A per-peer setting, which the web UI marks with a dagger. */
 const ownName = 'SystemUnit Name'
 
 export default administeredScenario(
   'expressway/changes-of-every-kind',
   {
-    title: 'What is removed or set on the primary is so on every peer, and what another peer removes comes back',
+    title: 'Settings changed and deleted: the primary’s changes replicate, a subordinate’s deletion is reverted',
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-76', 'EXP-77'],
     limit: '30min',
     needs: ['second-peer'],
@@ -51,7 +51,7 @@ export default administeredScenario(
     await expressway.expectToLack(cluster.nodes, removed, { rows: ['EXP-33'] })
     await expressway.expectToHave(cluster.nodes, kept, { rows: ['EXP-32'] })
     await expectSetting(expressway, others, refresh, String(shorter), { rows: ['EXP-33'] })
-    // That was set later, and has been copied.
+    // That setting was changed after the name, so a replicated name would have arrived by now.
     await expectOtherNames(expressway, others, name)
     await named.heal()
     await expectRouted(expressway, primary, { rows: ['EXP-77'] })
@@ -67,12 +67,12 @@ export default administeredScenario(
   },
 )
 
-/** What is marked with a dagger goes to no other peer. */
+/** Expects that the primary's system name did not replicate. */
 function expectOtherNames(expressway: Expressway, others: ClusterNode[], name: string): Promise<void> {
   return expressway.bySurface(others, {
     title: node => message('step.setting-on-node', '{setting} on {node}', { setting: ownName, node }),
     check: 'configuration-follows-the-primary',
-    expected: `another one than ${name}`,
+    expected: `a name other than ${name}`,
     rows: ['EXP-76'],
     within: '1s',
     surfaces: {
@@ -89,7 +89,7 @@ function expectOtherNames(expressway: Expressway, others: ClusterNode[], name: s
   })
 }
 
-/** Who is on the primary's list may register with no peer, as soon as that list is in force. */
+/** Expects every peer to refuse an alias on the primary's deny list once that list is enabled. */
 async function expectListObeyed(expressway: Expressway, primary: ClusterNode): Promise<void> {
   const { cluster, console, story } = expressway
   const { sip, workload } = cluster.target
@@ -97,7 +97,7 @@ async function expectListObeyed(expressway: Expressway, primary: ClusterNode): P
   const others = (await deniedOn(console, primary, story.signal)).filter(
     ({ name }) => !name.startsWith(workload?.prefix ?? 'hw'),
   )
-  // An administrator's own list, or the lack of one, has its reasons.
+  // Do not override an administrator's restriction policy or activate their deny list entries.
   if (!sip || (mode && mode.value !== 'None') || others.length > 0) return
   story.stage('fault')
   const denied = await expressway.change(primary, `denied@${sip.domain}`)

@@ -1,4 +1,4 @@
-// What a healthy cluster shows of itself, by page, REST and console. Nothing is changed.
+// Reads a healthy cluster's status from the web UI, the REST API and the console. Changes nothing.
 import { message } from 'haywire'
 import {
   expectClusteringPage,
@@ -11,7 +11,7 @@ import {
 export default plainScenario(
   'expressway/cluster-as-shown',
   {
-    title: 'Every peer shows the cluster: six peers at most, each with its certificate and its state',
+    title: 'Healthy cluster: every peer lists up to six peers, each with its certificate and state',
     covers: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-26', 'EXP-29', 'EXP-70', 'EXP-75'],
     checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     limit: '10min',
@@ -29,16 +29,18 @@ export default plainScenario(
     await expectSameFields(expressway, cluster.nodes)
     await expectStars(expressway, primary, { rows: ['EXP-75'] })
     await story.expect(
-      message('step.commands-in-upper-and-lower-case', 'commands in upper and lower case on {node}', { node: primary }),
+      message('step.commands-in-upper-and-lower-case', 'console commands on {node} are case-insensitive', {
+        node: primary,
+      }),
       {
         check: 'console-as-documented',
-        expected: 'the same answer',
+        expected: 'the same output in upper, lower and mixed case',
         rows: ['EXP-70'],
         look: async signal => {
           const names = ['xConfiguration Alternates', 'XCONFIGURATION ALTERNATES', 'xconfiguration alternates']
           const answers = await Promise.all(names.map(name => console.enter(primary, name, signal)))
           const satisfied = new Set(answers.map(answer => answer.trim())).size === 1 && answers[0] !== ''
-          return { value: answers, satisfied, observed: satisfied ? 'just that' : answers.join('\n') }
+          return { value: answers, satisfied, observed: satisfied ? 'the same output' : answers.join('\n') }
         },
       },
     )

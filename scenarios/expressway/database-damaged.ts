@@ -1,5 +1,5 @@
-// A peer's database cannot be read any more. Its alarm says so, the others serve on, and the documented repair brings it
-// back: out of the cluster, which resets it, and in again with its own backup.
+// A peer's database becomes unreadable. The peer raises an alarm while the others keep serving. The documented repair
+// removes it from the cluster, which resets it, and restores its backup.
 import {
   addressFields,
   backUp,
@@ -24,7 +24,7 @@ const nameInBackup = 'named-before-the-backup'
 export default plainScenario(
   'expressway/database-damaged',
   {
-    title: 'A peer whose database is damaged raises an alarm, and its backup brings it back into the cluster',
+    title: 'Database corrupted on a peer: it raises an alarm, and rejoins after a restore from backup',
     destroys: 'for a while',
     covers: ['EXP-62', 'EXP-72'],
     checks: [
@@ -43,12 +43,12 @@ export default plainScenario(
     const { primary, lastPeer: peer } = await expressway.roles()
 
     story.stage('steady')
-    // What no other peer has can come from the backup alone.
+    // A per-peer setting can only come back from the backup.
     await using named = await cluster.inject(setting(peer, ownName, nameInBackup))
     const backup = await backUp(expressway, peer)
     const change = await expressway.change(primary, 'after-the-backup')
     await expressway.expectToHave(peer, change)
-    // Afterwards it may know no address any more.
+    // Read these now, because the damaged peer may no longer have them.
     const addresses = await expressway.addresses(peer)
 
     story.stage('fault')

@@ -1,12 +1,11 @@
-// The last resort of the document: as root the database of a peer is destroyed. It starts with nothing, and has all of it
-// from the primary after the next copy.
+// Cisco's last resort: root destroys a peer's database. The peer starts empty and gets the whole configuration from the
+// primary in the next replication cycle.
 import { databaseDestroyed, expectFollowing, expresswayScenario } from 'haywire/expressway'
 
 export default expresswayScenario(
   'expressway/database-destroyed',
   {
-    title:
-      'A peer whose database was destroyed gets the primary’s configuration again, and no other peer loses any of it',
+    title: 'Database destroyed on a peer: it gets the primary’s configuration again, no data loss on the others',
     destroys: 'for a while',
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63'],
     checks: ['no-write-fails'],
@@ -23,7 +22,8 @@ export default expresswayScenario(
     await using destroyed = await cluster.inject(databaseDestroyed(peer))
     await destroyed.heal()
     story.stage('observe')
-    // The next copy is minutes away: a peer that was only restarted still has it.
+    // Proves that the database is empty: a mere restart would keep the change, and the next replication is minutes
+    // away.
     await expressway.expectToLack(peer, before, { rows: ['EXP-63'] })
     story.stage('settle')
     await expressway.expectToHave(cluster.nodes, before, { rows: ['EXP-63'], within: timeouts.whole })

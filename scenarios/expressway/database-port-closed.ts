@@ -1,10 +1,9 @@
-// A firewall closes the port by which a peer's database replicates: both ends serve on with alarms, and can be changed.
+// A firewall blocks a peer's database replication port. Both sides raise alarms, keep serving and accept changes.
 import { lostPeers } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
 export default lostPeers('expressway/database-port-closed', {
-  title:
-    'With port 4372 between them closed, peers serve on with two alarms; once it is open, the primary’s configuration wins',
+  title: 'Port 4372 blocked between peers: they keep serving with two alarms, and the primary’s configuration wins',
   rows: ['EXP-19'],
   fault: node => closePorts(node, ['tcp 4372']),
   runOn: true,

@@ -1,11 +1,10 @@
-// What the vendor's support asks for after a failure: logs of a certain time, with what went over the network, and a
-// snapshot.
+// Collects what Cisco's support asks for after a failure: diagnostic logs with a packet capture, and a snapshot.
 import { diagnosticLogging, expectLogsOf, expectSnapshot, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/diagnostics',
   {
-    title: 'Diagnostic logs, with network dumps, are switched on for all peers, and each has its own',
+    title: 'Diagnostic logging started on one peer: every peer has its own log and packet capture',
     covers: ['EXP-71', 'EXP-72'],
     checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
     limit: '15min',
@@ -17,7 +16,7 @@ export default plainScenario(
     story.stage('fault')
     await using logging = await cluster.inject(diagnosticLogging(primary))
     story.stage('observe')
-    // All peers note the next copy.
+    // Give every peer a replication cycle to log.
     const change = await expressway.change(primary, 'while-all-is-logged')
     await expressway.expectToHave(others, change)
     story.stage('heal')

@@ -1,16 +1,15 @@
-// The disk of a peer that copies fills up: it cannot keep what the primary has, and may not hide that.
+// A subordinate's disk fills up. It cannot store the primary's changes, and must raise an alarm about that.
 import { message } from 'haywire'
 import { administeredScenario, expectToServe, ownAlarms } from 'haywire/expressway'
 import { diskFull } from 'haywire/faults'
 
-/** There was an error during automatic replication of configuration. */
+/** The alarm "There was an error during automatic replication of configuration". */
 const copyFailed = '20009'
 
 export default administeredScenario(
   'expressway/disk-full-of-a-peer',
   {
-    title:
-      'A peer whose disk is full serves on, and has an alarm that it cannot copy until there is room and it is told to',
+    title: 'Disk full on a subordinate: it keeps serving, with a replication alarm until it has space and is resynced',
     covers: ['EXP-59'],
     checks: ['reads-see-no-gap'],
     limit: '30min',

@@ -1,5 +1,5 @@
-// The primary's disk fills up while clients change its configuration, and once there is room again it loses power: what was
-// only in its memory is gone then, and everybody copies from it.
+// The primary's disk fills up while clients change its configuration. Once it has space again it loses power, so a
+// change that was only in memory is lost on every peer.
 import { message } from 'haywire'
 import { expectFollowing, expectToServe, expresswayScenario } from 'haywire/expressway'
 import { diskFull, powerOff } from 'haywire/faults'
@@ -7,7 +7,7 @@ import { diskFull, powerOff } from 'haywire/faults'
 export default expresswayScenario(
   'expressway/disk-full',
   {
-    title: 'When the disk of the primary is full it serves on, and confirms no change that it could not keep',
+    title: 'Disk full on the primary: it keeps serving, and acknowledges no change that it cannot store',
     covers: ['EXP-33'],
     limit: '30min',
     needs: ['second-peer', 'root-shell', 'database-disk', 'power'],

@@ -1,10 +1,10 @@
-// An Expressway-E has two network cards: a factory reset keeps the internal one, and takes the other out of use.
+// An Expressway-E has two network cards. A factory reset keeps the internal one and disables the other.
 import { beforeReset, clearedAddresses, expectReset, plainScenario, resetTold, restart, save } from 'haywire/expressway'
 
 const scenario = plainScenario(
   'expressway/factory-reset-at-the-edge',
   {
-    title: 'A factory reset keeps the address of LAN 1 and removes LAN 2',
+    title: 'Factory reset of an Expressway-E: the LAN 1 address is kept, LAN 2 is removed',
     destroys: 'for good',
     covers: ['EXP-50', 'EXP-51'],
     checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
@@ -26,5 +26,5 @@ const scenario = plainScenario(
   },
 )
 
-// The routes of LAN 2 go with it.
+// The reset also removes the routes of LAN 2, so the node's state is expected to change.
 export default { ...scenario, promises: scenario.promises.filter(check => check !== 'nothing-left-behind') }

@@ -1,5 +1,5 @@
-// All addresses are cleared on one peer: its next restart would reset it to factory settings. Put back in the same order
-// they prevent that, and after it the peer is in the cluster as before.
+// Clearing all addresses on a peer schedules a factory reset for its next restart. Restoring them in the same order
+// must cancel the reset, so that the peer is still in the cluster after a restart.
 import {
   administeredScenario,
   clearedAddresses,
@@ -13,8 +13,7 @@ import {
 export default administeredScenario(
   'expressway/factory-reset-cancelled',
   {
-    title:
-      'A peer whose addresses are cleared announces a factory reset; the same addresses in the same order cancel it',
+    title: 'Peer addresses cleared, then restored in the same order: the announced factory reset is cancelled',
     covers: ['EXP-32', 'EXP-48', 'EXP-49', 'EXP-58'],
     checks: ['gui-as-documented'],
     limit: '30min',
@@ -35,9 +34,9 @@ export default administeredScenario(
     await cleared.heal()
     story.stage('settle')
     await expectAnnounced(expressway, peer, { isThere: false, rows: ['EXP-49'] })
-    // A peer that starts must not bring its own to the others.
+    // A restarting subordinate must not replicate its own changes to the others.
     const own = await expressway.change(peer, 'before-its-restart')
-    // A reset that is no longer announced, but still due, would come now.
+    // If the reset were still pending, this restart would trigger it.
     await restart(expressway, peer)
     await expectGreen(expressway, cluster.nodes, { rows: ['EXP-49'] })
     await expressway.expectToHave(peer, change, { rows: ['EXP-49'] })

@@ -1,5 +1,5 @@
-// A peer leaves its cluster as the document has it: its addresses are cleared, and its restart resets it. What makes it
-// reachable stays, and nothing else does.
+// A peer leaves the cluster by Cisco's procedure: its addresses are cleared, and the next restart resets it. Only the
+// settings that keep it reachable may survive.
 import {
   beforeReset,
   clearedAddresses,
@@ -21,7 +21,7 @@ import {
 export default plainScenario(
   'expressway/factory-reset',
   {
-    title: 'A factory reset deletes a peer’s configuration, but for its address, accounts, SSH keys and option keys',
+    title: 'Factory reset of a peer: only its address, accounts, SSH keys and option keys are kept',
     destroys: 'for good',
     covers: ['EXP-48', 'EXP-50', 'EXP-51'],
     checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
@@ -36,7 +36,7 @@ export default plainScenario(
     const address = (await expressway.addresses(peer))[(await expressway.numberOf(peer)) - 1] ?? ''
     const change = await expressway.change(primary, 'of-the-cluster')
     await expressway.expectToHave(peer, change)
-    // By default it is 60.
+    // The default is 60.
     const set = { path: 'SIP Registration Standard Refresh Maximum', value: '50' }
     await using shorter = await cluster.inject(setting(primary, set.path, set.value))
     await expectSetting(expressway, peer, set.path, set.value)

@@ -1,5 +1,5 @@
-// A machine that was installed from its image and never upgraded has nothing to reset itself with: it says so, and keeps
-// what it has.
+// A machine that was installed from its image and never upgraded has no software to reset to. It must raise an alarm
+// and keep its configuration. The reset works after an upgrade, or with the software in the factory reset folder.
 import {
   beforeReset,
   clearedAddresses,
@@ -19,8 +19,7 @@ import {
 export default plainScenario(
   'expressway/failed-factory-reset',
   {
-    title:
-      'A factory reset of a machine that was never upgraded fails with an alarm and deletes nothing, and works after an upgrade or with the software in its folder',
+    title: 'Factory reset of a never-upgraded machine: an alarm and no data loss; it works once the software is there',
     destroys: 'for good',
     covers: ['EXP-52', 'EXP-73', 'EXP-74'],
     checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
@@ -54,7 +53,7 @@ export default plainScenario(
     story.stage('settle')
     await expectReset(expressway, peer, { before, change, rows: ['EXP-73'] })
 
-    // The other remedy, on the other machine, which has stayed as it was.
+    // Try the second remedy on the other machine, which has still never been upgraded.
     if (!hasRoot(cluster.target)) return
     const ofPrimary = await beforeReset(expressway, primary)
     story.stage('fault')

@@ -1,5 +1,5 @@
-// A peer that could not copy the primary's configuration has an alarm until the next copy. An administrator who does not
-// want to wait asks for it now.
+// A peer that failed to replicate the primary's configuration has an alarm until the next cycle. An administrator can
+// force that cycle to run now.
 import { message } from 'haywire'
 import {
   administeredScenario,
@@ -13,8 +13,7 @@ import { powerOff } from 'haywire/faults'
 export default administeredScenario(
   'expressway/force-config-update',
   {
-    title:
-      'xCommand ForceConfigUpdate gives a peer the primary’s configuration at once: its own changes go, and so does its alarm',
+    title: 'xCommand ForceConfigUpdate on a subordinate: it syncs at once, drops its own changes and clears its alarm',
     covers: ['EXP-60'],
     limit: '30min',
     needs: ['second-peer', 'slow-copies', 'power'],
@@ -34,9 +33,9 @@ export default administeredScenario(
     story.stage('heal')
     await loss.heal()
     await expressway.answers(primary)
-    // Alarm 20016 may stay: only a copy ends it.
+    // Alarm 20016 may remain, because only a replication clears it.
     await expressway.expectAlarms(peer, [], { besides: followingAlarms })
-    // Just now, or a copy that came by itself meanwhile would have done it all.
+    // Make the changes right before the command, so that a scheduled replication cannot do its work.
     const change = await expressway.change(primary, 'on-the-primary')
     const own = await expressway.change(peer, 'on-a-subordinate')
     await story.step(
@@ -44,11 +43,11 @@ export default administeredScenario(
       () => console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
     )
     story.stage('observe')
-    // A page may take so long; a copy that comes by itself takes minutes.
+    // Long enough for a page to load. A scheduled replication takes minutes.
     const atOnce: ExpectOptions = { rows: ['EXP-60'], within: '5s' }
     await expressway.expectToHave(peer, change, atOnce)
     await expressway.expectToLack(peer, own, atOnce)
-    // No document says how soon: an alarm may be judged anew with the next copy alone.
+    // No document says how soon the alarm clears. A real peer may only clear it in the next replication cycle.
     await expressway.expectAlarms(peer, [], cluster.target.twin ? atOnce : { ...atOnce, within: timeouts.copy })
   },
 )

@@ -1,4 +1,5 @@
-// New machines become a cluster as the document has it: first a cluster of one, then one more peer at a time, up to six.
+// Forms a cluster from new machines by Cisco's procedure: first a cluster of one, then one more peer at a time, up to
+// six.
 import { message, type ClusterNode } from 'haywire'
 import {
   addressFields,
@@ -20,7 +21,7 @@ import {
 export default plainScenario(
   'expressway/form-a-cluster',
   {
-    title: 'A cluster of one takes more peers one by one, up to six, each with one restart of the new one',
+    title: 'Cluster formed from new machines: up to six peers join one by one, each with a single restart',
     long: true,
     destroys: 'for good',
     covers: [
@@ -45,7 +46,7 @@ export default plainScenario(
   async expressway => {
     const { cluster, story, timeouts } = expressway
     const [primary, ...others] = cluster.nodes
-    if (!primary) throw new Error('a cluster takes a machine')
+    if (!primary) throw new Error('the target has no nodes')
     const addressOf = (node: ClusterNode): string => expressway.fullName(node)
     const common = {
       'Cluster name (FQDN for Provisioning)': expressway.fullName({ name: 'cluster' }),
@@ -54,7 +55,7 @@ export default plainScenario(
 
     story.stage('steady')
     await expectNotSaved(expressway, primary, addressFields([primary, others[0] ?? primary].map(addressOf)), {
-      what: message('step.cluster-of-two-from-none', 'a cluster of two from none'),
+      what: message('step.cluster-of-two-from-none', 'a cluster of two before there is a cluster of one'),
       rows: ['EXP-23'],
     })
     await save(expressway, primary, { ...common, 'Peer 1 address': addressOf(primary) })
@@ -71,7 +72,7 @@ export default plainScenario(
     await expectState(expressway, primary, addressOf(primary), /^This system/, { rows: ['EXP-22'] })
     await expectCapacity(expressway, { peers: [primary], rows: ['EXP-03'] })
     const change = await expressway.change(primary, 'in-a-cluster-of-one')
-    // A cluster of one has no other peer to copy it from.
+    // In a cluster of one, only the backup can bring the change back.
     const backup = await backUp(expressway, primary)
     await expressway.withdraw(primary, change)
     await restore(expressway, primary, backup)
@@ -83,14 +84,15 @@ export default plainScenario(
     for (const node of others) {
       const fields = { ...common, ...addressFields([...joined, node].map(addressOf)) }
       own.push(await expressway.change(node, `before-${node.name}-joined`))
-      // The primary first, then those that are in the cluster, then the new one.
+      // Save on the primary first, then on the existing peers, then on the new peer.
       await save(expressway, primary, fields)
-      // The first of the two words is there for a moment alone.
+      // The page shows Unknown only briefly.
       await expectState(expressway, primary, addressOf(node), /^(Unknown|Failed)/, { rows: ['EXP-25'] })
       for (const peer of [...joined.slice(1), node]) await save(expressway, peer, fields)
-      // A peer that joins before its restart has copied by then. A copy takes minutes, so only the first peer is given it.
+      // A peer that wrongly joins before its restart would replicate now. That takes minutes, so wait only for the
+      // first.
       if (node === others[0])
-        await story.step(message('step.copy-has-time-to-come', 'a copy has time to come'), () =>
+        await story.step(message('step.copy-has-time-to-come', 'wait for one replication cycle'), () =>
           expressway.wait(timeouts.copy),
         )
       await expectState(expressway, primary, addressOf(node), /^Failed/, { rows: ['EXP-25'] })

@@ -1,10 +1,10 @@
-// Peers speak H.323 to each other: where it is off each of them says so, until it is on.
+// Peers use H.323 between each other, so each of them raises an alarm while it is off.
 import { administeredScenario, expectFollowing, milliseconds, setting } from 'haywire/expressway'
 
 const scenario = administeredScenario(
   'expressway/h323-off',
   {
-    title: 'With H.323 off every peer has an alarm, which goes when H.323 is on again',
+    title: 'H.323 turned off: every peer has an alarm until it is turned on again',
     covers: ['EXP-10', 'EXP-32', 'EXP-58'],
     cutsCalls: true,
     limit: '20min',
@@ -18,7 +18,7 @@ const scenario = administeredScenario(
     await using off = await cluster.inject(setting(primary, 'H323 Mode', 'Off'))
     story.stage('observe')
     await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'], within: timeouts.copy })
-    // SIP endpoints do without it: one that did not would be missed by then on the last peer that hears of it.
+    // SIP endpoints must not depend on H.323. Wait until the setting has reached every peer and a failure would show.
     const missed = milliseconds(timeouts.copy) + milliseconds(timeouts.endpoints)
     await off.hold(`${missed}ms`, story.signal)
 
@@ -30,5 +30,5 @@ const scenario = administeredScenario(
   },
 )
 
-// Without gatekeepers a console calls the other peers lost, while a page goes by the database.
+// Without gatekeepers the console shows the other peers as lost, while the web UI shows the database's state.
 export default { ...scenario, promises: scenario.promises.filter(check => check !== 'views-agree') }

@@ -1,9 +1,10 @@
-// A peer hears none of the others, while they hear it: a broken fibre of two. Both sides have to see that as a loss.
+// A peer receives nothing from the others but can still send, as when one fibre of a pair breaks. Both sides must treat
+// that as a lost peer.
 import { lostPeers } from 'haywire/expressway'
 import { isolate } from 'haywire/faults'
 
 export default lostPeers('expressway/half-a-link', {
-  title: 'When a peer no longer hears the others, but they hear it, both sides notice the loss and the return',
+  title: 'One-way partition of a peer (inbound): both sides detect the loss and the recovery',
   rows: ['EXP-56'],
   fault: (node, others) => isolate(node, { peers: others, direction: 'in' }),
   runOn: true,

@@ -1,5 +1,5 @@
-// A peer with a wrong certificate: as long as nobody verifies it that is a note on a page; once certificates are verified
-// the peer stays outside.
+// A peer gets an invalid certificate. In Permissive mode the Clustering page only flags it. In Enforce mode the peer
+// cannot join.
 import { message } from 'haywire'
 import {
   certified,
@@ -15,13 +15,13 @@ import {
   restartInOrder,
 } from 'haywire/expressway'
 
-/** What the page says of each. Only the first has its words in the documents. */
+/** What the Clustering page shows for each certificate. Only the first wording is documented. */
 const judgements = { otherName: /^Invalid \(.*\bname\b/i, expired: /^Invalid/, unknownCa: /^Invalid/ }
 
 export default plainScenario(
   'expressway/invalid-certificates',
   {
-    title: 'A wrong certificate is noted while permitted, prevents enforcing verification, and then keeps its peer out',
+    title: 'Invalid peer certificate: flagged in Permissive mode, blocks Enforce, and keeps the peer out if enforced',
     covers: ['EXP-34', 'EXP-36', 'EXP-38'],
     checks: [
       'gui-as-documented',
@@ -64,11 +64,11 @@ export default plainScenario(
       story.stage('observe')
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
       const change = await expressway.change(primary, `without-the-peer-${which}`)
-      // One that has just restarted has these alarms anyway, until it has joined.
-      await story.step(message('step.peer-has-time-to-join', 'the peer has time to join'), () =>
+      // These alarms are normal just after a restart, so wait for as long as the peer may take to join.
+      await story.step(message('step.peer-has-time-to-join', 'wait to see whether the peer joins'), () =>
         expressway.wait(timeouts.whole),
       )
-      // Its XML would come with the wrong certificate.
+      // Use only the console, because the XML API would be served with the invalid certificate.
       await expressway.expectToLack(peer, change, { by: ['console'], rows: ['EXP-38'] })
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
 

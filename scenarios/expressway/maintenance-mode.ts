@@ -1,5 +1,5 @@
-// Before an administrator works on a peer it goes into maintenance mode: its endpoints move to the others, and come back
-// to it as they like.
+// An administrator puts a peer into maintenance mode before working on it. Its SIP endpoints move to the other peers,
+// and may return afterwards.
 import { message } from 'haywire'
 import {
   administeredScenario,
@@ -17,7 +17,7 @@ const maintenanceAlarm = '15015'
 export default administeredScenario(
   'expressway/maintenance-mode',
   {
-    title: 'A peer in maintenance mode says so and takes no endpoints, which are served by the others',
+    title: 'Peer in maintenance mode: it raises an alarm, and its SIP endpoints move to the other peers',
     covers: ['EXP-32', 'EXP-58', 'EXP-66'],
     checks: ['console-as-documented'],
     limit: '20min',
@@ -34,24 +34,24 @@ export default administeredScenario(
       story.stage('observe')
       await expressway.expectAlarms(node, [maintenanceAlarm], { rows: ['EXP-66'] })
       await expectSipEndpointsElsewhere(expressway, [node], others)
-      await story.expect(message('step.who-in-maintenance-mode', 'who is in maintenance mode'), {
+      await story.expect(message('step.who-in-maintenance-mode', 'the peers in maintenance mode'), {
         check: 'alarms-as-documented',
-        expected: `${node} alone, whatever is copied`,
+        expected: `only ${node}, also after a replication cycle`,
         rows: ['EXP-66'],
         for: timeouts.copy,
         every: '1s',
         look: async signal => {
-          const told = await Promise.all(cluster.nodes.map(each => console.alarms(each, signal)))
-          const maintained = cluster.nodes.filter((_, index) => told[index]?.includes(maintenanceAlarm))
+          const alarms = await Promise.all(cluster.nodes.map(each => console.alarms(each, signal)))
+          const maintained = cluster.nodes.filter((_, index) => alarms[index]?.includes(maintenanceAlarm))
           return {
             value: maintained,
             satisfied: maintained.length === 1 && maintained[0] === node,
-            observed: maintained.join(' and ') || 'nobody',
+            observed: maintained.join(' and ') || 'none',
           }
         },
       })
 
-      // A restart ends it, whether or not somebody remembers to.
+      // A restart must end maintenance mode.
       if (node === peer) {
         await restart(expressway, node)
         await expectSetting(expressway, node, mode, 'Off', { check: 'console-as-documented', rows: ['EXP-66'] })

@@ -1,5 +1,5 @@
-// A cluster whose peers know each other by IP address is moved to names, one peer after the other, as the document has it.
-// One that has names is moved to addresses first, in the same way; one that has addresses gets them back.
+// Moves a cluster from IP addresses to FQDNs by Cisco's procedure, one peer at a time. A cluster that already uses
+// FQDNs is moved to IP addresses first. Either way it ends as it started.
 import { isIP } from 'node:net'
 import type { ClusterNode, Lease } from 'haywire'
 import {
@@ -19,14 +19,15 @@ const privateAddress = /^(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|f[cd])/i
 export default administeredScenario(
   'expressway/move-to-names',
   {
-    title: 'Peers known by address become known by name with one restart of each, and no setting is lost',
+    title: 'Peers moved from IP addresses to FQDNs: one restart each, no data loss',
     covers: ['EXP-32', 'EXP-33', 'EXP-42', 'EXP-58', 'EXP-79'],
     checks: ['gui-as-documented'],
     limits: {
       viewsAgreeMs: {
         limit: 60_000,
         source:
-          'up to six pages are saved before the peer restarts, 10 s each; until then pages miss it under its new address, and consoles reach it',
+          'up to six pages are saved before the peer restarts, 10 s each; ' +
+          'until then the web UI cannot reach its new address, while consoles still reach the peer',
       },
     },
     limit: '180min',
@@ -45,10 +46,10 @@ export default administeredScenario(
           })
     }
 
-    /** Without a mapping, and as long as nobody verifies certificates, private addresses are enough. */
+    /** In Permissive mode, private addresses must work without an address mapping. */
     const expectByAddress = async (): Promise<void> => {
       const { values } = await expressway.pagesOf(primary).clusteringLayout(story.signal, [mappingField, modeField])
-      // Releases without a mapping have no field for it.
+      // Releases without address mapping do not have this field.
       const { [mappingField]: mapping = 'Off', [modeField]: mode } = values
       const arePrivate = cluster.nodes.every(node => privateAddress.test(node.address('public')))
       if (mapping === 'Off' && mode === 'Permissive' && arePrivate)

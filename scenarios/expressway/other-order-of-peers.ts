@@ -1,4 +1,5 @@
-// One peer has the same addresses in another order: who is peer 1 decides who is primary, so that is no cluster any more.
+// One peer lists the same addresses in a different order. The primary is identified by its position in that list, so
+// the peers no longer agree.
 import {
   administeredScenario,
   clustered,
@@ -11,7 +12,7 @@ import {
 export default administeredScenario(
   'expressway/other-order-of-peers',
   {
-    title: 'A peer that lists the peers in another order than the primary has an alarm until it lists them in the same',
+    title: 'Peer list in a different order on a subordinate: it has an alarm until the order matches the primary’s',
     covers: ['EXP-31', 'EXP-32', 'EXP-58'],
     limit: '20min',
     needs: ['second-peer', 'order-told'],

@@ -1,14 +1,14 @@
-// A peer stands in another city: as far from the others as the document allows.
+// A peer has the highest latency to the others that Cisco's document allows, as if it were in another city.
 import { expectFollowing, expresswayScenario } from 'haywire/expressway'
 import { impairLinks } from 'haywire/faults'
 
-/** There and back, in ms: what the peer sends is late, and what the others send is not. */
+/** The round-trip time. All of it is added to the packets that the peer sends. */
 const apartMs = 80
 
 export default expresswayScenario(
   'expressway/peers-far-apart',
   {
-    title: 'A peer that is 80 ms away from the others follows the primary, and nobody misses anybody',
+    title: '80 ms of latency to one peer: changes still replicate, and no peer is reported lost',
     covers: ['EXP-09', 'EXP-32', 'EXP-33', 'EXP-58'],
     checks: ['no-write-fails', 'reads-see-no-gap'],
     limit: '30min',

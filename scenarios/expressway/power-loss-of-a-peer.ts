@@ -1,15 +1,15 @@
-// A peer that copies from the primary loses power: the primary goes on serving, says what is wrong, and has the last word
-// when the peer is back.
+// A subordinate loses power. The primary must keep serving and raise alarms, and its configuration must win when the
+// subordinate returns.
 import { nodeLossChecks } from 'haywire/checks'
 import { lostPeers } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-a-peer', {
-  title: 'When a peer loses power the others serve on with two alarms, and it returns to the primary’s configuration',
+  title: 'Subordinate loses power: the others keep serving with two alarms, and it resyncs from the primary',
   smoke: true,
   rows: ['EXP-56'],
   fault: powerOff,
-  // Longer than consoles and pages may differ on whom they are in touch with.
+  // Longer than the console and the web UI may disagree about which peers are connected.
   away: '25s',
   checks: ['no-write-fails', 'reads-see-no-gap', ...nodeLossChecks],
   needs: ['power'],

@@ -1,5 +1,5 @@
-// The whole site loses its power. No peer can wait for another one that went on: each starts with what it kept, and what the
-// primary had acknowledged last is there.
+// The whole site loses power. With no survivor to sync from, each peer starts from its own disk, and the primary's last
+// acknowledged change must still be there.
 import {
   sipReregistrationAfterAll,
   expectFollowing,
@@ -16,7 +16,7 @@ const ownName = 'named-before-the-loss'
 export default plainScenario(
   'expressway/power-loss-of-all',
   {
-    title: 'After all peers lost power at once they are one cluster again, with all that the primary had acknowledged',
+    title: 'All peers lose power at once: the cluster forms again, no data loss',
     covers: ['EXP-33', 'EXP-58'],
     checks: [
       'alarms-as-documented',
@@ -48,7 +48,7 @@ export default plainScenario(
     story.stage('settle')
     await expressway.answers(cluster.nodes)
     await expectToServe(expressway, cluster.nodes)
-    // A peer's own settings come from nobody else.
+    // No other peer has a copy of a per-peer setting.
     await expectSetting(expressway, lastPeer, name, ownName, { check: 'console-as-documented' })
     await expectFollowing(expressway, primary, { changes: [copied, last] })
     await named.heal()

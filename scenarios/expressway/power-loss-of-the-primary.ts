@@ -1,12 +1,11 @@
-// The primary loses power: every other peer serves on, and what was changed on one of them meanwhile is gone when the
-// primary is back.
+// The primary loses power and every subordinate keeps serving. Changes made on a subordinate meanwhile must be
+// overwritten when the primary returns.
 import { nodeLossChecks } from 'haywire/checks'
 import { lostPeers } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
 export default lostPeers('expressway/power-loss-of-the-primary', {
-  title:
-    'When the primary loses power the others serve on; once it is back, all have its configuration and nothing else',
+  title: 'Primary loses power: the others keep serving, and its configuration wins when it returns',
   rows: ['EXP-56'],
   lost: primary => [primary],
   fault: powerOff,

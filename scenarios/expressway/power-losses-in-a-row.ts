@@ -1,5 +1,5 @@
-// A peer loses power ten times in a row: each time the cluster is whole again as soon as the first time, and nothing adds up
-// on the others, which run on.
+// A peer loses power ten times in a row. The cluster must recover as fast each time, and the other peers must not leak
+// resources.
 import { repeatFailure, message } from 'haywire'
 import {
   expectFollowing,
@@ -14,8 +14,7 @@ import { powerOff } from 'haywire/faults'
 export default expresswayScenario(
   'expressway/power-losses-in-a-row',
   {
-    title:
-      'After ten losses of power in a row the cluster is whole again as soon as after the first, and needs no more',
+    title: 'Peer loses power ten times in a row: recovery stays as fast, no resource leak',
     covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
     checks: ['last-failover-is-like-the-first', 'reads-see-no-gap'],
     limit: '120min',
@@ -38,8 +37,9 @@ export default expresswayScenario(
       story.stage('settle')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-58'] })
       changes.push(await expressway.change(primary, `after-loss-${index + 1}`))
-      await story.step(message('step.cluster-has-time-to-be-seen', 'the cluster has time to be seen so'), () =>
-        expressway.wait(`${unseenMs}ms`),
+      await story.step(
+        message('step.cluster-has-time-to-be-seen', 'wait for the probes to sample the healthy cluster'),
+        () => expressway.wait(`${unseenMs}ms`),
       )
     })
     await expectFollowing(expressway, primary, { changes })

@@ -1,11 +1,11 @@
-// A firewall closes the port by which peers recover their database: they say so, and copy on.
+// A firewall blocks the database recovery port. The peers must raise an alarm and keep replicating.
 import { expectFollowing, expresswayScenario } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
 export default expresswayScenario(
   'expressway/recovery-port-closed',
   {
-    title: 'With port 4371 between them closed, both peers have one alarm, and changes still reach every peer',
+    title: 'Port 4371 blocked between peers: both have one alarm, changes still replicate',
     covers: ['EXP-18', 'EXP-32', 'EXP-58'],
     checks: ['no-write-fails', 'reads-see-no-gap'],
     limit: '30min',

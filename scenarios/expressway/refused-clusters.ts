@@ -1,11 +1,11 @@
-// Which clusters System > Clustering does not save. Only pages that are known to refuse them are asked to.
+// Enters cluster settings that System > Clustering must reject. Runs only on targets that are known to reject them.
 import { message } from 'haywire'
 import { enforce, expectNotSaved, plainScenario } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/refused-clusters',
   {
-    title: 'A cluster has its peers without gaps, and by name where certificates are verified: no other one is saved',
+    title: 'Gap in the peer list, or an IP address with TLS verification enforced: the settings are rejected',
     covers: ['EXP-02', 'EXP-24'],
     checks: ['gui-as-documented'],
     limit: '10min',
@@ -25,7 +25,7 @@ export default plainScenario(
       expressway,
       primary,
       { [`Peer ${number} address`]: '', 'Peer 6 address': peer.address('public') },
-      { what: message('step.gap-between-peers', 'a gap between peers'), rows: ['EXP-02'] },
+      { what: message('step.gap-between-peers', 'a gap in the peer list'), rows: ['EXP-02'] },
     )
   },
 )

@@ -1,9 +1,9 @@
-// A cluster is restarted as the document has it, the primary first and each peer when the one before is back: somebody
-// serves all the time.
+// Restarts the cluster by Cisco's procedure: the primary first, then each peer once the previous one is back. At least
+// one peer serves at all times.
 import { restarts } from 'haywire/expressway'
 
 export default restarts('expressway/restart-in-order', {
-  title: 'Restarted one by one, the primary first, peers are green again each time, and copying goes on',
+  title: 'Rolling restart, primary first: healthy after each restart, and replication continues',
   rows: ['EXP-53'],
   order: (primary, others) => [primary, ...others],
 })

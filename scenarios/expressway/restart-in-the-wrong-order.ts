@@ -1,7 +1,7 @@
-// The document has the primary restarted first. Where it is restarted last, its configuration still wins.
+// Cisco's document says to restart the primary first. If it is restarted last, its configuration must still win.
 import { restarts } from 'haywire/expressway'
 
 export default restarts('expressway/restart-in-the-wrong-order', {
-  title: 'Restarted with the primary last, all peers serve again and have the primary’s configuration',
+  title: 'Rolling restart, primary last: all peers serve again with the primary’s configuration',
   order: (primary, others) => [...others, primary],
 })

@@ -1,4 +1,5 @@
-// Peers are made to verify each other's certificates: it is set once, told to all, and takes effect with a restart of each.
+// Enforces TLS verification between the peers. It is set once, replicates to all, and takes effect as each one
+// restarts.
 import { message } from 'haywire'
 import {
   clustered,
@@ -17,7 +18,7 @@ import {
 export default plainScenario(
   'expressway/tls-enforced',
   {
-    title: 'TLS verification set on the primary is on every peer at once, with an alarm until each has been restarted',
+    title: 'TLS verification enforced on the primary: set on every peer at once, with an alarm until each restarts',
     covers: ['EXP-32', 'EXP-33', 'EXP-35', 'EXP-37', 'EXP-58', 'EXP-67'],
     checks: [
       'alarms-as-documented',
@@ -56,7 +57,7 @@ export default plainScenario(
           /Event="Alarm Raised" Id="20007" UUID="e2b8e3d1-b731-4d7d-b606-4682a8f0c2e6"/,
         ],
         {
-          what: message('step.new-mode-and-alarm', 'the new mode, and the alarm'),
+          what: message('step.new-mode-and-alarm', 'the new mode and the alarm'),
           rows: ['EXP-35', 'EXP-67'],
           within: timeouts.alarms,
         },

@@ -1,11 +1,11 @@
-// Two subordinates lose each other, and no one else: both say so, and both go on copying from the primary.
+// Two subordinates are partitioned only from each other. Both must raise alarms and keep replicating from the primary.
 import { administeredScenario, expectFollowing, followingAlarms, lostPeerAlarms, ownAlarms } from 'haywire/expressway'
 import { isolate } from 'haywire/faults'
 
 export default administeredScenario(
   'expressway/two-peers-apart',
   {
-    title: 'When two subordinates lose only each other, both have the alarms and still follow the primary',
+    title: 'Two subordinates partitioned from each other: both raise alarms and still replicate from the primary',
     covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
     cutsCalls: true,
     limit: '30min',

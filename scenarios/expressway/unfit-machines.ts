@@ -1,9 +1,9 @@
-// Machines that do not meet a requirement are added to a cluster of one, each by itself: none of them may get what is set
-// there, and both sides say what is wrong for as long as they are together.
+// Adds incompatible machines to a cluster of one, one at a time. None may get the cluster's configuration, and both
+// sides must have alarms until the machine is removed.
 import { message } from 'haywire'
 import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type UnfitReason } from 'haywire/expressway'
 
-/** What it breaks, which row says so, and the alarms that both have. */
+/** For each incompatibility, the requirement that it violates and the alarms that both machines raise. */
 const kinds: Partial<Record<UnfitReason, { row: string; alarms: string[] }>> = {
   role: { row: 'EXP-06', alarms: ['20004', '20006'] },
   version: { row: 'EXP-07', alarms: ['20008'] },
@@ -13,8 +13,7 @@ const kinds: Partial<Record<UnfitReason, { row: string; alarms: string[] }>> = {
 export default plainScenario(
   'expressway/unfit-machines',
   {
-    title:
-      'A machine of another version, platform or role gets nothing of a cluster, and one without DNS or NTP cannot join',
+    title: 'Incompatible machine added (version, platform, role, no DNS or NTP): it does not join or replicate',
     long: true,
     destroys: 'for good',
     covers: ['EXP-06', 'EXP-07', 'EXP-08', 'EXP-15'],
@@ -26,7 +25,7 @@ export default plainScenario(
     const { cluster, story, timeouts } = expressway
     const { unfit = {} } = cluster.target
     const [primary, ...others] = cluster.nodes
-    if (!primary) throw new Error('a cluster takes a machine')
+    if (!primary) throw new Error('the target has no nodes')
     const change = await expressway.change(primary, 'of-the-cluster')
 
     story.stage('observe')
@@ -34,13 +33,13 @@ export default plainScenario(
       const kind = unfit[node.name]
       const expected = kind && kinds[kind]
       if (kind === 'name server' || kind === 'time server')
-        // Without a name server no name is found, whatever else is wrong.
+        // Try the IP address too: without DNS the name would be rejected only because it does not resolve.
         for (const address of [expressway.fullName(node), node.address('public')])
           await expectNotSaved(
             expressway,
             node,
             { 'Configuration primary': '1', 'Peer 1 address': address },
-            { what: `a cluster of ${address} without a ${kind}`, rows: ['EXP-15'] },
+            { what: `a cluster of ${address} without ${kind === 'name server' ? 'DNS' : 'NTP'}`, rows: ['EXP-15'] },
           )
       if (!expected) continue
       const { row, alarms } = expected
@@ -50,7 +49,7 @@ export default plainScenario(
         besides: ['20003', '20012', '20016', '20017', '20021'],
         rows: [row],
       })
-      await story.step(message('step.machine-has-time-to-join', 'the machine has time to join'), () =>
+      await story.step(message('step.machine-has-time-to-join', 'wait to see whether the machine joins'), () =>
         expressway.wait(timeouts.whole),
       )
       await expressway.expectToLack(node, change, { rows: [row], within: '1s' })

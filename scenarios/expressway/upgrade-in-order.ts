@@ -1,11 +1,11 @@
-// A cluster gets new software as the document has it, the primary first: what differs until all have it is told by an
-// alarm, and the configuration is copied again when they do.
+// Upgrades the cluster by Cisco's procedure, the primary first. Peers have an alarm while their versions differ, and
+// replicate again once all are upgraded.
 import { expectGreen, plainScenario, upgrade } from 'haywire/expressway'
 
 export default plainScenario(
   'expressway/upgrade-in-order',
   {
-    title: 'Upgraded with the primary first, peers copy from it again as soon as they run its version',
+    title: 'Rolling upgrade, primary first: each peer replicates again once it runs the primary’s version',
     destroys: 'for good',
     covers: ['EXP-69'],
     checks: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
