@@ -27,7 +27,7 @@ const resourceVariation: Tolerance = {
 }
 
 /**
- * For a scenario whose body does its failovers by `again()` (harness/systems/repeat-failure.ts), and promises this. Each of the
+ * For a scenario whose body does its failovers by `repeatFailure()`, and promises this. Each of the
  * last third of the turns is compared with each of the first third: a single slow one is no trend.
  */
 export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: EndpointAnalysis }): Check {

@@ -24,7 +24,7 @@ interface LinkFlaps {
   plan?: Plan
 }
 
-/** `blips(node, [5, 50, 500])`: as many cuts as there are widths, all links at once, both directions. */
+/** `flapLinks(node, [5, 50, 500])`: as many cuts as there are widths, all links at once, both directions. */
 export function flapLinks(
   node: NodeLike,
   widthsMs: number[],

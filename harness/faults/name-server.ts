@@ -25,7 +25,7 @@ interface BrokenDns {
   failure: DnsFailure
 }
 
-/** `nameServer(node)`: it has none; `nameServer(node, 'wrong address')`: every name is 192.0.2.1. */
+/** `breakDns(node)`: it has none; `breakDns(node, 'wrong address')`: every name is 192.0.2.1. */
 export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<BrokenDns> {
   const name = nameOf(node)
   return {

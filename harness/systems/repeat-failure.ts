@@ -7,7 +7,7 @@ import type { Target } from '../target.ts'
 /**
  * A scenario that promises `last-failover-is-like-the-first` does each failover, with its heal, in a turn of this:
  *
- *     await again(10, { cluster, story }, async () => {
+ *     await repeatFailure(10, { cluster, story }, async () => {
  *       await using loss = await cluster.inject(powerOff(active))
  *       …
  *     })
