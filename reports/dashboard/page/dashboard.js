@@ -25,6 +25,7 @@ void follow(
   (event, data) => {
     if (event === 'hello') {
       speak(data)
+      document.documentElement.lang = data.language
       page.presents = data.presents
       drawing ||= window.setInterval(draw, drawEveryMs)
     } else if (event === 'anew') {
