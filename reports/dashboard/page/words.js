@@ -18,7 +18,6 @@ export function speak(sent) {
       new IntlMessageFormat(template, language, undefined, { ignoreTag: true }),
     ]),
   )
-  document.documentElement.lang = language
 }
 
 /** Until the server has sent the phrases, the key has to do. @type {Say} */

@@ -6,10 +6,14 @@ import { historyLine, type HistoryEvent, type Severity } from '../../../harness/
 import { outageNow } from '../../../reports/dashboard/page/figures.js'
 import { sayGoLive } from '../../../reports/dashboard/page/story.js'
 import { Tape } from '../../../reports/dashboard/page/tape.js'
+import { speak } from '../../../reports/dashboard/page/words.js'
+import { phrases } from '../../../reports/dashboard/phrases.ts'
 import { ChangeBuilder } from '../../../reports/dashboard/change-builder.ts'
 import type { RunFile } from '../../../reports/run-file.ts'
 import { replayed } from './dashboard.ts'
 import { begin, ended, glossary, run, temporaryFolder, verdict } from '../literal.ts'
+
+speak({ words: phrases.english, language: 'en' })
 
 function recorded(
   ending: RunFile['verdict'],
