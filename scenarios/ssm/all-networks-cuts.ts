@@ -12,6 +12,6 @@ export default partitionsOfTheActive('ssm/all-networks-cuts', {
   networks: ['public', 'heartbeat'],
   outage: unplannedOutage,
   giveUp,
-  other: message('step.survivor-alone', 'the survivor, alone'),
+  other: message('step.survivor-alone', 'the surviving server'),
   expectedLines: [...guardGivesUp, ...cardTaken],
 })

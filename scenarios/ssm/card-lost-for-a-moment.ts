@@ -30,7 +30,7 @@ export default ssmScenario(
 
     story.stage('fault')
     await using loss = await cluster.inject(engineDisconnect(active, ['public']))
-    await story.step(message('step.card-away', 'the card is away for {time}', { time: '500ms' }), () =>
+    await story.step(message('step.card-away', 'the network card stays removed for {time}', { time: '500ms' }), () =>
       loss.hold('500ms', story.signal),
     )
     story.stage('heal')
@@ -41,7 +41,7 @@ export default ssmScenario(
       within: ssm.timeouts.service,
     })
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.timeouts.mended })
+    await ssm.expectSteady({ within: ssm.timeouts.recovery })
     const serving = await ssm.active()
     await ssm.expectFollows(cluster.otherThan(serving), serving)
     await ssm.expectNoGui(cluster.otherThan(serving))

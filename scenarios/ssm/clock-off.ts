@@ -39,7 +39,7 @@ export default standbyScenario(
         await ssm.expectAcknowledged(
           message(
             'step.accounts-acknowledged-while-clocks-off',
-            'accounts are acknowledged while the clocks of {services} on {node} are off',
+            'accounts are acknowledged while the clocks of {services} on {node} are wrong',
             { services: listed(services), node },
           ),
           { within: ssm.timeouts.writing },

@@ -32,14 +32,14 @@ export default standbyScenario(
     )
     await ssm.expectVipServedBy(active, {})
     await ssm.expectAcknowledged(
-      message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
+      message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged during the fault'),
       { within: ssm.timeouts.writing },
     )
 
     story.stage('heal')
     await full.heal()
     story.stage('settle')
-    await ssm.expectSteady({ within: ssm.timeouts.mended })
+    await ssm.expectSteady({ within: ssm.timeouts.recovery })
     await ssm.expectStatus(standby, slaveOf(active), { within: ssm.timeouts.rejoin })
     await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
     await ssm.expectNoGui(standby)

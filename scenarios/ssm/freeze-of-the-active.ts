@@ -51,7 +51,7 @@ export default ssmScenario(
     story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
-      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the surviving server'),
       { within: ssm.timeouts.service },
     )
     await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.timeouts.view })

@@ -34,7 +34,7 @@ export default standbyScenario(
     await ssm.expectVipServedBy(active, {})
     // The cluster must recover before the fault is healed. Allow for the monitor's interval and timeout, a stop that
     // times out, and a start.
-    await ssm.expectSteady({ within: ssm.timeouts.mended })
+    await ssm.expectSteady({ within: ssm.timeouts.recovery })
 
     story.stage('heal')
     await hang.heal()

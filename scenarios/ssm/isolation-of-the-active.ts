@@ -48,7 +48,10 @@ export default ssmScenario(
     if (hasFirewall(cluster.target)) {
       story.stage('fault')
       await story.step(
-        message('step.cut-shorter-than-token-moves-nothing', 'a cut shorter than the token moves nothing'),
+        message(
+          'step.cut-shorter-than-token-moves-nothing',
+          'a partition shorter than the token timeout causes no failover',
+        ),
         async () => {
           await using blip = await cluster.inject(isolate(first))
           await blip.hold('1500ms', story.signal) // Half of Corosync's 3 s token timeout, so membership cannot change.
@@ -65,7 +68,7 @@ export default ssmScenario(
     await story.step(
       message(
         'step.cut-longer-than-t1-and-shorter',
-        'a cut longer than T1 and shorter than T2: one of them serves in the end',
+        'partition longer than the step-down timer (T1) but shorter than the takeover timer (T2)',
       ),
       async () => {
         await using cut = await cluster.inject(isolate(first))
@@ -83,7 +86,7 @@ export default ssmScenario(
     story.stage('observe')
     await ssm.expectVipServedBy(standby, { within: ssm.timeouts.takeover, rows: ['SSM-55'] })
     await ssm.expectAcknowledged(
-      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the surviving server'),
       { within: ssm.timeouts.service },
     )
 

@@ -9,5 +9,5 @@ export default componentFailure('ssm/kill-of-corosync', {
   lasts: '20s',
   outage: unplannedOutage,
   expectedLines: guardGivesUp,
-  mends: true,
+  selfHeals: true,
 })

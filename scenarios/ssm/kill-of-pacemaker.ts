@@ -8,5 +8,5 @@ export default componentFailure('ssm/kill-of-pacemaker', {
   lasts: '20s',
   outage: unplannedOutage,
   expectedLines: guardGivesUp,
-  mends: true,
+  selfHeals: true,
 })

@@ -8,5 +8,5 @@ export default componentFailure('ssm/kill-of-the-database', {
   lasts: '25s',
   outage: databaseLoss,
   expectedLines: databaseKilled,
-  mends: true,
+  selfHeals: true,
 })

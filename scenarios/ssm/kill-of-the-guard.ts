@@ -9,5 +9,5 @@ export default componentFailure('ssm/kill-of-the-guard', {
   lasts: '10s',
   outage: readGap,
   stall: writeStall,
-  mends: true,
+  selfHeals: true,
 })

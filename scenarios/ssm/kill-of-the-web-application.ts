@@ -7,6 +7,6 @@ export default componentFailure('ssm/kill-of-the-web-application', {
   fault: active => killProcess(active, 'ssm-web'),
   lasts: '20s',
   outage: webLoss,
-  mends: true,
+  selfHeals: true,
   forgets: true,
 })

@@ -34,7 +34,7 @@ export default standbyScenario(
       await ssm.expectAcknowledged(
         message(
           'step.accounts-acknowledged-without-process-of-standby',
-          'accounts are acknowledged without {process} of the standby',
+          'accounts are acknowledged after {process} is killed on the standby',
           { process: nested(what) },
         ),
         {

@@ -52,22 +52,26 @@ export default ssmScenario(
     const kills = [
       {
         process: 'ssm-web',
-        left: message('step.web-application-left-to-cluster', 'the web application is left to the cluster for {time}', {
-          time: '8s',
-        }),
+        left: message(
+          'step.web-application-left-to-cluster',
+          'wait {time} for the cluster to restart the web application',
+          {
+            time: '8s',
+          },
+        ),
         acknowledged: message(
           'step.accounts-acknowledged-after-web-application-died',
-          'accounts are acknowledged after the web application had died',
+          'accounts are acknowledged after the web application was killed',
         ),
       },
       {
         process: 'postgres',
-        left: message('step.database-left-to-cluster', 'the database is left to the cluster for {time}', {
+        left: message('step.database-left-to-cluster', 'wait {time} for the cluster to restart the database', {
           time: '8s',
         }),
         acknowledged: message(
           'step.accounts-acknowledged-after-database-died',
-          'accounts are acknowledged after the database had died',
+          'accounts are acknowledged after the database was killed',
         ),
       },
     ]

@@ -52,7 +52,7 @@ export default ssmScenario(
     await ssm.expectAcknowledged(
       message(
         'step.accounts-acknowledged-by-active-server-alone',
-        'accounts are acknowledged by the active server, alone',
+        'accounts are acknowledged by the active server without its standby',
       ),
       {
         within: ssm.timeouts.writing,
@@ -82,10 +82,7 @@ export default ssmScenario(
     story.stage('observe')
     await ssm.expectVipServedBy(standby, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
-      message(
-        'step.accounts-acknowledged-by-server-come-back',
-        'accounts are acknowledged by the server that had come back',
-      ),
+      message('step.accounts-acknowledged-by-server-come-back', 'accounts are acknowledged by the rejoined server'),
       {
         within: ssm.timeouts.service,
       },

@@ -23,15 +23,15 @@ export default ssmScenario(
     const orders = {
       [message(
         'step.accounts-acknowledged-after-they-came-back-both-at-once',
-        'accounts are acknowledged after they came back both at once',
+        'accounts are acknowledged after both servers return at once',
       )]: ([active, standby]: Pair) => [[active, standby]],
       [message(
         'step.accounts-acknowledged-after-they-came-back-with-active-one',
-        'accounts are acknowledged after they came back with the active one first',
+        'accounts are acknowledged after both servers return, the active one first',
       )]: ([active, standby]: Pair) => [[active], [standby]],
       [message(
         'step.accounts-acknowledged-after-they-came-back-with-standby-first',
-        'accounts are acknowledged after they came back with the standby first',
+        'accounts are acknowledged after both servers return, the standby first',
       )]: ([active, standby]: Pair) => [[standby], [active]],
     }
     for (const [acknowledged, batchesOf] of Object.entries(orders)) {

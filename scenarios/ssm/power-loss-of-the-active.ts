@@ -62,7 +62,7 @@ export default ssmScenario(
     story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover, rows: ['SSM-55'] })
     await ssm.expectAcknowledged(
-      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the survivor, alone'),
+      message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the surviving server'),
       {
         within: ssm.timeouts.service,
         rows: ['SSM-55'],

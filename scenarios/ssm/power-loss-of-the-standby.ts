@@ -20,21 +20,21 @@ export default standbyScenario(
       {
         again: message(
           'step.accounts-acknowledged-again-first-time',
-          'accounts are acknowledged again, the first time',
+          'accounts are acknowledged again after the first power loss',
         ),
         atOnce: message(
           'step.accounts-acknowledged-without-delay-first-time',
-          'accounts are acknowledged without delay, the first time',
+          'accounts are acknowledged without delay after the first power loss',
         ),
       },
       {
         again: message(
           'step.accounts-acknowledged-again-second-time',
-          'accounts are acknowledged again, the second time',
+          'accounts are acknowledged again after the second power loss',
         ),
         atOnce: message(
           'step.accounts-acknowledged-without-delay-second-time',
-          'accounts are acknowledged without delay, the second time',
+          'accounts are acknowledged without delay after the second power loss',
         ),
       },
     ]

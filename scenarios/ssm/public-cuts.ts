@@ -11,7 +11,7 @@ export default partitionsOfTheActive('ssm/public-cuts', {
   title: 'Active server partitioned from the public network: the service moves to the server that clients can reach',
   networks: ['public'],
   outage: outOfReach,
-  other: message('step.server-in-reach', 'the server in reach'),
+  other: message('step.server-in-reach', 'the reachable server'),
   // The heartbeat network is not partitioned.
   page: (lost, other) => ({
     heartbeat: 'Connected',

@@ -36,10 +36,14 @@ export default ssmScenario(
       const direction = hasFirewall(cluster.target) ? 'out' : 'both'
       const cuts = await Promise.all(cluster.nodes.map(node => cluster.inject(isolate(node, { from, direction }))))
       await story.step(
-        message('step.neither-hears-anybody-on-network', 'neither hears anybody on the network {network} for {time}', {
-          network: listed(from),
-          time: lasts,
-        }),
+        message(
+          'step.neither-hears-anybody-on-network',
+          'both servers stay isolated on the {network} network for {time}',
+          {
+            network: listed(from),
+            time: lasts,
+          },
+        ),
         () => Promise.all(cuts.map(cut => cut.hold(lasts, story.signal))),
       )
       await meanwhile?.()

@@ -1,13 +1,13 @@
-// Virtual accounts and their descriptions, as REST lists them and as a dump of the database has them.
+// Parses virtual accounts and their descriptions from a REST list or a database dump.
 import type { StoredRecord } from '../../workload/workload.ts'
 
 export interface AccountList {
   records: StoredRecord[]
-  /** on all pages, if the answer says so */
+  /** The number of accounts on all pages, if the response gives it. */
   total: number
 }
 
-/** What the list looks like is not public: its accounts are the objects in it that have a name. */
+/** The list's format is not public, so every object in it that has a name counts as an account. */
 export function accountsInList(body: string): AccountList {
   const said = JSON.parse(body) as unknown
   const lists = Array.isArray(said) ? [said] : Object.values(Object(said)).filter(Array.isArray)
@@ -20,13 +20,13 @@ export function accountsInList(body: string): AccountList {
 }
 
 /**
- * A dump has a row on each line, with tabs between its values. Tables and columns are not public, so a name may be in
- * several rows. Its description is the value there that was `written`, or else the longest one.
+ * A dump has one row per line, with tab-separated values. The schema is not public, so a name may occur in several
+ * rows. Its description is the value in those rows that matches `written`, or else the longest one.
  */
 export function accountsInDump(dump: string, prefix: string, written: ReadonlyMap<string, string>): StoredRecord[] {
   const beside = new Map<string, string[]>()
   for (const row of dump.split('\n')) {
-    // COPY doubles a backslash. No description has any of the control characters that it escapes as well.
+    // COPY doubles backslashes. It also escapes control characters, but no description contains any.
     const values = row.split('\t').map(value => value.replaceAll('\\\\', '\\'))
     for (const name of values.filter(value => value.startsWith(prefix)))
       beside.set(name, [...(beside.get(name) ?? []), ...values.filter(value => value !== name)])

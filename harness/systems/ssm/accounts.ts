@@ -1,4 +1,4 @@
-// What the workload makes: local virtual accounts, by REST, and reads back by REST and from the servers' databases.
+// The SSM workload: creates local virtual accounts through REST, and reads them back through REST and SQL.
 import { quote, type Access } from '../../access.ts'
 import { brisk, longTimeouts } from '../../access/exchange.ts'
 import { contentOf, type ContentField } from '../../workload/content.ts'
@@ -19,12 +19,12 @@ import type { SsmTarget } from './target.ts'
 import { accounts } from './writes.ts'
 import type { WebExchange } from './web.ts'
 
-/** So many accounts are removed, or asked for one by one, at the same time. */
+/** How many accounts are deleted or looked up concurrently. */
 const atATime = 4
-/** A dump of the product's database takes a second. */
+/** A dump normally takes about a second. */
 const dumpLimitMs = 30_000
 
-/** No public document gives the limits of a description, so a real cluster is asked whether it keeps such a text. */
+/** The limits of a description are not documented, so a real cluster is first tested with such a text. */
 const descriptionField: ContentField = { longest: 128 }
 
 /** No public document says whether a token is valid on the other server. */
@@ -38,10 +38,10 @@ export class SsmAccounts implements Writer {
   readonly #target: SsmTarget
   readonly #rest: SsmRest
   readonly #path: string
-  /** by this process, whatever became of them: each name with its description */
+  /** Every account this process tried to create, whatever the outcome: name to description. */
   readonly #tried = new Map<string, string>()
   #local: LocalAccounts | undefined
-  /** by which something was deleted */
+  /** The HTTP method that has worked for deleting. */
   #deletion: 'DELETE' | 'POST' | undefined
 
   constructor(target: SsmTarget) {
@@ -63,7 +63,7 @@ export class SsmAccounts implements Writer {
     this.field = twin || (await this.#keepsDescriptions(signal)) ? descriptionField : undefined
   }
 
-  /** Whether the healthy cluster lists the longest and most varied description exactly as it was given. */
+  /** Whether the healthy cluster lists the longest and most varied descriptions unchanged. */
   async #keepsDescriptions(signal: AbortSignal): Promise<boolean> {
     const { workload } = this.#target
     const name = `${workload?.prefix}-text-${Date.now().toString(36)}`
@@ -77,17 +77,18 @@ export class SsmAccounts implements Writer {
     }
   }
 
-  /** That virtual accounts can be deleted by REST is in no public document: one is tried before hundreds are made. */
+  /** Deleting virtual accounts through REST is not documented, so try it with one before creating hundreds. */
   async #expectRemovable(prefix: string, signal: AbortSignal): Promise<void> {
     const name = `${prefix}-trial-${Date.now().toString(36)}`
     const made = await this.create(name)
-    // One that was not acknowledged may be there even so.
+    // An unacknowledged account may exist anyway.
     const { left } = made.phase === 'fail' ? { left: 0 } : await this.remove(name, signal)
     if (left > 0)
       throw new Error(
-        `this release does not delete virtual accounts by REST, so nothing is made on it: with \`cleanUp: keep\` in \`workload\` they are made, and stay. One was tried: delete ${name} by hand`,
+        `this release cannot delete virtual accounts through REST, so Haywire creates none. To create and keep ` +
+          `them, set \`cleanUp: keep\` in \`workload\`. Delete the trial account ${name} manually`,
       )
-    if (made.phase !== 'ok') throw new Error(`a virtual account cannot be made by REST: ${made.error}`)
+    if (made.phase !== 'ok') throw new Error(`cannot create a virtual account through REST: ${made.error}`)
   }
 
   async create(name: string, description = 'made by Haywire'): Promise<CreateAnswer> {
@@ -96,7 +97,7 @@ export class SsmAccounts implements Writer {
       const form = { name, description }
       return judgeCreate(await this.#rest.asUser({ method: 'POST', path: this.#path, form }, brisk))
     } catch (error) {
-      // It was never asked for.
+      // The request was never sent.
       return { phase: 'fail', error: `log-in: ${(error as Error).message}` }
     }
   }
@@ -113,8 +114,8 @@ export class SsmAccounts implements Writer {
   }
 
   /**
-   * What is still there afterwards is left: not every release can delete them by REST. What has another name than the
-   * workload's was made by a scenario, on the product's pages.
+   * Deletes the accounts with this prefix and counts those that remain, because not every release can delete them
+   * through REST. A prefix other than the workload's belongs to local accounts that a scenario created in the GUI.
    */
   async remove(prefix: string, signal: AbortSignal, gone?: () => void): Promise<{ removed: number; left: number }> {
     if (!prefix.startsWith(`${this.#target.workload?.prefix}-`))
@@ -127,7 +128,7 @@ export class SsmAccounts implements Writer {
     return { removed: found.length - left, left }
   }
 
-  /** How is not public: as REST usually has it, or as the interface of Cisco Software Central does. */
+  /** The call is not documented: tries the REST convention, then the one that Cisco Software Central's API uses. */
   async #delete(name: string, signal: AbortSignal): Promise<boolean> {
     const path = `${this.#path}/${encodeURIComponent(name)}`
     const ways = [{ method: 'DELETE', path } as const, { method: 'POST', path: `${path}/delete` } as const]
@@ -152,7 +153,9 @@ export class SsmAccounts implements Writer {
     return (await this.#records(prefix, signal)).map(({ name }) => name)
   }
 
-  /** By the list, which may have pages, or be missing: what this process made and is not on it is asked for by name. */
+  /**
+   * The list may be paged or missing, so accounts that this process created and that it lacks are looked up by name.
+   */
   async #records(prefix: string, signal: AbortSignal): Promise<StoredRecord[]> {
     const first = await this.#page('', signal)
     const { records } = first.total > first.records.length ? await this.#page(`?limit=${first.total}`, signal) : first
@@ -168,7 +171,7 @@ export class SsmAccounts implements Writer {
     return hasNone ? { records: [], total: 0 } : accountsInList(bodyOf(this.#path, outcome))
   }
 
-  /** One that exists has a list of tokens, if an empty one. */
+  /** An account exists if it has a token list, even an empty one. */
   async #there(prefix: string, but: ReadonlySet<string>, signal: AbortSignal): Promise<string[]> {
     const found: string[] = []
     await each(
@@ -198,23 +201,23 @@ async function each(names: string[], act: (name: string) => Promise<void>): Prom
   await Promise.all(Array.from({ length: atATime }, oneByOne))
 }
 
-/** What the answer says of the account. */
+/** Classifies the response to a create request as acknowledged, refused or unknown. */
 export function judgeCreate(outcome: WebExchange): CreateAnswer {
   if ('error' in outcome) return { phase: outcome.sent ? 'info' : 'fail', error: outcome.error }
   const { status, server } = outcome.answer
   if (status === 200 || status === 201) return { phase: 'ok', ...(server === undefined ? {} : { node: server }) }
-  // 4xx is the product's no. A 5xx may have been said after the account was written, whatever its page says.
+  // A 4xx is a definite refusal. A 5xx may be sent after the account was stored, whatever its body says.
   return { phase: status >= 400 && status < 500 ? 'fail' : 'info', error: `http ${status}` }
 }
 
-/** The rows with that prefix in whatever table they are: how the product keeps its accounts is not public. */
+/** The rows with this prefix from all tables, because the schema is not public. */
 async function dumpedRows(access: Access, node: string, prefix: string, signal: AbortSignal): Promise<string> {
   await replayed(access, node, signal)
   const dump = `for database in $(psql -XAtqc 'select datname from pg_database where datallowconn and not datistemplate'); do pg_dump --data-only "$database" || exit; done | grep -aF ${quote(prefix)}`
   const { code, stdout, stderr } = await access
     .root(node)
     .run(`cd / && runuser -u postgres -- sh -c ${quote(dump)}`, { signal, timeoutMs: dumpLimitMs })
-  // 1: grep found nothing.
-  if (code !== 0 && (code !== 1 || stderr !== '')) throw new Error(stderr.trim() || `the dump ended with ${code}`)
+  // grep exits 1 if nothing matches.
+  if (code !== 0 && (code !== 1 || stderr !== '')) throw new Error(stderr.trim() || `the dump exited with code ${code}`)
   return stdout
 }

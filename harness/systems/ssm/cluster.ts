@@ -1,4 +1,4 @@
-// A pair of SSM On-Prem servers, as scenarios know it: with the VIP by which clients reach whichever is active.
+// A pair of SSM On-Prem servers, with the VIP at which clients reach the active one.
 import { Cluster } from '../../cluster.ts'
 import type { SsmTarget } from './target.ts'
 

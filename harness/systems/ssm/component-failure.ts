@@ -1,5 +1,5 @@
-// A part of the active server dies, hangs or fails. The documents are silent on that (SSM-55): an operator demands that
-// one server serves again within the bound, and that nothing acknowledged is lost.
+// The shared scenario for a component of the active server that dies, hangs or fails. Cisco does not document this case
+// (SSM-55): we expect one server to serve again within the limit, with no data loss.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../time/duration.ts'
 import type { Fault } from '../../fault.ts'
@@ -15,32 +15,31 @@ import { takesOver } from './takes-over.ts'
 export interface ComponentFailure {
   title: string
   fault: (active: ClusterNode) => Fault
-  /** how long it is left alone: whatever the cluster does about it, it has done by then */
+  /** How long the fault lasts: long enough for the cluster to finish reacting. */
   lasts: Duration
   outage: ScenarioLimit
-  /** how long writes may stand still, where that is not as long as after any outage */
+  /** The limit for a write stall, if it differs from that of a normal failover. */
   stall?: ScenarioLimit
-  /** what the fault takes beside a root shell */
+  /** What the fault needs besides a root shell. */
   needs?: Need[]
-  /** how long the cluster may take to be whole after the heal, where that is not as long as after a boot */
+  /** The limit for becoming healthy after the heal, if it differs from that after a reboot. */
   converges?: ScenarioLimit
-  /** the cluster is whole again by then, before anybody heals: what died is started by the product itself */
+  /** The product restarts the component, so the cluster must be healthy before the fault is healed. */
+  selfHeals?: true
+  /** @deprecated Use `selfHeals`. */
   mends?: true
-  /** what failed is forgotten once it runs again: else one failure more, however long after, bans the server */
+  /** The failure must expire after recovery. Otherwise one more failure, however much later, bans the server. */
   forgets?: true
-  /** until the other takes over, what fails keeps this write and refuses that one */
+  /** Some writes may be refused while others succeed, until the standby takes over. */
   refuses?: true
   /**
-   * A second time on the same server, which is made active again by this: what was learnt the first time must not be
-   * held against it.
+   * Repeats the failure on the same server, after making it active again with this fault on its peer. State left by the
+   * first failure must not affect the second.
    */
   twiceBy?: (node: ClusterNode) => Fault
-  /** what is logged because of it */
+  /** The errors that the fault is expected to cause in the logs. */
   expectedLines?: ExpectedLine[]
-  /**
-   * the console tells whether the database streams, the page whether the other server is a member as well: both may be
-   * right
-   */
+  /** The console and the page may disagree: the console shows only replication, the page also cluster membership. */
   viewsMayDiffer?: true
 }
 
@@ -56,6 +55,7 @@ export function componentFailure(
     needs = [],
     converges = convergence,
     mends,
+    selfHeals = mends,
     forgets,
     refuses,
     twiceBy,
@@ -106,31 +106,31 @@ export function componentFailure(
           message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: left }),
           () => loss.hold(left, story.signal),
         )
-        // Whether it is mended in place or moved is the product's affair.
+        // The product may either restart the component or fail over.
         await ssm.expectVipServedByOneOf([first, second], { within: ssm.timeouts.atOnce })
         await ssm.expectAcknowledged(
-          message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged while it lasts'),
+          message('step.accounts-acknowledged-while-it-lasts', 'accounts are acknowledged during the fault'),
           { within: ssm.timeouts.service },
         )
 
-        if (mends) await ssm.expectSteady({ within: ssm.timeouts.rejoin })
+        if (selfHeals) await ssm.expectSteady({ within: ssm.timeouts.rejoin })
 
         story.stage('heal')
         await loss.heal()
         story.stage('settle')
-        await ssm.expectSteady({ within: converges === convergence ? ssm.timeouts.rejoin : ssm.timeouts.mended })
+        await ssm.expectSteady({ within: converges === convergence ? ssm.timeouts.rejoin : ssm.timeouts.recovery })
         const active = await ssm.active()
         const standby = cluster.otherThan(active)
-        // What hung has to find the others again, and those may start anew what they had.
+        // A process that hung must rejoin the others, which may restart their resources.
         await ssm.expectFollows(standby, active)
         await ssm.expectNoGui(standby)
         if (!forgets) return
-        // The twin promises it (containers/ssm/README.md, failures forgotten); a real cluster may be set to keep them.
+        // The twin expires failures (containers/ssm/README.md, "failures forgotten"). A real cluster may keep them.
         if (cluster.target.twin || (await ssm.forgetsFailures(active)))
-          await ssm.expectStatus(active, { failedActions: [] }, { within: ssm.timeouts.mended })
+          await ssm.expectStatus(active, { failedActions: [] }, { within: ssm.timeouts.recovery })
         else
           await story.step(
-            'whether failures are forgotten is not judged: this cluster is set to keep them',
+            'failure expiry is not checked: this cluster is configured to keep failures',
             async () => undefined,
           )
       }

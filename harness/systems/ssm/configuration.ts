@@ -1,4 +1,4 @@
-// Pacemaker's configuration, as far as it does not change by itself: a root shell shows it.
+// Reads the static part of Pacemaker's configuration through a root shell.
 import { firstAnswer, type Configuration } from '../configuration.ts'
 import { nodeState } from './node-state.ts'
 import type { SsmTarget } from './target.ts'
@@ -16,7 +16,7 @@ export const configuration: Configuration<SsmTarget> = {
       target,
       async node => {
         const { code, stdout, stderr } = await access.root(node).run(cib, { signal, timeoutMs: limitMs })
-        if (code !== 0) throw new Error(`${node} does not show its cluster's configuration: ${stderr.trim()}`)
+        if (code !== 0) throw new Error(`cannot read the cluster configuration on ${node}: ${stderr.trim()}`)
         const { constraints, configuration, maintenance } = nodeState.read(() => stdout.split('\n'), withoutSlots)
         return [
           ...(constraints as string[]),
@@ -42,7 +42,7 @@ export const configuration: Configuration<SsmTarget> = {
 
 const inMaintenance = 'maintenance'
 
-/** Fencing devices have passwords there. */
+/** The configuration of a fencing device includes its password. */
 function withoutSecret(line: string): string {
   return line.replace(/(name="[^"]*(?:passw|secret|community)[^"]*" value=")[^"]*/i, '$1…')
 }

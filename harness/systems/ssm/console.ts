@@ -1,15 +1,12 @@
-// The product's console over SSH: commands by their own names, transcripts as they came.
+// Runs commands in SSM's console over SSH and returns their output.
 import { AccessError, type Access } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import { parseHaStatus, type HaStatus } from './parse/ha-status.ts'
 
-/**
- * How long a console command may take before it counts as hanging, in ms. A silent peer makes ha_status slow, never
- * endless.
- */
+/** A command that takes longer counts as hung. An unreachable peer slows ha_status down but never blocks it. */
 const commandLimitMs = 30_000
 
-/** A teardown stops a cluster, a deployment copies a database, in ms. */
+/** Longer, because a teardown stops the cluster and a deployment copies a database. */
 const changeLimitMs = 360_000
 
 export interface Entered {
@@ -24,7 +21,7 @@ export class SsmConsole {
     this.#access = access
   }
 
-  /** `ha_status` as typed data and as it was printed. Rejects with NotUnderstood when the output is none. */
+  /** Returns `ha_status` parsed and as printed. Rejects with NotUnderstood if the output cannot be parsed. */
   async haStatus(node: NodeLike, signal: AbortSignal): Promise<{ status: HaStatus; transcript: string }> {
     const { stdout, stderr } = await this.#access
       .console(nameOf(node))
@@ -33,7 +30,7 @@ export class SsmConsole {
     return { status: parseHaStatus(transcript), transcript }
   }
 
-  /** A command that changes the server, with the answer to its question; what was printed. */
+  /** Runs a command that changes the server, answers its prompt, and returns the output. */
   async enter(node: NodeLike, { command, answer }: Entered, signal: AbortSignal): Promise<string> {
     const { stdout, stderr } = await this.#access
       .console(nameOf(node))
@@ -41,7 +38,7 @@ export class SsmConsole {
     return stdout + stderr
   }
 
-  /** A command that ends in the middle because of what is done meanwhile. Rejects when it ended by itself. */
+  /** Runs a command and interrupts it with `cutOff`. Rejects if the command finishes first. */
   async enterCutOff<T>(node: NodeLike, entered: Entered, cutOff: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const ended = this.enter(node, entered, signal).then(
       transcript => ({ transcript }),
@@ -51,13 +48,14 @@ export class SsmConsole {
     const end = await ended
     if ('transcript' in end)
       throw new Error(
-        `${entered.command} on ${nameOf(node)} ended before it was cut off, with ${JSON.stringify(end.transcript.trimEnd().split('\n').at(-1))}: nothing was interrupted`,
+        `${entered.command} on ${nameOf(node)} finished before it could be interrupted; its last line was ` +
+          `${JSON.stringify(end.transcript.trimEnd().split('\n').at(-1))}: nothing was interrupted`,
       )
     if (!(end.error instanceof AccessError) || end.error.kind !== 'broken') throw end.error
     return done
   }
 
-  /** What TAB offers after that text. */
+  /** The console's tab completions for this text. */
   completions(node: NodeLike, text: string, signal: AbortSignal): Promise<string[]> {
     return this.#access.completions(nameOf(node), text, { entry: 'onprem-console', signal })
   }

@@ -1,10 +1,10 @@
-// What the corosync of a server does not come back from.
+// Detects Corosync versions that do not recover from a link going down.
 import type { FaultContext } from '../../fault.ts'
 
 /**
- * Why it would be broken for good by a link that was down; undefined where it would not, or where nobody can ask it.
- * Before 2.4.5 it binds to localhost when its address goes, and then takes that for one of its nodes, also when the link
- * is back (corosync/corosync, issue 36 and commit 96354fba). Only a restart of the cluster mends that.
+ * Returns why taking a link down would break Corosync permanently; undefined if it would not, or without a root shell.
+ * Before 2.4.5, Corosync binds to localhost when it loses its address and treats that as a node even after the link
+ * returns (corosync/corosync, issue 36 and commit 96354fba). Only a cluster restart fixes that.
  */
 export async function brokenByLinkDown(
   node: string,
@@ -16,5 +16,5 @@ export async function brokenByLinkDown(
   const [major = 0, minor = 0, patch = 0] = parts.map(Number)
   return version === undefined || major * 10_000 + minor * 100 + patch >= 20_405
     ? undefined
-    : `corosync ${version} on ${node} does not come back after its link was down; 2.4.5 and newer do`
+    : `corosync ${version} on ${node} does not recover after its link goes down; 2.4.5 and newer do`
 }

@@ -1,12 +1,12 @@
-// How two stand-alone servers become a cluster: keys on the first, their public half to a newly installed second, and
-// the deployment from the first. No document shows what the three commands print.
+// Deploys a cluster from two stand-alone servers: generate keys on the first, give the public key to a fresh second
+// server, and deploy from the first. No document shows the output of the three commands.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Entered } from './console.ts'
 import type { Ssm } from './expectations.ts'
 import { masterOf, notEnabled, slaveOf } from './shown.ts'
 import type { ExpectOptions } from '../expectations.ts'
 
-/** The keys are made on the first one, whichever server is active. */
+/** The two servers in deployment order. Keys are generated on the first, whichever server is active. */
 export function deployedFromTo({ cluster }: Ssm): { first: ClusterNode; second: ClusterNode } {
   return { first: cluster.node('primary-node'), second: cluster.node('secondary-node') }
 }
@@ -16,14 +16,14 @@ export function provision(key: string): Entered {
   return { command: 'ha_provision_standby', answer: { question: 'has printed on primary-node:', text: key } }
 }
 
-/** A newly installed server in the place of the second: one that was torn down cannot be used in a cluster again. */
+/** Reinstalls the second server, because a server that was torn down cannot join a cluster again. */
 export async function reinstallSecond(ssm: Ssm): Promise<void> {
   const { second } = deployedFromTo(ssm)
   await ssm.reinstall(second)
   await ssm.expectStatus(second, notEnabled, { within: ssm.timeouts.rejoin })
 }
 
-/** Makes the keys; the public one. */
+/** Runs `ha_generatekeys` on the first server and returns the public key. */
 export async function generateKeys(ssm: Ssm, rows: string[]): Promise<string> {
   const publicKey = /^(?:ecdsa|ssh)-\S+ \S+(?: \S+)?$/m
   const { first } = deployedFromTo(ssm)
@@ -32,7 +32,7 @@ export async function generateKeys(ssm: Ssm, rows: string[]): Promise<string> {
   return publicKey.exec(keys)?.[0] ?? ''
 }
 
-/** The rest, up to a first server that serves and a second that follows it. */
+/** Provisions the standby, deploys the cluster, and waits until the first server serves and the second replicates. */
 export async function deploy(ssm: Ssm, key: string, rows: string[]): Promise<void> {
   const { first, second } = deployedFromTo(ssm)
   await ssm.expectSaid(

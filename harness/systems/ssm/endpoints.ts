@@ -1,24 +1,24 @@
-// Where clients of SSM On-Prem come in: the VIP, and for nobody but us each server's own address.
+// The endpoints of SSM On-Prem: the VIP that clients use, and each server's own address, which only Haywire probes.
 import { readSecret } from '../../access/secrets.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import { certifiedName, ownAddresses, portOf, type SsmTarget } from './target.ts'
 
-/** By the doors' names, what people call them. */
+/** Display names, by endpoint name. */
 export const called = { vip: 'VIP' } as const
 
 /**
- * What programs ask for first. Without a log-in the application refuses it; while it starts, or has no database, the
- * proxy before it answers with an error.
+ * The readiness request. A working application refuses it for lack of a login. While the application is starting or has
+ * no database, its proxy returns an error instead.
  */
 export const readiness = {
   path: '/api/v1/accounts/-/virtual-accounts/-/tokens',
-  // 403 by the module csr1k_smart_license; 401 is what RFC 9110 has for a client that has not said who it is.
+  // 403 according to the csr1k_smart_license module; 401 is RFC 9110's status for an unauthenticated client.
   refusedWith: [403, 401],
 }
 
 /**
- * Releases differ in which of them they have, and one may have its tokens below the one and its data below the other:
- * centreon-plugins asks `/backend/oauth/token`, then `/api/v1/…`.
+ * The API's path prefix depends on the release, and may differ between tokens and data: centreon-plugins requests
+ * `/backend/oauth/token`, then `/api/v1/…`.
  */
 export const prefixes = ['', '/backend'] as const
 
@@ -43,7 +43,7 @@ export function endpointsOf(target: SsmTarget): Endpoint[] {
         server: { cards: ownAddresses(target) },
       },
     },
-    // A server's own address is asked only whether it serves there, not for how long.
+    // Probed less often: it only shows whether the server serves there, and measures no outage.
     ...nodes.flatMap(({ name, addresses }) =>
       addresses.public ? [{ name: 'own', node: name, host: addresses.public, port, everyMs: 250 }] : [],
     ),

@@ -1,5 +1,4 @@
-// What SSM On-Prem shows of its cluster in each state, through console, GUI and wire, as expectations that a scenario
-// can write down.
+// The actions and assertions that an SSM scenario performs through the console, the GUI and the network.
 import { NoPage, type Cookies } from '../../access/tab.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
@@ -31,52 +30,52 @@ import { whoServes } from './who-serves.ts'
 import { anyOf, type SsmWord } from './words.ts'
 import { serverAt } from './wire.ts'
 
-/** Exit code of pacemaker's commands for what is not there: CRM_EX_NOSUCH, include/crm/common/results.h. */
+/** Pacemaker's exit code for a missing item: CRM_EX_NOSUCH, include/crm/common/results.h. */
 const noSuchItem = 105
 
-/** Every kind of window that is there without anything done before, and what it then shows. */
+/** The windows that need no setup, and words that each must show. */
 const windows: { way: Way; shows: SsmWord[] }[] = [
   { way: [], shows: ['supportCenter', 'accounts'] },
   { way: ['High Availability Status'], shows: ['activeServer'] },
   { way: ['Accounts'], shows: ['accountStatus'] },
   { way: ['Network'], shows: ['networkInterface', 'general'] },
 ]
-/** By the part of High Availability Status, the reading that has seen it on the healthy cluster. */
+/** For each part of the High Availability Status page, the reading that verifies it on the healthy cluster. */
 const readingOf: Record<string, string | undefined> = {
   message: 'ha-sentence',
   tabs: 'ha-tabs',
   systemInformation: 'system-information',
 } satisfies Partial<Record<keyof HaPage, string>>
-/** Of each kind, one after the other: where one page in four fails, one of these does. */
+/** How often each window is loaded: enough to catch a server that fails one page in four. */
 const rounds = 3
 
-/** Of a page: on that server's own address; at the VIP unless said. */
+/** Options for a page assertion. `on` reads the page at that server's own address instead of the VIP. */
 export interface ExpectPageOptions extends ExpectOptions {
   on?: ClusterNode
 }
 
-/** As the page words it. */
+/** An account's status on the Accounts page. */
 export type Status = 'Active' | 'Pending' | 'not listed'
 
-/** What the body of an SSM scenario works with. */
+/** The argument of an SSM scenario's body: the cluster, with the product's actions and assertions. */
 export class Ssm {
   readonly cluster: SsmCluster
   readonly story: Story
   readonly console: SsmConsole
   readonly gui: SsmGui
   readonly workload: Load
-  /** accounts at Cisco Software Central, certificates, products and licences */
+  /** Actions and assertions for synchronization, certificates, products and licences. */
   readonly licensing: Licensing
-  /** tells this run's names from every other's */
+  /** A suffix that makes names unique to this run. */
   readonly unique: string
-  /** how long to wait for what */
+  /** Timeouts to pass as `within`. */
   readonly timeouts: Timeouts
   readonly #guiOf: (node: ClusterNode) => SsmGui
   readonly #wasActive: () => string | undefined
   readonly #willMake: (account: string) => void
   readonly #willDestroy: (node: string) => void
   readonly #destroyed: (node: string) => void
-  /** of the accounts made here, by name */
+  /** The virtual account of each account created here, by account name. */
   readonly #virtualAccounts = new Map<string, string>()
 
   constructor({
@@ -131,7 +130,7 @@ export class Ssm {
     return this.expectHealthy(active)
   }
 
-  /** The active server, as the servers' consoles say themselves; rejects when not exactly one says so. */
+  /** The active server according to the consoles. Rejects unless exactly one reports that it is master. */
   async active(): Promise<ClusterNode> {
     const roles = await Promise.all(
       this.cluster.nodes.map(async node => ({
@@ -143,15 +142,13 @@ export class Ssm {
     const [only, ...more] = masters
     if (!only || more.length > 0)
       throw new Error(
-        `expected exactly one replication master; ${roles.map(({ node, role }) => `${node} says ${role ?? 'that HA is not enabled'}`).join(', ')}`,
+        'expected exactly one replication master; ' +
+          roles.map(({ node, role }) => `${node} says ${role ?? 'that HA is not enabled'}`).join(', '),
       )
     return only.node
   }
 
-  /**
-   * Whether the cluster is set to forget failures after a while; pacemaker's own default is that it does not. Rejects
-   * when nobody can say.
-   */
+  /** Whether the cluster has a `failure-timeout`; by default Pacemaker keeps failures. Rejects if the query fails. */
   async forgetsFailures(node: ClusterNode): Promise<boolean> {
     const { code, stderr } = await this.cluster.access
       .root(node.name)
@@ -159,11 +156,11 @@ export class Ssm {
         signal: this.story.signal,
       })
     if (code !== 0 && code !== noSuchItem)
-      throw new Error(`whether ${node} forgets failures cannot be told: cibadmin ended with ${code}: ${stderr.trim()}`)
+      throw new Error(`cannot read the failure-timeout on ${node}: cibadmin exited with code ${code}: ${stderr.trim()}`)
     return code === 0
   }
 
-  /** Whether its link may go down; where not, the history says why that is left out. */
+  /** Whether it is safe to take this server's link down. If not, records a step that says why. */
   async comesBackFromLinkDown(node: ClusterNode): Promise<boolean> {
     const why = await brokenByLinkDown(node.name, { access: this.cluster.access, signal: this.story.signal })
     if (why !== undefined)
@@ -173,7 +170,7 @@ export class Ssm {
     return why === undefined
   }
 
-  /** Accounts, products and licences on that server's own pages. */
+  /** Like `licensing`, but using the GUI at this server's own address. */
   licensingOn(node: ClusterNode): Licensing {
     return this.licensing.on(this.#guiOf(node))
   }
@@ -181,16 +178,16 @@ export class Ssm {
   /** The server that was active before the run. */
   activeAtFirst(): ClusterNode {
     const name = this.#wasActive()
-    if (name === undefined) throw new Error('nobody saw which server was active before the run')
+    if (name === undefined) throw new Error('the server that was active before the run was not recorded')
     return this.cluster.node(name)
   }
 
-  /** Whether local accounts can be made, and deleted again. */
+  /** Whether local accounts can be created and deleted on this target. */
   get mayMakeAccounts(): boolean {
     return mayMakeAccounts(this.cluster.target)
   }
 
-  /** Makes and activates it by the GUI, on the active server; nothing where local accounts cannot be made. */
+  /** Creates and activates an account in the GUI. Does nothing unless `mayMakeAccounts`. */
   async createAccount(wanted: { name: string; virtualAccount: string }): Promise<void> {
     if (!this.mayMakeAccounts) return
     const account = withOwnVirtualAccount(wanted)
@@ -204,7 +201,7 @@ export class Ssm {
     )
   }
 
-  /** By the GUI, on the active server. */
+  /** Deletes an account in the GUI. Does nothing unless `mayMakeAccounts`. */
   async deleteAccount(name: string): Promise<void> {
     if (!this.mayMakeAccounts) return
     await this.story.step(
@@ -213,29 +210,29 @@ export class Ssm {
     )
   }
 
-  /** A console command that is no fault, since nothing undoes it, with the answer to its question; what was printed. */
+  /** Runs a console command, answers its prompt, and returns the output. Unlike a fault, it is never undone. */
   async enter(node: ClusterNode, entered: Entered): Promise<string> {
     return this.story.step(saidOf(node, entered), () => this.console.enter(node, entered, this.story.signal))
   }
 
-  /** Takes the server out of its cluster; what is printed is what the document shows. */
+  /** Removes the server from its cluster with `ha_teardown`, and expects the documented output. */
   async tearDown(node: ClusterNode, rows: string[]): Promise<void> {
     this.#willDestroy(node.name)
     await this.#expectTeardown(node, 'yes', true, rows)
     this.#destroyed(node.name)
   }
 
-  /** Begins to take the server out of its cluster, and is cut off by what is done meanwhile. */
+  /** Starts `ha_teardown` and interrupts it with `cutOff`. */
   async tearDownCutOff<T>(node: ClusterNode, cutOff: () => Promise<T>): Promise<T> {
     this.#willDestroy(node.name)
     const entered = teardown('yes')
     return this.story.step(
-      message('step.and-cut-off', '{step}, and cut off', { step: nested(saidOf(node, entered)) }),
+      message('step.and-cut-off', '{step}, interrupted', { step: nested(saidOf(node, entered)) }),
       () => this.console.enterCutOff(node, entered, cutOff, this.story.signal),
     )
   }
 
-  /** Asks for the teardown and gives another answer than `yes`: it ends with that. */
+  /** Answers `ha_teardown` with something other than `yes`, and expects it to stop there. */
   async expectNoTeardown(node: ClusterNode, answer: string, rows: string[]): Promise<void> {
     await this.#expectTeardown(node, answer, false, rows)
   }
@@ -244,16 +241,13 @@ export class Ssm {
     const entered = teardown(answer)
     const transcript = await this.enter(node, entered)
     await this.story.expect(
-      message('step.prints-as-documented', '{step}, prints what the document shows', {
+      message('step.prints-as-documented', '{step}: the output is as documented', {
         step: nested(saidOf(node, entered)),
       }),
       {
         check: 'console-as-documented',
         expected: destroyed
-          ? message(
-              'reason.warning-question-and-each-step',
-              'the warning, the question, and each step of the teardown in its order',
-            )
+          ? message('reason.warning-question-and-each-step', 'the warning, the prompt, and each teardown step in order')
           : 'the warning and the question, and nothing else',
         rows,
         look: async () => shows(parseHaTeardown(transcript), { destroyed }),
@@ -262,26 +256,23 @@ export class Ssm {
     )
   }
 
-  /** A newly installed machine in the place of that server. */
+  /** Replaces the server with a fresh installation. */
   async reinstall(node: ClusterNode): Promise<void> {
-    await this.story.step(
-      message('step.newly-installed-server-in-place', 'a newly installed server in the place of {node}', { node }),
-      async () => {
-        const power = this.cluster.access.power(node.name)
-        if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
-        await power.reinstall(this.story.signal)
-      },
-    )
+    await this.story.step(message('step.newly-installed-server-in-place', 'reinstall {node}', { node }), async () => {
+      const power = this.cluster.access.power(node.name)
+      if (!power.reinstall) throw new Error(`the power driver of ${node} cannot reinstall it`)
+      await power.reinstall(this.story.signal)
+    })
   }
 
-  /** What TAB offers on the console after that text: just that, in any order. */
+  /** Expects exactly these tab completions on the console, in any order. */
   async expectCompletions(
     node: ClusterNode,
     text: string,
     expected: string[],
     wait: ExpectOptions = {},
   ): Promise<void> {
-    await this.story.expect(message('step.tab-after', 'TAB after {text} on {node}', { text, node }), {
+    await this.story.expect(message('step.tab-after', 'tab completion of {text} on {node}', { text, node }), {
       check: 'console-as-documented',
       expected: expected.toSorted().join(' '),
       ...wait,
@@ -296,7 +287,7 @@ export class Ssm {
     })
   }
 
-  /** `ha_status` on that node says so. */
+  /** Expects `ha_status` on this node to match. */
   async expectStatus(
     node: ClusterNode,
     expected: Partially<HaStatus>,
@@ -314,7 +305,7 @@ export class Ssm {
     })
   }
 
-  /** Console, page and wire all show a healthy cluster, whoever is active. */
+  /** Expects the consoles, the page and the VIP to show a healthy cluster, whichever server is active. */
   async expectSteady(wait: ExpectOptions): Promise<void> {
     await this.#expectHealth('cluster-converges', wait)
   }
@@ -324,7 +315,7 @@ export class Ssm {
       check,
       expected: message(
         'reason.one-master-and-its-streaming-slave',
-        'one master and its streaming slave on the consoles, nothing under way, Normal on the page, and the VIP served by the master',
+        'one master that serves the VIP, a streaming slave, no transition in progress, and Normal on the page',
       ),
       every: '500ms',
       ...wait,
@@ -332,10 +323,7 @@ export class Ssm {
     })
   }
 
-  /**
-   * Both consoles say who follows whom, the page says Normal, and nothing is under way any more: soon, where a server
-   * has to rejoin first.
-   */
+  /** Waits until both consoles show these roles, the page shows Normal, and no transition is in progress. */
   async expectFollows(standby: ClusterNode, active: ClusterNode, { rows }: { rows?: string[] } = {}): Promise<void> {
     const proves = rows ? { rows } : {}
     const pcsd = pcsdOf(this.cluster)
@@ -346,8 +334,8 @@ export class Ssm {
   }
 
   /**
-   * Whole again, and for as long as a person takes to see that: a standby may take over a second after it streams
-   * (containers/ssm/README.md, promotable again).
+   * Waits for a healthy cluster, then expects this server to keep the VIP for 4 s. A standby is eligible for promotion
+   * only a second after it starts streaming (containers/ssm/README.md, "promotable again").
    */
   async expectHealthy(active: ClusterNode): Promise<void> {
     await this.expectSteady({ within: this.timeouts.rejoin })
@@ -355,11 +343,11 @@ export class Ssm {
   }
 
   /**
-   * An account that is asked for from now on is acknowledged; and whoever serves shows all that were, its
-   * predecessor's, too.
+   * Expects a new account to be acknowledged, and the active server to list every acknowledged account, including those
+   * from before a failover.
    */
   async expectAcknowledged(title: string, { within, rows }: { within: Duration; rows?: string[] }): Promise<void> {
-    // The scenario has said that nobody watches writes there.
+    // Without a workload, writes are reported as not checked.
     if (!this.cluster.target.workload) return this.#expectEveryPage()
     await expectAcknowledged(this, {
       title,
@@ -372,11 +360,11 @@ export class Ssm {
     await this.#expectEveryPage()
   }
 
-  /** Whoever acknowledges also shows: page after page, not one in between fails. */
+  /** Expects a series of page loads to succeed without a single failure. */
   async #expectEveryPage(): Promise<void> {
     const wanted = Array.from({ length: rounds }, () => windows).flat()
     await this.story.expect(
-      message('step.pages-in-row-at-vip', '{number} pages in a row at the VIP', { number: wanted.length }),
+      message('step.pages-in-row-at-vip', '{number} pages in a row load at the VIP', { number: wanted.length }),
       {
         check: 'gui-as-documented',
         expected: `${windows.map(nameOf).join(', ')}: each time`,
@@ -387,7 +375,7 @@ export class Ssm {
           for (const window of wanted)
             await read(window)
               .catch((error: unknown) => {
-                // A busy host makes healthy pages late: one that comes the next time was not missing.
+                // A busy host can delay a healthy page, so retry a timeout once.
                 if (error instanceof NoPage && isLate(error)) return read(window)
                 throw error
               })
@@ -401,45 +389,45 @@ export class Ssm {
             observed:
               missing.length === 0
                 ? message('reason.all-of-them', 'all {number}', { number: wanted.length })
-                : `${missing.length} of ${wanted.length} did not come: ${missing.join('; ')}`,
+                : `${missing.length} of ${wanted.length} failed to load: ${missing.join('; ')}`,
           }
         },
       },
     )
   }
 
-  /** Somebody logs in beside everybody else, and out again; what is left are cookies that are good for nothing. */
+  /** Logs in with a separate session and out again. Returns the ended session's cookies. */
   async logInAndOut(): Promise<Cookies> {
-    return this.story.step(message('step.person-logs-in-and-out', 'a person logs in and out'), () =>
+    return this.story.step(message('step.person-logs-in-and-out', 'a user logs in and out'), () =>
       this.gui.logInAndOut(this.story.signal),
     )
   }
 
-  /** Who has logged out stays out, whichever server is asked with the old cookies. */
+  /** Expects an ended session's cookies to be rejected, whichever server is active. */
   async expectLoggedOut(cookies: Cookies): Promise<void> {
-    await this.story.expect(message('step.session-that-was-ended', 'a session that was ended'), {
+    await this.story.expect(message('step.session-that-was-ended', 'a logged-out session is rejected'), {
       check: 'gui-as-documented',
-      expected: message('reason.no-page-with-its-cookies-but', 'no page with its cookies, but the log-in'),
+      expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only to the login page'),
       look: async signal => {
         const asked = await this.gui.asksToLogIn(cookies, signal)
-        return { value: asked, satisfied: asked, observed: asked ? 'the log-in' : 'the workspace' }
+        return { value: asked, satisfied: asked, observed: asked ? 'the login page' : 'the workspace' }
       },
     })
   }
 
   async expectNoStrangers(): Promise<void> {
-    await this.story.expect(message('step.log-in-by-name-that-nobody', 'a log-in by a name that nobody has'), {
+    await this.story.expect(message('step.log-in-by-name-that-nobody', 'an unknown user cannot log in'), {
       check: 'gui-as-documented',
-      expected: 'the log-in again',
+      expected: 'the login page again',
       within: this.timeouts.view,
       look: async signal => {
         const isIn = await this.gui.letsStrangersIn(signal)
-        return { value: isIn, satisfied: !isIn, observed: isIn ? 'the workspace' : 'the log-in' }
+        return { value: isIn, satisfied: !isIn, observed: isIn ? 'the workspace' : 'the login page' }
       },
     })
   }
 
-  /** What the tab Event Logs of High Availability has told so far, newest first. */
+  /** The entries in the Event Logs tab of High Availability Status, newest first. */
   async events(): Promise<string[]> {
     if (this.cluster.target.unwatched?.['event-log'] !== undefined) return []
     return this.story.step(message('step.read-event-logs', 'read the Event Logs'), () =>
@@ -447,12 +435,12 @@ export class Ssm {
     )
   }
 
-  /** What the Event Logs told before is told still. */
+  /** Expects the Event Logs to still contain these earlier entries. */
   async expectEvents(before: string[]): Promise<void> {
     await this.story.expect(message('step.event-logs-at-vip', 'Event Logs at the VIP'), {
       check: 'gui-as-documented',
       needs: ['event-log'],
-      expected: `the ${before.length} latest events of before, the last of them: ${before[0] ?? 'there was none'}`,
+      expected: `the ${before.length} earlier events, the newest being: ${before[0] ?? 'none'}`,
       within: this.timeouts.view,
       look: async signal => {
         const events = await this.gui.read(eventLogs, readEvents, signal)
@@ -464,51 +452,51 @@ export class Ssm {
           satisfied: before.length > 0 && missing.length + doubled.length === 0,
           observed:
             missing.length > 0
-              ? `${missing.length} of them are missing, ${missing[0]} for one`
+              ? `${missing.length} of them are missing, for example ${missing[0]}`
               : doubled.length > 0
-                ? `${doubled.length} of them are there more often, ${doubled[0]} for one`
+                ? `${doubled.length} of them are duplicated, for example ${doubled[0]}`
                 : `${events.length} events`,
         }
       },
     })
   }
 
-  /** The form of a new account is taken on that server's own pages, and what it waits for is there. */
+  /** Expects that an account can be created and activated in the GUI at this server's own address. */
   async expectNewAccount(
     account: { name: string; virtualAccount: string },
     { on, rows }: { on: ClusterNode; rows?: string[] },
   ): Promise<void> {
     await this.story.expect(
       on
-        ? message('step.new-account-on-its-own-address', 'a new account of {node} on its own address', { node: on })
-        : message('step.new-account', 'a new account'),
+        ? message('step.new-account-on-its-own-address', 'create an account on {node} at its own address', { node: on })
+        : message('step.new-account', 'create an account'),
       {
         check: 'accounts-as-documented',
         needs: ['accounts'],
-        expected: `${account.name} is made and activated`,
+        expected: `${account.name} is created and activated`,
         rows,
         look: async signal => {
           const said = await this.#guiOf(on)
             .createAccount(withOwnVirtualAccount(account), signal)
             .then(
-              () => 'made and activated',
+              () => 'created and activated',
               (error: unknown) => {
                 if (error instanceof NoPage) return error.message
                 throw error
               },
             )
-          return { value: said, satisfied: said === 'made and activated', observed: said }
+          return { value: said, satisfied: said === 'created and activated', observed: said }
         },
       },
     )
   }
 
   /**
-   * That server's database keeps what is written, tried in its log alone: it is asked where no client can, so nobody
-   * else could tell. Needs SQL.
+   * Expects this server's database to commit a write, which goes only to its log. Use it while no client can reach the
+   * server. Needs SQL access.
    */
   async expectTakesWrites(node: ClusterNode): Promise<void> {
-    await this.story.expect(message('step.database-takes-writes', 'the database of {node} takes writes', { node }), {
+    await this.story.expect(message('step.database-takes-writes', 'the database of {node} accepts writes', { node }), {
       check: 'writes-stall-shorter-than-bound',
       expected: 'a running database that commits',
       look: async signal => {
@@ -523,7 +511,7 @@ export class Ssm {
     })
   }
 
-  /** What the console printed for a command that has been given. */
+  /** Expects the output of a console command that has already run to match. */
   async expectSaid(
     node: ClusterNode,
     command: string,
@@ -532,7 +520,7 @@ export class Ssm {
     rows: string[],
   ): Promise<void> {
     await this.story.expect(
-      message('step.prints-what-expected', '{command} on {node} prints what is expected', { command, node }),
+      message('step.prints-what-expected', '{command} on {node} prints the expected output', { command, node }),
       {
         check: 'console-as-documented',
         expected: String(expected),
@@ -547,11 +535,11 @@ export class Ssm {
     )
   }
 
-  /** The High Availability Status page at the VIP shows that. */
-  async expectPage(whole: Partially<HaPage>, wait: ExpectOptions = {}): Promise<HaPage | undefined> {
-    // What the healthy cluster did not show as documented is not asked for.
+  /** Expects the High Availability Status page at the VIP to match. */
+  async expectPage(page: Partially<HaPage>, wait: ExpectOptions = {}): Promise<HaPage | undefined> {
+    // Skip the parts that even the healthy cluster did not show as documented.
     const { unwatched = {} } = this.cluster.target
-    const parts = Object.entries(whole).map(([part, value]) => ({ part, value, reading: readingOf[part] ?? 'ha-page' }))
+    const parts = Object.entries(page).map(([part, value]) => ({ part, value, reading: readingOf[part] ?? 'ha-page' }))
     const watched = parts.filter(({ reading }) => unwatched[reading] === undefined)
     const expected: Partially<HaPage> = Object.fromEntries(watched.map(({ part, value }) => [part, value]))
     return this.story.expect(message('step.high-availability-status-at-vip', 'High Availability Status at the VIP'), {
@@ -564,18 +552,18 @@ export class Ssm {
     })
   }
 
-  /** Somebody whom the product does not know is let in: a session from before a failover says nothing of that. */
+  /** Expects a fresh login to work. A session from before a failover does not prove that. */
   async expectLogIn(wait: ExpectOptions = {}): Promise<void> {
-    await this.story.expect(message('step.person-logs-in-at-vip', 'a person logs in at the VIP'), {
+    await this.story.expect(message('step.person-logs-in-at-vip', 'a user logs in at the VIP'), {
       check: 'gui-as-documented',
       expected: message(
         'reason.admin-workspace-with-its-tile-high',
-        'the admin workspace with its tile High Availability Status, after the log-in page',
+        'the login page, then the admin workspace with the High Availability Status tile',
       ),
       ...wait,
       look: async signal => {
         const { title, tiles } = await this.gui.logInAnew(signal)
-        // Healthy or not: whoever logs in because something is wrong looks there.
+        // The tile must be there even when the cluster is degraded, which is when operators need it.
         return {
           value: title,
           satisfied: tiles.includes('High Availability Status'),
@@ -585,7 +573,7 @@ export class Ssm {
     })
   }
 
-  /** The admin workspace with its title and tiles. */
+  /** Expects the admin workspace to have this title and these tiles. */
   async expectWorkspace(
     expected: { title: string; tiles: string[] },
     { on, ...wait }: ExpectPageOptions = {},
@@ -607,7 +595,7 @@ export class Ssm {
     )
   }
 
-  /** The panel System Health of the admin workspace. */
+  /** Expects the System Health panel of the admin workspace to match. */
   async expectSystemHealth(expected: Partially<SystemHealth>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(pageTitle('System Health'), {
       check: 'gui-as-documented',
@@ -618,7 +606,7 @@ export class Ssm {
     })
   }
 
-  /** The page Network, tab Network Interface. */
+  /** Expects the Network Interface tab of the Network page to match. */
   async expectNetwork(expected: Partially<NetworkPage>, { on, ...wait }: ExpectPageOptions = {}): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
     await this.story.expect(
@@ -635,12 +623,12 @@ export class Ssm {
     )
   }
 
-  /** The web application answers at the VIP, and it is that server's. */
+  /** Expects this server's web application to answer at the VIP. */
   async expectVipServedBy(node: ClusterNode, wait: ExpectOptions): Promise<void> {
     await this.expectVipServedByOneOf([node], wait)
   }
 
-  /** The web application answers at the VIP, and it is one of those servers'. */
+  /** Expects the web application of one of these servers to answer at the VIP. */
   async expectVipServedByOneOf(nodes: ClusterNode[], wait: ExpectOptions): Promise<void> {
     const names = nodes.map(({ name }) => name).join(' or ')
     await this.story.expect(message('step.vip-served', 'the VIP is served by {nodes}', { nodes: nested(names) }), {
@@ -657,12 +645,17 @@ export class Ssm {
     })
   }
 
-  /** Nobody answers at the VIP, and that is what the check promises. */
+  /** Expects no answer at the VIP. The result counts towards `check`. */
   async expectVipUnserved(check: 'nothing-stale-promoted' | 'gui-as-documented', wait: ExpectOptions): Promise<void> {
-    await this.#expectSilence(message('step.nobody-serves-vip', 'nobody serves the VIP'), this.cluster.vip, check, wait)
+    await this.#expectSilence(
+      message('step.nobody-serves-vip', 'no server serves the VIP'),
+      this.cluster.vip,
+      check,
+      wait,
+    )
   }
 
-  /** No web application on the node's own address: a standby serves none, healthy or not. */
+  /** Expects no GUI at the node's own address. A standby never serves one, healthy or not. */
   async expectNoGui(node: ClusterNode, wait: ExpectOptions = {}): Promise<void> {
     await this.#expectSilence(
       message('step.serves-no-gui-on-its-own', '{node} serves no GUI on its own address', { node }),
@@ -672,7 +665,7 @@ export class Ssm {
     )
   }
 
-  /** The Accounts page lists that account with that status and what it was made with, or does not list it. */
+  /** Expects the Accounts page to list the account with this status and its original details, or not to list it. */
   async expectAccount(name: string, status: Status, { on, ...wait }: ExpectPageOptions = {}): Promise<void> {
     const gui = on ? this.#guiOf(on) : this.gui
     const virtualAccount = this.#virtualAccounts.get(name)
@@ -726,7 +719,7 @@ function teardown(answer: string): Entered {
   return { command: 'ha_teardown', answer: { question: "Enter 'yes' to continue:", text: answer } }
 }
 
-/** For people. */
+/** The step title for a console command. */
 function saidOf(node: ClusterNode, { command, answer }: Entered): string {
   return answer === undefined
     ? commandOn(command, node)
@@ -755,8 +748,8 @@ function accountsTitle(account: string, isListed: boolean, node: ClusterNode | u
 }
 
 /**
- * Releases that tell lags as times leave them empty while there is nothing to write. None, or less than a second, is
- * what others call 0 bytes.
+ * Normalizes lags. Some releases report them as durations, empty while idle. An empty lag or one below a second
+ * corresponds to 0 bytes in other releases.
  */
 function withPlainLags(status: HaStatus): HaStatus {
   const plain = (lag: Lag): Lag => (lag === null || (typeof lag === 'string' && lag.startsWith('00:00:00')) ? 0 : lag)

@@ -1,4 +1,4 @@
-// How SSM On-Prem is judged in a scenario for any cluster: one server serves, and the other one stands by.
+// The checks and limits that SSM On-Prem, an active/standby pair, gets in the scenarios for any cluster.
 import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, losesThePrimary, type DisruptionFacts } from '../../disruption.ts'
@@ -108,7 +108,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
           },
           expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: timeouts.alone }),
           async expectHealthy() {
-            await ssm.expectSteady({ within: timeouts.mended })
+            await ssm.expectSteady({ within: timeouts.recovery })
             const active = await ssm.active()
             await ssm.expectFollows(cluster.otherThan(active), active)
           },

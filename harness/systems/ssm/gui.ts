@@ -1,4 +1,4 @@
-// The product's web application in a browser, as its administrator sees it at the VIP; whoever serves it at that moment.
+// Drives SSM's web application in a browser, as an administrator would at the VIP.
 import type { Page, Request } from 'playwright-core'
 import type { KeptBrowser } from '../../access/browser.ts'
 import { PageReader } from '../../access/page-reader.ts'
@@ -14,15 +14,15 @@ import { networkInterface, readNetworkPage, type NetworkPage } from './pages/net
 import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from './words.ts'
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
 
-/** What is pressed one after the other, from the workspace on: a tile, then tabs. Windows have no addresses. */
+/** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
 
-/** Where the documents open it (Cisco, lic225306), for a target that names the server alone. */
+/** The documented start page (Cisco, LIC225306), used if the target's URL has no path. */
 const workspaceUrl = '/admin/#/mainview'
 
-/** Passwords are slow to check on purpose, and a busy server checks them one after the other. */
+/** Password hashing is deliberately slow, and a busy server handles logins one at a time. */
 const logInWithin = '10s'
-/** What a page shows is of now while its application still gets answers, in ms: it asks every few seconds. */
+/** An open page counts as current this long after its last response. The application polls every few seconds. */
 const freshMs = 4000
 
 export class SsmGui {
@@ -30,21 +30,21 @@ export class SsmGui {
   readonly #tab: Tab
   readonly #browser: KeptBrowser
   readonly #words: SsmWording
-  /** whether the product knows us */
+  /** Whether we are logged in. */
   #isIn = false
-  /** the way to what is shown; when the application last had an answer, and since when it waits for one */
+  /** The open window, when its application last got a response, and since when it has been waiting for one. */
   #shown: { way: string; answeredAt: number; waitingSince?: number | undefined } | undefined
 
   /** A wrong password is never sent again: the product may lock the account. */
   #refused: string | undefined
-  /** log-ins in a row after which the page asked for the password again, without a word */
+  /** Consecutive logins that returned to the password prompt with no error message. */
   #unexplained = 0
-  /** of the answer to what was sent last */
+  /** The status of the response to the last POST. */
   #sentStatus = 0
 
   readonly #timeoutFactor: number
 
-  /** `patience`: how many times as long as a person its pages are waited for. */
+  /** The third argument multiplies the page timeouts. */
   constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
     this.#timeoutFactor = timeoutFactor
     this.#target = target
@@ -58,8 +58,8 @@ export class SsmGui {
   }
 
   /**
-   * The same for little work, again and again: read where it is still shown, if the server still answers the application
-   * there. One that waits for longer than a person does has no page.
+   * A cheaper `haPage` for polling: reads the open window if the server still answers its requests. Rejects with NoPage
+   * if a request has been pending for longer than the page timeout.
    */
   async glanceAtHaPage(signal: AbortSignal): Promise<HaPage> {
     const shown = this.#shown
@@ -67,8 +67,8 @@ export class SsmGui {
     if (shown.waitingSince !== undefined) {
       const leftMs = Math.max(0, shown.waitingSince + pageLimitMs - performance.now())
       await eventually(
-        'the application has its answer',
-        async () => ({ value: shown, satisfied: shown.waitingSince === undefined, observed: 'it waits' }),
+        'the application gets a response',
+        async () => ({ value: shown, satisfied: shown.waitingSince === undefined, observed: 'still waiting' }),
         { within: `${leftMs}ms`, signal },
       ).catch((cause: unknown) => {
         signal.throwIfAborted()
@@ -84,23 +84,20 @@ export class SsmGui {
     return page ?? this.haPage(signal)
   }
 
-  /**
-   * As somebody who was never there: by the log-in page, to the admin workspace. Rejects with NoPage when nobody asks
-   * who it is.
-   */
+  /** Logs in with a fresh session and reads the admin workspace. Rejects with NoPage if no login is required. */
   async logInAnew(signal: AbortSignal): Promise<WorkspacePage> {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
       await this.#tab.forget()
       const reader = await this.#load(signal)
       if ((await this.#atEndpoint(reader, signal)) === 'open')
-        throw new NoPage('the product shows its pages to somebody who has not logged in')
+        throw new NoPage('the product shows its pages without a login')
       await this.#logIn(reader, signal)
       return reader.until('the workspace', seen => readWorkspace(seen, this.#words), signal)
     }, signal)
   }
 
-  /** Whether somebody whom nobody knows gets past the log-in page. */
+  /** Whether an unknown user gets past the login page. */
   async letsStrangersIn(signal: AbortSignal): Promise<boolean> {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
@@ -115,7 +112,7 @@ export class SsmGui {
     }, signal)
   }
 
-  /** What is left of a person who logs in and out again: cookies that are good for nothing. */
+  /** Logs in and out again, and returns the ended session's cookies. */
   async logInAndOut(signal: AbortSignal): Promise<Cookies> {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
@@ -124,14 +121,14 @@ export class SsmGui {
       await this.#logIn(reader, signal)
       const cookies = await this.#tab.keepCookies()
       await reader.press(this.#label('logOut'), signal)
-      await reader.until('the log-in', seen => seen.field(this.#label('password')), signal)
+      await reader.until('the login page', seen => seen.field(this.#label('password')), signal)
       this.#isIn = false
       await this.#tab.forget()
       return cookies
     }, signal)
   }
 
-  /** Whether the product asks whoever comes with these cookies to log in. */
+  /** Whether a browser with these cookies is asked to log in. */
   async asksToLogIn(cookies: Cookies, signal: AbortSignal): Promise<boolean> {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
@@ -150,12 +147,12 @@ export class SsmGui {
     return this.read(networkInterface, readNetworkPage, signal)
   }
 
-  /** The account of exactly that name, found by the page's own search; undefined when it is not listed. */
+  /** Finds the account with exactly this name through the page's search; undefined if it is not listed. */
   findAccount(name: string, signal: AbortSignal): Promise<Account | undefined> {
     return this.#accounts([], (page, signal) => page.find(name, signal), signal)
   }
 
-  /** Names of the accounts that begin so. */
+  /** The names of the accounts that start with this prefix. */
   accountsCalled(prefix: string, signal: AbortSignal): Promise<string[]> {
     return this.#accounts(
       [],
@@ -165,20 +162,20 @@ export class SsmGui {
     )
   }
 
-  /** Asks for an account and approves it. Rejects with NoPage when the product says no. */
+  /** Requests an account and approves it. Rejects with NoPage if the product refuses. */
   async createAccount(account: { name: string; virtualAccount: string }, signal: AbortSignal): Promise<void> {
     const { newAccount, accountRequests } = words
-    await told(
-      'the form of a new account',
+    await withContext(
+      'the New Account form',
       this.#accounts([newAccount.is], (page, signal) => page.request(account, signal), signal),
     )
-    await told(
-      'the menu that approves it',
+    await withContext(
+      'the approval menu',
       this.#accounts([accountRequests.is], (page, signal) => page.approve(account.name, signal), signal),
     )
   }
 
-  /** Rejects with NoPage when the product says no. */
+  /** Rejects with NoPage if the product refuses. */
   deleteAccount(name: string, signal: AbortSignal): Promise<void> {
     return this.#accounts([], (page, signal) => page.remove(name, signal), signal)
   }
@@ -196,8 +193,8 @@ export class SsmGui {
   }
 
   /**
-   * Reads a window of the workspace, or does something in it as a person does. The application is loaded anew for it:
-   * one that is open goes on showing what a server said that is gone. Rejects with NoPage when the product says no.
+   * Opens a window of the workspace and acts in it. Reloads the application first, because an open page keeps showing
+   * data from a server that is gone. Rejects with NoPage if the product refuses.
    */
   on<T>(way: Way, act: (reader: PageReader, signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
     this.#shown = undefined
@@ -214,7 +211,7 @@ export class SsmGui {
     }, signal)
   }
 
-  /** Waits until a window of the workspace shows that, and returns it. */
+  /** Opens a window and waits until `find` returns a value. */
   read<T>(way: Way, find: (seen: Seen, words: SsmWording) => T | undefined, signal: AbortSignal): Promise<T> {
     return this.on(
       way,
@@ -224,7 +221,7 @@ export class SsmGui {
     )
   }
 
-  /** Its session and its pages; the browser is its owner's. */
+  /** Ends the session and closes its pages. The browser stays open. */
   async close(): Promise<void> {
     await this.#leave()
     await this.#tab.close()
@@ -232,7 +229,7 @@ export class SsmGui {
 
   readonly #farewell = (): Promise<void> => this.#leave()
 
-  /** Gives the session back, where the product answers and shows how. */
+  /** Logs out, if the product answers and offers a way to. */
   async #leave(signal?: AbortSignal): Promise<void> {
     if (!this.#isIn) return
     this.#isIn = false
@@ -279,23 +276,23 @@ export class SsmGui {
     await reader.fill(this.#label('username'), gui.username, limit.signal)
     await reader.fill(this.#label('password'), readSecret(gui.password), limit.signal)
     await reader.send(this.#label('logIn'), limit.signal, { answeredWithin: logInWithin })
-    // A page of a server that could not answer (5xx) says nothing of the password.
+    // A 5xx page says nothing about the password.
     const complaintIn = (seen: Seen): string =>
       this.#sentStatus < 500 && seen.field(this.#label('password')) ? seen.told('alert').join(' ') : ''
     try {
       const complaint = await reader.until(
-        'the workspace after the log-in',
+        'the workspace after login',
         seen => (isWorkspace(seen, this.#words) ? '' : complaintIn(seen) || undefined),
         limit.signal,
       )
       if (complaint !== '') this.#refuse(complaint)
     } catch (error) {
-      // On a busy host either limit may be the first.
+      // On a busy host, either timeout may fire first.
       const isLate = error instanceof NotObserved || limit.expired
       using deadline = limited(pageLimitMs * this.#timeoutFactor, signal)
       const seen = isLate ? await reader.look(deadline.signal).catch(() => undefined) : undefined
       if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
-      // A server that went away right then leaves the same page: only the second time is it the password.
+      // A server that failed at that moment leaves the same page, so blame the password only the second time.
       this.#unexplained += 1
       if (this.#unexplained > 1) this.#refuse('it asks for the password again')
       throw error
@@ -305,10 +302,10 @@ export class SsmGui {
     this.#browser.farewells.add(this.#farewell)
   }
 
-  /** Whether it asks who we are. */
+  /** `closed` if the login page is shown, `open` if the workspace is. */
   #atEndpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
     return reader.until(
-      'the log-in, or the workspace behind it',
+      'the login page or the workspace',
       seen => (seen.field(this.#label('password')) ? 'closed' : isWorkspace(seen, this.#words) ? 'open' : undefined),
       signal,
     )
@@ -319,13 +316,13 @@ export class SsmGui {
   }
 
   #refuse(why: string): never {
-    this.#refused = `the product refuses the log-in of ${this.#target.gui.username}: ${why}`
+    this.#refused = `the product refuses the login of ${this.#target.gui.username}: ${why}`
     throw new NoPage(this.#refused)
   }
 }
 
-/** A page that did not come, with what was being done on it. */
-async function told<T>(what: string, done: Promise<T>): Promise<T> {
+/** Adds the action's name to a NoPage error. */
+async function withContext<T>(what: string, done: Promise<T>): Promise<T> {
   return done.catch((error: unknown) => {
     throw error instanceof NoPage ? new NoPage(`${what}: ${error.message}`, { cause: error }) : error
   })

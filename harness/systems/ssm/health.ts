@@ -1,5 +1,5 @@
-// A healthy SSM cluster, in every witness's eyes: consoles, page and wire agree on one master and its streaming
-// standby, and nothing is under way.
+// The health check of an SSM cluster: the consoles, the page and the VIP agree on one master with a streaming standby,
+// and no transition is in progress.
 import type { SsmCluster } from './cluster.ts'
 import { unlike } from '../../steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
@@ -23,14 +23,16 @@ export async function health(
   if (!master || more.length > 0)
     return unlike(
       undefined,
-      `expected one replication master, but ${statuses.map(({ node, status }) => `${node} says ${status.replication?.role ?? 'HA is not enabled'}`).join(' and ')}`,
+      'expected one replication master, but ' +
+        statuses
+          .map(({ node, status }) => `${node} says ${status.replication?.role ?? 'HA is not enabled'}`)
+          .join(' and '),
     )
-  const lame = Object.entries({ ...master.status.daemons, ...master.status.pcsd }).find(
+  const unhealthy = Object.entries({ ...master.status.daemons, ...master.status.pcsd }).find(
     ([, state]) => !['active/enabled', 'Online'].includes(state),
   )
-  if (lame) return unlike(undefined, `${master.node} says ${lame[0]}: ${lame[1]}`)
-  // Two servers that have just found each other again may look whole for a moment, each by itself, and then start anew
-  // what they had.
+  if (unhealthy) return unlike(undefined, `${master.node} says ${unhealthy[0]}: ${unhealthy[1]}`)
+  // Two servers that have just reconnected may each look healthy for a moment and then restart their resources.
   const [unsettled] = statuses.flatMap(({ node, transcript }) =>
     unsettledIn(transcript).map(line => `${node} says ${JSON.stringify(line)}`),
   )
@@ -44,10 +46,11 @@ export async function health(
   if (slave?.role !== 'slave' || slave.peer?.name !== master.node.name)
     return unlike(
       undefined,
-      `${standby} does not follow ${master.node}: it says ${slave?.role ?? 'nothing'} of ${slave?.peer?.name ?? 'nobody'}`,
+      `${standby} does not follow ${master.node}: it says ${slave?.role ?? 'nothing'} of ` +
+        `${slave?.peer?.name ?? 'no peer'}`,
     )
   const answer = await serverAt(cluster.vip, cluster.target, signal)
-  // Where this host cannot tell whose it is, its page says so below.
+  // If this host cannot tell which server answered, the page below identifies it.
   if (!answer.serves || (answer.server ?? master.node.name) !== master.node.name)
     return unlike(undefined, `the VIP is not served by the master ${master.node}: ${answer.observed}`)
   const page = await gui.haPage(signal)

@@ -1,4 +1,4 @@
-// Failovers in a row: each time the server that serves is lost, and it has to take over again from the other later on.
+// The shared scenario for consecutive failovers: each server is lost while active, and later takes over again.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
@@ -11,7 +11,7 @@ import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
 export interface InTurn {
   title: string
-  /** what happens to whoever is active, one after the other */
+  /** The faults, in order. Each hits the server that is active at the time. */
   faults: readonly ((active: ClusterNode) => Fault)[]
   outage: ScenarioLimit
   needs: Need[]
@@ -55,7 +55,9 @@ export function inTurn(id: `ssm/${string}`, { title, faults, outage, needs, expe
         story.stage('observe')
         await ssm.expectVipServedBy(other, { within: ssm.timeouts.takeover })
         await ssm.expectAcknowledged(
-          message('step.accounts-acknowledged-by-alone', 'accounts are acknowledged by {node}, alone', { node: other }),
+          message('step.accounts-acknowledged-by-alone', 'accounts are acknowledged by {node} without its peer', {
+            node: other,
+          }),
           { within: ssm.timeouts.service },
         )
 

@@ -1,5 +1,4 @@
-// What SSM On-Prem promises of accounts at Cisco Software Central, certificates, products and licences, as expectations
-// that a scenario can write down: here of licences, and of the others as it inherits them.
+// Assertions about SSM's licences. Inherits those about synchronization, certificates and products.
 import { say, shows, type Partially } from '../../steps/matching.ts'
 import { message } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
@@ -16,12 +15,12 @@ import type { TargetProduct } from './target.ts'
 export class Licensing extends Products {
   #client: Promise<ApiClient> | undefined
 
-  /** The same on another server's own pages. */
+  /** The same assertions on another GUI, such as a server's own address. */
   on(gui: SsmGui): Licensing {
     return new Licensing({ ...this.parts, gui })
   }
 
-  /** Just these product instances. */
+  /** Expects exactly these product instances. */
   async expectInstances(
     account: string,
     expected: (Partially<Instance> & { name: string })[],
@@ -32,7 +31,7 @@ export class Licensing extends Products {
       async signal => {
         const instances = await this.instances(account, signal)
         const offered = tabs ? await this.parts.gui.read(smartLicensing, readTabs, signal) : []
-        // In whatever order: one that came back keeps its old place.
+        // Order is ignored, because a product that registers again keeps its old position.
         const found = shows(byName(instances), byName(expected))
         return tabs && offered.join() !== tabs.join()
           ? { ...found, satisfied: false, observed: `the tabs ${offered.join(', ')}` }
@@ -43,7 +42,7 @@ export class Licensing extends Products {
     )
   }
 
-  /** Just these licences in use by so many, on the page Licenses, with their balance and its alert. */
+  /** Expects the Licenses page to list exactly these licences and usage counts, with their balances and alerts. */
   async expectLicences(
     account: string,
     inUse: Record<string, number>,
@@ -71,8 +70,8 @@ export class Licensing extends Products {
   }
 
   /**
-   * The page, REST and every database say the same, and what is in use is what those products use that are registered.
-   * `on`: the servers whose databases run; all of them unless said.
+   * Expects the page, REST and the databases all to show the total usage of these products. `on` lists the servers
+   * whose databases are running (default: all).
    */
   async expectAddingUp(
     account: string,
@@ -81,7 +80,10 @@ export class Licensing extends Products {
   ): Promise<void> {
     const expected = usageOf(products)
     await this.parts.story.expect(
-      message('step.licences-add-up-and-same', 'licences add up, and are the same on page, REST and in the databases'),
+      message(
+        'step.licences-add-up-and-same',
+        'licence counts add up and match on the page, in REST and in the databases',
+      ),
       {
         check: 'licences-add-up',
         expected: say(expected),
@@ -108,22 +110,25 @@ export class Licensing extends Products {
   }
 
   async expectAlert(account: string, text: string, wait: ExpectOptions = {}): Promise<void> {
-    await this.parts.story.expect(message('step.rest-reports-alert', 'REST tells the alert {alert}', { alert: text }), {
-      check,
-      expected: `Major: ${text}`,
-      ...wait,
-      look: async signal => {
-        const alerts = await this.parts.rest.alerts(await this.#apiClient(), account, signal)
-        return {
-          value: alerts,
-          satisfied: alerts.some(alert => alert.severity === 'Major' && alert.message === text),
-          observed: alerts.map(alert => `${alert.severity}: ${alert.message}`).join(', ') || 'none',
-        }
+    await this.parts.story.expect(
+      message('step.rest-reports-alert', 'REST reports the alert {alert}', { alert: text }),
+      {
+        check,
+        expected: `Major: ${text}`,
+        ...wait,
+        look: async signal => {
+          const alerts = await this.parts.rest.alerts(await this.#apiClient(), account, signal)
+          return {
+            value: alerts,
+            satisfied: alerts.some(alert => alert.severity === 'Major' && alert.message === text),
+            observed: alerts.map(alert => `${alert.severity}: ${alert.message}`).join(', ') || 'none',
+          }
+        },
       },
-    })
+    )
   }
 
-  /** One after the other: the page and the credentials for REST are read in the same tab. */
+  /** Sequential, because the page and the REST credentials are read in the same tab. */
   async #everywhere(
     account: string,
     on: { name: string }[],
@@ -166,7 +171,7 @@ export class Licensing extends Products {
     )
   }
 
-  /** Made once for the scenario; what it is for outlives every failover. */
+  /** Created once per scenario: the credentials survive failovers. */
   #apiClient(): Promise<ApiClient> {
     if (!this.#client) {
       const client = this.parts.gui.on(apiToolkit, createApiClient, this.parts.story.signal)

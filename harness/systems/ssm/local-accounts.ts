@@ -1,18 +1,18 @@
-// Local accounts that scenarios made on the product's pages: its REST interface neither lists nor deletes them.
+// Deletes the local accounts that scenarios created, through the GUI: REST can neither list nor delete them.
 import { KeptBrowser } from '../../access/browser.ts'
 import { SsmGui } from './gui.ts'
 import type { SsmTarget } from './target.ts'
 
 export class LocalAccounts {
   readonly #browser = new KeptBrowser()
-  /** One for all attempts: it never sends a refused password again. */
+  /** Shared by all attempts, so that a refused password is never sent again. */
   readonly #gui: SsmGui
 
   constructor(target: SsmTarget) {
     this.#gui = new SsmGui(target, this.#browser)
   }
 
-  /** Deletes those whose names begin so, one after the other. */
+  /** Deletes the accounts whose names start with this prefix, one at a time. */
   async remove(prefix: string, signal: AbortSignal): Promise<{ removed: number; left: number }> {
     const found = await this.#gui.accountsCalled(prefix, signal)
     for (const name of found) await this.#gui.deleteAccount(name, signal)
@@ -22,7 +22,7 @@ export class LocalAccounts {
 
   async close(): Promise<void> {
     await this.#gui.close()
-    // What was removed stays removed, whatever becomes of a browser that has died.
+    // The deletions stand even if the browser has crashed and cannot be closed.
     await this.#browser.close().catch(() => undefined)
   }
 }

@@ -1,12 +1,12 @@
-// What of an SSM cluster has to be on each server as it was: pacemaker's configuration, and what the database keeps.
+// The state of an SSM server that a scenario must leave unchanged: Pacemaker's configuration and the replication slots.
 import type { ProductNodeState } from '../../probes/node-state.ts'
 import type { SsmTarget } from './target.ts'
 
 const slots = `(cd / && runuser -u postgres -- psql -XAtq -d postgres -c 'select slot_name from pg_replication_slots where not temporary' 2>/dev/null)`
 
 export const nodeState: ProductNodeState<SsmTarget> = {
-  // `.guard` is there for a moment, each time that a guard tries whether its disk takes writes, and longer where that
-  // was when the power went.
+  // `.guard` exists briefly each time the guard tests whether its disk is writable, and stays longer if the power fails
+  // at that moment.
   folders: {
     paths: ['/var/lib/postgresql/15', '/var/lib/ssm'],
     mayChange: ['behind', 'console', 'kept-aside', '.guard'],
@@ -21,7 +21,7 @@ export const nodeState: ProductNodeState<SsmTarget> = {
       constraints: constraintsOf(cib),
       maintenance: inMaintenance(cib),
       configuration: configurationOf(cib),
-      // null where nobody may read the database
+      // Null without SQL access.
       slots: capabilities.sql ? lines('slots').sort() : null,
     }
   },
@@ -38,8 +38,8 @@ function constraintsOf(cib: string): string[] {
 }
 
 /**
- * Without what changes by itself, or is looked at apart: when failures were forgotten last, maintenance, what
- * ocf:heartbeat:pgsql notes at each promotion, and groups of attributes without any.
+ * The configuration without the parts that change by themselves or are compared separately: the last failure cleanup,
+ * maintenance mode, what ocf:heartbeat:pgsql records at each promotion, and empty attribute sets.
  */
 function configurationOf(cib: string): string[] {
   return ['crm_config', 'resources', 'rsc_defaults', 'op_defaults']
@@ -55,7 +55,7 @@ function configurationOf(cib: string): string[] {
     .sort()
 }
 
-/** The cluster, a node of it or a resource of it is kept from acting. */
+/** Whether the cluster, a node or a resource is in maintenance, in standby mode or unmanaged. */
 function inMaintenance(cib: string): boolean {
   const [configuration = ''] = cib.split('<status>')
   return [...configuration.matchAll(/<nvpair [^>]*>/g)].some(([pair]) =>

@@ -1,8 +1,8 @@
-// Pacemaker's processes, as faults kill them and its log names them.
+// The names of Pacemaker's processes, for faults and log parsing.
 
 /**
- * By name: the unit's control group has what they have started as well, the database for one. With the names that they
- * had until 1.1 (ClusterLabs/pacemaker, ChangeLog of 2.0.0).
+ * Pacemaker's daemons, with their names up to 1.1 as alternatives (ClusterLabs/pacemaker, ChangeLog of 2.0.0). They are
+ * listed by name because the unit's control group also contains what they started, such as the database.
  */
 export const pacemakerDaemons = [
   'pacemakerd',

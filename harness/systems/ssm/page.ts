@@ -1,4 +1,4 @@
-// The pages of the products around a twin, which are its own: they carry their facts in elements marked `data-field`.
+// Reads the pages of a twin's simulated products, which mark their values with `data-field`.
 import type { Page } from 'playwright-core'
 import { notePage } from '../../access/picture.ts'
 import { asEvidence } from '../../access/secrets-in-text.ts'
@@ -9,15 +9,15 @@ export { NoPage }
 /** The texts of a page's marked elements, as they are in the document. */
 export interface SeenPage {
   status: number
-  /** where it really came from, after redirects */
+  /** The final path, after redirects. */
   path: string
   fields: [string, string][]
   tabs: string[]
 }
 
 /**
- * Reads the document that the page shows; or, given a path, fetches that page as the browser of whoever is logged in
- * does, and reads it without showing it: a twentieth of the work.
+ * Reads the page that is shown. With `fetched`, fetches that path in the current session and reads it without
+ * rendering, which takes a twentieth of the work.
  */
 export async function seen(page: Page, fetched?: { path: string; limitMs: number }): Promise<SeenPage> {
   const shown = await page.evaluate(async fetched => {
@@ -43,14 +43,14 @@ export async function seen(page: Page, fetched?: { path: string; limitMs: number
   return shown
 }
 
-/** The text of a field, white space as a person sees it. */
+/** The text of a field, with whitespace collapsed. */
 export function fieldOf({ fields }: Pick<SeenPage, 'fields'>, name: string): string {
   const field = fields.find(([mark]) => mark === name)
   if (!field) throw new NoPage(`the page has no field ${name}`)
   return field[1].replaceAll(/\s+/g, ' ').trim()
 }
 
-/** The part of a field that matters; a field of another form is not guessed at. */
+/** The first capture group of `pattern`. Throws if the field has another format. */
 export function partOf(text: string, pattern: RegExp, name: string): string {
   const part = pattern.exec(text)?.[1]
   if (part === undefined) throw new NoPage(`the field ${name} says ${JSON.stringify(text)}`)

@@ -1,5 +1,4 @@
-// The active server loses networks in every way networks can be lost, and the other one serves. Then it is that one's
-// turn.
+// The shared scenario that partitions the active server in each possible way. The servers swap roles each time.
 import type { ClusterNode } from '../../cluster.ts'
 import { everyPartition } from '../../faults/every-partition.ts'
 import type { ExpectedLine } from '../../logs.ts'
@@ -13,19 +12,19 @@ import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
 export interface CutsOfTheActive {
   title: string
-  /** which it loses, all at once */
+  /** The networks that it loses, all at once. */
   networks: string[]
   outage: ScenarioLimit
-  /** by when it has let go, where it is promised that it does */
+  /** The limit for stepping down, if the scenario checks it. */
   giveUp?: ScenarioLimit
-  /** what the server is called that serves then */
+  /** What step titles call the server that takes over. */
   other: string
-  /** what the page shows meanwhile */
+  /** What the page must show during the partition. */
   page?: (lost: ClusterNode, other: ClusterNode) => Partially<HaPage>
   expectedLines: ExpectedLine[]
 }
 
-/** Builds a scenario that cuts the active server off from the given networks, in each possible way. */
+/** Builds a scenario that partitions the active server from the given networks, in each possible way. */
 export function partitionsOfTheActive(
   id: `ssm/${string}`,
   { title, networks, outage, giveUp, other: called, page, expectedLines }: CutsOfTheActive,

@@ -1,4 +1,4 @@
-// How SSM On-Prem reads in reports and in the live view.
+// How SSM On-Prem's samples appear in reports and on the dashboard.
 import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
@@ -15,7 +15,7 @@ export const presentation: Presentation = {
 
 const presenters: Record<string, (sample: SampleEvent) => Lane> = { flight, sql, gui }
 
-/** The node's own record. It is fetched after the last heal, so the live view hardly sees it. */
+/** The node's flight record. It is fetched after the last heal, so the dashboard rarely shows it. */
 function flight({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: '' } as const
   if (error !== undefined) return { ...lane, style: 'bad', text: error }

@@ -1,4 +1,4 @@
-// Products and Cisco Software Central, as their own administrators reach them: consoles over SSH, a page in a browser.
+// Drives the products and Cisco Software Central around a twin, through SSH consoles and a browser.
 import type { Page } from 'playwright-core'
 import { AccessError, type Access } from '../../access.ts'
 import type { KeptBrowser } from '../../access/browser.ts'
@@ -9,10 +9,7 @@ import { fieldOf, NoPage, seen } from './page.ts'
 import { parseShowLicenseAll, type ProductLicensing } from './parse/show-license-all.ts'
 import { Tab } from '../../access/tab.ts'
 
-/**
- * A registration is tried for 30 s by the product itself, and the attempt that is under way then may take 30 s more, in
- * ms.
- */
+/** A product retries a registration for 30 s, and its last attempt may take another 30 s. */
 const commandLimitMs = 70_000
 
 /** What a product's page shows of its licensing. */
@@ -26,11 +23,11 @@ export interface ProductPage {
   transport: string
   licensingMode: string
   exportControlled: string
-  /** absent while it is covered */
+  /** Absent while the product is in compliance. */
   notice: string | undefined
 }
 
-/** The transport form: what it offers, as it words it. */
+/** The labels and fields of the transport form. */
 export interface TransportForm {
   choices: string[]
   proxyFields: string[]
@@ -57,22 +54,22 @@ export class SsmEnvironment {
   }
 
   /**
-   * A command of the product's console; what was printed. Rejects with an AccessError when it failed, unless that is
-   * what is asked for.
+   * Runs a command on the product's console and returns its output. A failure rejects with AccessError unless
+   * `mayFail`.
    */
   async enter(product: TargetProduct, command: string, signal: AbortSignal, { mayFail = false } = {}): Promise<string> {
     const { code, stdout, stderr } = await this.#access
       .machine(product.name)
       .run(command, { signal, timeoutMs: commandLimitMs })
       .catch((cause: unknown) => {
-        // What did not come back names the command, and that may be the token.
+        // The error quotes the command, which may contain the token.
         if (cause instanceof AccessError) throw new AccessError(cause.kind, withoutToken(cause.message))
         throw cause
       })
     if (code !== 0 && !mayFail)
       throw new AccessError(
         'broken',
-        `${withoutToken(command)} on ${product.name} ended with ${code}: ${(stdout + stderr).trim()}`,
+        `${withoutToken(command)} on ${product.name} exited with code ${code}: ${(stdout + stderr).trim()}`,
       )
     return stdout + stderr
   }
@@ -85,7 +82,7 @@ export class SsmEnvironment {
     return { shown: parseShowLicenseAll(transcript), transcript }
   }
 
-  /** How its reports went since it registered: it counts them itself. */
+  /** The product's own counts of its reports since it registered. */
   async reports(
     product: TargetProduct,
     signal: AbortSignal,
@@ -144,7 +141,7 @@ export class SsmEnvironment {
     )
   }
 
-  /** By the product's own form; its message. */
+  /** Submits the product's transport form and returns its message. */
   setTransport(product: TargetProduct, url: string, signal: AbortSignal): Promise<string> {
     return this.#on(
       product,
@@ -158,7 +155,7 @@ export class SsmEnvironment {
     )
   }
 
-  /** By the product's own form; its message. */
+  /** Submits the product's registration form and returns its message. */
   register(product: TargetProduct, token: string, signal: AbortSignal): Promise<string> {
     return this.#on(
       product,
@@ -175,7 +172,7 @@ export class SsmEnvironment {
     return (JSON.parse(await this.central('accounts', signal)) as { accounts: CentralAccount[] }).accounts
   }
 
-  /** A command of Cisco Software Central's. */
+  /** Runs a command on Cisco Software Central. */
   async central(command: string, signal: AbortSignal): Promise<string> {
     const { code, stdout, stderr } = await this.#access.machine(softwareCentral).run(`central ${command}`, { signal })
     if (code !== 0) throw new AccessError('broken', `central ${command}: ${stderr.trim()}`)

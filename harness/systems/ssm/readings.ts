@@ -1,4 +1,4 @@
-// All that scenarios read of an SSM On-Prem cluster, as it is read of a healthy one: the servers' consoles, and the pages
+// Everything that scenarios read from an SSM On-Prem cluster, as it appears when healthy: the consoles, and the pages
 // at the VIP.
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { Seen } from '../../access/seen.ts'
@@ -12,9 +12,9 @@ import type { SsmTarget } from './target.ts'
 import { tiles } from './pages/workspace.ts'
 import { usual, words, type SsmWord } from './words.ts'
 
-/** What a healthy cluster says (SSM-02). */
+/** The status sentence of a healthy cluster (SSM-02). */
 export const normalSentence = 'The status of the high availability cluster is normal.'
-/** Physical memory, disk space and version of the active server; of the standby nothing (SSM-04). */
+/** The documented System Information: memory, disk and version for the active server, `--` for the standby (SSM-04). */
 export const documentedInformation = {
   active: { memory: /^\d[\d.]* ?[GT]i?B$/, disk: /^\d[\d.]* ?[GT]i?B$/, version: /^\d+-\d{6}$/ },
   standby: { memory: '--', disk: '--', version: '--' },
@@ -30,7 +30,7 @@ interface Kind {
 
 const pages = {
   'ha-page': {
-    called: 'the window High Availability Status',
+    called: 'the High Availability Status window',
     source: words.normal.source,
     async read(gui, signal) {
       const { cluster, heartbeat, vip, active, standby } = await gui.haPage(signal)
@@ -42,7 +42,7 @@ const pages = {
     },
   },
   'ha-sentence': {
-    called: 'the sentence beside the state of the cluster',
+    called: "the sentence beside the cluster's state",
     source: words.normal.source,
     factless: true,
     async read(gui, signal) {
@@ -99,7 +99,7 @@ const pages = {
     },
   },
   'network-page': {
-    called: 'the window Network',
+    called: 'the Network window',
     source: words.networkInterface.source,
     sameDuringLoss: true,
     async read(gui, signal) {
@@ -139,25 +139,25 @@ export function readings(target: SsmTarget): Reading<SsmTarget>[] {
   ]
 }
 
-/** What of it is told of a moment, or of the server that is active. */
+/** The facts that may change because they depend on the time or on which server is active. */
 export const mayDiffer: MayDiffer[] = [
-  { fact: '^system-information: memory', why: 'it is that of the active server' },
+  { fact: '^system-information: memory', why: 'it is the memory of the current active server' },
   {
     fact: '^(accounts|synchronization)-page: ',
     part: String.raw`^(?:CPU|RAM|DISK|Uptime|Server Name)\b.*$|^\S+ \d+:\d\d:\d\d$`,
-    why: 'System Health stands beside the list: of the server that serves, now',
+    why: 'the System Health panel beside the list shows live values of the active server',
   },
 ]
 
-/** Nobody waits for a person, and a page that is late is no other one. */
+/** Generous page timeouts: these readings check content, not speed. */
 const timeoutFactor = 5
-/** One session for all of them, which lasts as long as its browser. */
+/** All readings share one session, which lasts as long as its browser. */
 const opened = new WeakMap<KeptBrowser, Map<string, SsmGui>>()
 
 function guiIn(browser: KeptBrowser, target: SsmTarget): SsmGui {
   const all = opened.get(browser) ?? new Map<string, SsmGui>()
   opened.set(browser, all)
-  // Other words are other readers.
+  // A target with different wording needs its own reader.
   const key = JSON.stringify(target.words ?? {})
   const gui = all.get(key) ?? new SsmGui(target, browser, timeoutFactor)
   all.set(key, gui)
@@ -175,10 +175,10 @@ function oddInformation({ active, standby }: HaPage['systemInformation']): strin
   return keys.find(key => !documentedInformation.active[key].test(active[key]))
 }
 
-/** A window with a list, whatever its columns are. */
+/** A reading of a window that has a table with any columns. */
 function listIn(window: 'accounts' | 'synchronization', head?: SsmWord): Kind {
   return {
-    called: `the window ${usual[window][0]}`,
+    called: `the ${usual[window][0]} window`,
     source: words[window].source,
     async read(gui, signal) {
       const rows = await gui.read([words[window].is], seen => rowsOn(seen, head && usual[head][0]), signal)
@@ -187,7 +187,7 @@ function listIn(window: 'accounts' | 'synchronization', head?: SsmWord): Kind {
   }
 }
 
-/** Rows of tables, each as a line; undefined while there is none, or not yet the one with this head. */
+/** One line per table row; undefined until there is a table with this heading. */
 function rowsOn({ phrases }: Seen, head: string | undefined): string[] | undefined {
   const cells = phrases.filter(({ role }) => ['cell', 'gridcell', 'columnheader', 'rowheader'].includes(role))
   if (cells.length === 0 || (head !== undefined && !cells.some(({ text }) => text === head))) return undefined

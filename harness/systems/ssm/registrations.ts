@@ -1,4 +1,4 @@
-// Products that register all the time, as the workload's clients: each is one instance, and takes one licence.
+// A workload that keeps registering products. Each is one instance and uses one licence.
 import type { Access } from '../../access.ts'
 import type { SsmTarget } from './target.ts'
 import { registrations } from './writes.ts'
@@ -7,17 +7,17 @@ import { literal, query, replayed } from './sql.ts'
 import { brisk } from '../../access/exchange.ts'
 import { exchange, placeAt, type WebExchange, type WebPlace } from './web.ts'
 
-/** As `surroundings` of a target have it: the products' door. */
+/** The port of the product endpoint. */
 const port = 443
-/** Of the transport gateway, and of the smart transport. */
+/** The paths for Transport Gateway and Smart Transport. */
 export const devicePaths = ['/Transportgateway/services/DeviceRequestHandler', '/SmartTransport'] as const
-/** Of which each of them uses one. */
+/** The licence that each simulated product uses. */
 export const loadLicence = 'Load License'
 
-/** Where products come in at the VIP, and whose certificates they believe. Throws where none is let in. */
+/** The product endpoint at the VIP, with the CA that products trust. Throws if the target has no `surroundings`. */
 export function productsEndpoint(target: SsmTarget): WebPlace {
   const { name, surroundings } = target
-  if (!surroundings) throw new Error(`nothing stands around the target ${name}: no product would be let in`)
+  if (!surroundings) throw new Error(`the target ${name} has no \`surroundings\`, so products cannot register`)
   return placeAt(target, port, surroundings.licensingCa)
 }
 
@@ -26,7 +26,7 @@ export class Registrations implements Writer {
   readonly #target: SsmTarget
   readonly #place: WebPlace
   readonly #token: string
-  /** their names, from the page Product Instances of their account */
+  /** Reads the registered names from the account's Product Instances page. */
   readonly #listed: (prefix: string, signal: AbortSignal) => Promise<string[]>
 
   constructor({
@@ -44,7 +44,7 @@ export class Registrations implements Writer {
     this.#listed = listed
   }
 
-  /** A product shows its token with every registration. */
+  /** A product sends its token with every registration. */
   async logIn(): Promise<void> {
     /* there is no session */
   }
@@ -74,12 +74,12 @@ export class Registrations implements Writer {
     return [{ node: 'vip', forClients: true, read: this.#listed }, ...databases]
   }
 
-  /** They go with their account. */
+  /** Registrations are deleted with their account. */
   async remove(): Promise<{ removed: number; left: number }> {
     return { removed: 0, left: 0 }
   }
 
-  /** Each name as often as licences are counted for it: not at all where none is. */
+  /** Returns each name once per licence counted for it. */
   async #readDatabase(access: Access, node: string, prefix: string, signal: AbortSignal): Promise<string[]> {
     await replayed(access, node, signal)
     const names = await query(
@@ -92,11 +92,11 @@ export class Registrations implements Writer {
   }
 }
 
-/** What the answer says of the registration. */
+/** Classifies the response to a registration as acknowledged, refused or unknown. */
 export function judgeRegistration(outcome: WebExchange): CreateAnswer {
   if ('error' in outcome) return { phase: outcome.sent ? 'info' : 'fail', error: outcome.error }
   const { status, server } = outcome.answer
   if (status === 200) return { phase: 'ok', ...(server === undefined ? {} : { node: server }) }
-  // 4xx is the product's no; a 5xx may have been said after it was written.
+  // A 4xx is a definite refusal. A 5xx may be sent after the registration was stored.
   return { phase: status >= 400 && status < 500 ? 'fail' : 'info', error: `http ${status}` }
 }

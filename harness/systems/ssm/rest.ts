@@ -1,6 +1,5 @@
-// REST, as programs ask the product: a token for a client or a user, then what an account has.
-// Paths, bodies and names of fields as public programs use them: centreon/centreon-plugins,
-// src/apps/cisco/ssms/restapi; anechai/ciscoSL_On-Prem_account.
+// A client for SSM's REST API. Paths, bodies and field names follow public programs: centreon/centreon-plugins
+// (src/apps/cisco/ssms/restapi) and anechai/ciscoSL_On-Prem_account.
 import { longTimeouts, type HttpTimeouts } from '../../access/exchange.ts'
 import { readSecret } from '../../access/secrets.ts'
 import type { Login } from '../../workload/held-login.ts'
@@ -17,7 +16,7 @@ import {
   type WebRequest,
 } from './web.ts'
 
-/** Made on the page API Toolkit. */
+/** Credentials created on the API Toolkit page. */
 export interface ApiClient {
   id: string
   secret: string
@@ -35,7 +34,7 @@ export class SsmRest {
   readonly #place: WebPlace
   readonly #target: SsmTarget
   readonly #userToken: UserToken
-  /** below which its data are, once something there has answered */
+  /** The API's path prefix, once it is known. */
   #prefix: string | undefined
 
   constructor(target: SsmTarget) {
@@ -59,8 +58,8 @@ export class SsmRest {
   }
 
   /**
-   * One attempt, as the target's user: it rejects when that user is not let in, and for nothing else. Nothing was done of
-   * what is refused for a token that has ended: it is asked for again with a new one.
+   * Sends one request as the target's user. Rejects only if the login fails. A request refused for an expired token had
+   * no effect, so it is repeated with a new token.
    */
   async asUser(
     wanted: Omit<WebRequest, 'bearer'>,
@@ -76,7 +75,7 @@ export class SsmRest {
     return this.asUser(wanted, timeouts, signal)
   }
 
-  /** A token of the target's user that is never replaced by itself, and is tried on that path. */
+  /** A login whose token is never renewed automatically, and is tested on this path. */
   login(path: string): Login {
     let bearer = ''
     return {
@@ -107,7 +106,7 @@ export class SsmRest {
     return JSON.parse(bodyOf(path, await this.#ask({ method: 'POST', path, bearer, json }, longTimeouts, signal)))
   }
 
-  /** Nothing is asked for before the place is known where this release has its data. */
+  /** Finds this release's path prefix before the first request. */
   async #ask(wanted: WebRequest, timeouts: HttpTimeouts, signal: AbortSignal | undefined): Promise<WebExchange> {
     if (this.#prefix === undefined) {
       const found = await this.#find('GET', readiness.path, undefined, timeouts, signal)
@@ -140,7 +139,7 @@ export class SsmRest {
     return { bearer, lastsMs: Number(lastsS) * 1000 }
   }
 
-  /** The prefix below which the API itself answers, and not the page for what is not there. */
+  /** Finds the prefix under which the API answers, rather than a not-found page. */
   async #find(
     method: 'GET' | 'POST',
     path: string,
@@ -174,7 +173,7 @@ function isOfApi({ status, body }: WebAnswer): boolean {
   return refusals.includes(status) || (status !== 404 && status !== 405 && /^\s*[{[]/.test(body))
 }
 
-/** Rejects for any answer but a good one. */
+/** Returns the body of a 200 response, and throws otherwise. */
 export function bodyOf(path: string, outcome: WebExchange): string {
   if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
   const { status, body } = outcome.answer

@@ -1,4 +1,4 @@
-// A scenario for SSM On-Prem: its body gets the cluster and what the product shows of it.
+// Defines a scenario for SSM On-Prem.
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import type { ScenarioLimit, Scenario } from '../../scenario.ts'
@@ -7,7 +7,7 @@ import type { Ssm } from './expectations.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
 
-/** What is promised whatever is done to a cluster under load. */
+/** The checks that apply to every fault on a cluster under load. */
 export const underLoad = [
   'console-as-documented',
   'gui-as-documented',
@@ -21,7 +21,7 @@ export const underLoad = [
   'load-high-enough',
 ]
 
-/** The limits that go with a promise, where a scenario has no other ones. */
+/** The default limits of these checks. */
 const usual: Record<string, Record<string, ScenarioLimit>> = {
   'views-agree': { viewsAgreeMs: viewsAgree },
   'cluster-converges': { convergenceMs: convergence },
@@ -29,7 +29,7 @@ const usual: Record<string, Record<string, ScenarioLimit>> = {
   'nothing-left-behind': { diskGrowthMb: diskGrowth },
 }
 
-/** Adds the promises that every SSM scenario makes, and the limits that go with them. */
+/** Defines an SSM scenario, adding the checks that all of them have and their default limits. */
 export function ssmScenario(
   id: `ssm/${string}` | `any/${string}`,
   options: OptionsFor<Omit<SsmScenario, 'id' | 'system' | 'body'>>,
@@ -37,7 +37,7 @@ export function ssmScenario(
 ): SsmScenario {
   const definition = fieldsOf(options)
   const { promises: checks, bounds: limits, onlyWith } = definition
-  // Where there may be no fault at all, nothing of that could be judged.
+  // These checks need a fault, and a scenario with `onlyWith` may inject none.
   const interrupts = limits.outageMs !== undefined && onlyWith === undefined
   return {
     id,

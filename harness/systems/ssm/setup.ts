@@ -1,4 +1,4 @@
-// What a first evening with SSM On-Prem takes.
+// The questions and discovery steps that create a target file for SSM On-Prem.
 import { shownAt } from '../../access/tab.ts'
 import type { Setup } from '../setup.ts'
 import { SsmConsole } from './console.ts'

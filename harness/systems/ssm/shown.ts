@@ -1,4 +1,4 @@
-// What console and page show of an SSM cluster in each of its states.
+// What the console and the page show in each state of an SSM cluster.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Partially } from '../../steps/matching.ts'
 import type { SsmCluster } from './cluster.ts'
@@ -6,7 +6,7 @@ import type { HaPage } from './pages/high-availability.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { normalSentence } from './readings.ts'
 
-/** They run, and a boot starts them; on both servers (SSM-08). */
+/** Running and enabled at boot, on both servers (SSM-08). */
 const daemons = { corosync: 'active/enabled', pacemaker: 'active/enabled', pcsd: 'active/enabled' }
 
 /** `ha_status` of the active server while its standby streams (G-SSM-1). */
@@ -22,7 +22,7 @@ export function masterOf(standby: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** The same once the standby has all that was written (SSM-08: lags of 0). */
+/** `ha_status` of the active server once its standby has caught up (SSM-08: lags of 0). */
 export function masterCaughtUp(standby: ClusterNode): Partially<HaStatus> {
   const expected = masterOf(standby)
   return {
@@ -36,7 +36,7 @@ export function masterCaughtUp(standby: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** `ha_status` of the active server while its standby is away: master, no rows (G-SSM-4b). */
+/** `ha_status` of the active server while its standby is down: master, no rows (G-SSM-4b). */
 export function masterAlone(standby: ClusterNode): Partially<HaStatus> {
   return {
     cluster: 'running',
@@ -44,12 +44,12 @@ export function masterAlone(standby: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** The same beside a server without power: of that one pcsd is silent, too. */
+/** `ha_status` of the active server while its peer is powered off, so that the peer's pcsd is Offline too. */
 export function masterBesideDead(active: ClusterNode, lost: ClusterNode): Partially<HaStatus> {
   return { ...masterAlone(lost), pcsd: { [lost.name]: 'Offline', [active.name]: 'Online' } }
 }
 
-/** As PostgreSQL prints an LSN: https://www.postgresql.org/docs/15/datatype-pg-lsn.html */
+/** Matches a PostgreSQL LSN: https://www.postgresql.org/docs/15/datatype-pg-lsn.html */
 export const replayLocation = /^[0-9A-F]+\/[0-9A-F]+$/
 
 /** `ha_status` of the standby (G-SSM-2). */
@@ -66,7 +66,7 @@ export function slaveOf(active: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** What `ha_status` says of pcsd: it runs where HA is stopped as well (G-SSM-4b). */
+/** PCSD Status with every node Online. pcsd keeps running when HA is stopped (G-SSM-4b). */
 export function pcsdOf({ nodes }: Pick<SsmCluster, 'nodes'>): Record<string, string> {
   return Object.fromEntries(nodes.map(({ name }) => [name, 'Online']))
 }
@@ -93,7 +93,7 @@ export function normalPage(cluster: SsmCluster, active: ClusterNode): Partially<
   }
 }
 
-/** The page while one server is away (G-SSM-9). */
+/** The page while one server is down (G-SSM-9). */
 export function degradedPage(cluster: SsmCluster, active: ClusterNode): Partially<HaPage> {
   const standby = cluster.otherThan(active)
   return {
@@ -106,7 +106,7 @@ export function degradedPage(cluster: SsmCluster, active: ClusterNode): Partiall
   }
 }
 
-/** The page while the servers hear each other, but not over the heartbeat network. */
+/** The page while the heartbeat network is partitioned but both servers are up. */
 export function isolatedPage(active: ClusterNode, standby: ClusterNode): Partially<HaPage> {
   return {
     cluster: 'Degraded',

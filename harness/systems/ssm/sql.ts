@@ -4,13 +4,15 @@ import { eventually } from '../../time/eventually.ts'
 
 const queryLimitMs = 30_000
 /**
- * WAL of a few minutes is replayed within a second once it streams; a standby that has to be copied anew is steady
- * before anybody reads back. But reading may leave the beginning of a record behind, which cannot be replayed: `pg_dump`
- * sets hint bits and never commits. Where nobody writes, PostgreSQL completes it with its next snapshot, 15 to 25 s later.
+ * A streaming standby replays minutes of WAL within a second, and a full copy finishes before any read-back. But
+ * `pg_dump` sets hint bits without committing, which can leave a partial record that cannot be replayed. On an idle
+ * database, PostgreSQL completes it with its next snapshot, 15 to 25 s later.
  */
 const replayedWithin = '40s'
 
-/** As psql prints it unaligned: fields between |, rows between newlines. Rejects with the database's own complaint. */
+/**
+ * Runs SQL and returns psql's unaligned output: one row per line, fields separated by `|`. Rejects with psql's error.
+ */
 export async function query(
   shell: Shell,
   database: 'postgres' | 'ssm',
@@ -25,7 +27,9 @@ export async function query(
   return stdout.trim()
 }
 
-/** What PostgreSQL calls its log changed with version 10. Text that is not run is not looked at, so both may stand there. */
+/**
+ * PostgreSQL 10 renamed the WAL functions. Both names can appear in a string, because only the one that runs is parsed.
+ */
 export const wal = {
   written: inAnyVersion('pg_current_wal_lsn()', 'pg_current_xlog_location()'),
   replayed: inAnyVersion('pg_last_wal_replay_lsn()', 'pg_last_xlog_replay_location()'),
@@ -37,12 +41,12 @@ function inAnyVersion(today: string, before: string): string {
   return `(xpath('//said/text()', query_to_xml(${call}, false, true, '')))[1]::text`
 }
 
-/** Between single quotes in SQL. */
+/** Escapes text for a single-quoted SQL string. */
 export function literal(text: string): string {
   return text.replaceAll("'", "''")
 }
 
-/** Settles when that server's database has everything that the active server had written at this moment. */
+/** Waits until this server's database has everything that the active server has written so far. */
 export async function replayed(access: Access, node: string, signal: AbortSignal): Promise<void> {
   const lsn = await activeLsn(access, signal)
   await eventually(
@@ -73,6 +77,6 @@ async function activeLsn(access: Access, signal: AbortSignal): Promise<string> {
   )
   const [only, ...more] = said.filter(lsn => lsn !== '')
   if (only === undefined || more.length > 0)
-    throw new Error(`${said.filter(lsn => lsn !== '').length} servers are primary: nobody knows what has to be there`)
+    throw new Error(`expected one primary database to compare with; observed ${said.filter(lsn => lsn !== '').length}`)
   return only
 }

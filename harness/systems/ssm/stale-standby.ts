@@ -1,5 +1,4 @@
-// A standby falls behind while it is cut off; then the active server dies, and the standby's copy lacks what was
-// acknowledged meanwhile.
+// The shared scenario in which a partitioned standby falls behind and the active server then dies.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
@@ -14,8 +13,7 @@ export interface StaleStandby {
   cutOff: (standby: ClusterNode) => Fault
   lose: (active: ClusterNode) => Fault
   /**
-   * It has its networks back while the active server is dead: nobody but the standby itself can know then that it is
-   * behind.
+   * Heals the partition while the active server is still down, so only the standby itself can know that it is stale.
    */
   backAlone?: true
 }
@@ -74,8 +72,7 @@ export function staleStandby(id: `ssm/${string}`, { title, long, cutOff, lose, b
         await cut.heal()
       }
       story.stage('observe')
-      // As long as a takeover is allowed to last (unplannedOutage): a standby that were to take over would have done so
-      // by then.
+      // Watch for as long as a takeover may take (unplannedOutage).
       await ssm.expectVipUnserved('nothing-stale-promoted', { for: '20s' })
 
       story.stage('heal')

@@ -1,5 +1,4 @@
-// A scenario that does something to the standby, or between the servers: clients may notice no more than a pause in
-// writing.
+// The shared scenario for faults on the standby or between the servers: clients may notice only a pause in writes.
 import type { ClusterNode } from '../../cluster.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import { readGap, writeStall } from './limits.ts'
@@ -9,7 +8,7 @@ import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 type Definition = Pick<SsmScenario, 'title' | 'limit' | 'needs'> &
   Partial<Omit<SsmScenario, 'id' | 'system' | 'covers' | 'body'>>
 
-/** Its body begins with both servers known. */
+/** Defines a scenario in which the active server must keep serving. Its body receives both servers. */
 export function standbyScenario(
   id: `ssm/${string}`,
   options: OptionsFor<Definition>,

@@ -1,4 +1,4 @@
-// SSM On-Prem as the harness knows it.
+// Registers SSM On-Prem with the harness.
 import { join } from 'node:path'
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { Cookies } from '../../access/tab.ts'
@@ -61,13 +61,13 @@ export const ssm = systemWith<Ssm, SsmTarget>({
       has: mayMakeAccounts,
       called: target =>
         target.workload === undefined
-          ? 'workload, which alone allows to create accounts'
-          : 'leave to make local accounts: on a real server each waits for an approval, with a login at Cisco',
+          ? 'workload, which is required to create accounts'
+          : 'permission to create local accounts: on a real server, each needs an approval with a Cisco login',
     },
     upgrade: byOwnCommands({ consoleIsShell: false }),
     surroundings: {
       has: ({ surroundings }) => surroundings !== undefined,
-      called: 'Cisco Software Central and products around it, as a twin has',
+      called: 'simulated Cisco Software Central and products, which only a twin has',
     },
   },
   faults: [haStopKind, centralBehaviourKind],
@@ -124,7 +124,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     new RehearsedSsm({ cluster: new SsmCluster(cluster.target, cluster.access, cluster), story }),
 })
 
-/** The pages that servers show on their own addresses, each opened when it is first asked for. */
+/** The GUIs at the servers' own addresses, each opened on first use. */
 class OwnGuis {
   readonly #target: SsmTarget
   readonly #browser: KeptBrowser
@@ -154,8 +154,8 @@ class OwnGuis {
 const nothing = async (): Promise<void> => undefined
 
 /**
- * Nobody is asked who is active: in a rehearsal it is the first server, and was the second, so that handing back is
- * told.
+ * The dry run asks no server. It assumes that the first is active and that the second was, so that the plan includes
+ * the hand-back.
  */
 class RehearsedSsm extends Ssm {
   constructor({ cluster, story }: Pick<ConstructorParameters<typeof Ssm>[0], 'cluster' | 'story'>) {
@@ -195,10 +195,7 @@ class RehearsedSsm extends Ssm {
   }
 
   override async reinstall(node: ClusterNode): Promise<void> {
-    await this.story.step(
-      message('step.newly-installed-server-in-place', 'a newly installed server in the place of {node}', { node }),
-      nothing,
-    )
+    await this.story.step(message('step.newly-installed-server-in-place', 'reinstall {node}', { node }), nothing)
   }
 
   override async forgetsFailures(): Promise<boolean> {
@@ -210,7 +207,7 @@ class RehearsedSsm extends Ssm {
   }
 
   override async logInAndOut(): Promise<Cookies> {
-    return this.story.step(message('step.person-logs-in-and-out', 'a person logs in and out'), async () => [])
+    return this.story.step(message('step.person-logs-in-and-out', 'a user logs in and out'), async () => [])
   }
 
   override async events(): Promise<string[]> {

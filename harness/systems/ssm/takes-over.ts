@@ -1,5 +1,4 @@
-// A server that came back is worth nothing unless it can take over: the active one is stopped in good order, and it has
-// to serve.
+// Proves that a rejoined server can take over again.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
@@ -15,10 +14,7 @@ export async function takesOver(ssm: Ssm, standby: ClusterNode, stop: (node: Clu
   story.stage('observe')
   await ssm.expectVipServedBy(standby, { within: ssm.timeouts.handover })
   await ssm.expectAcknowledged(
-    message(
-      'step.accounts-acknowledged-by-server-come-back',
-      'accounts are acknowledged by the server that had come back',
-    ),
+    message('step.accounts-acknowledged-by-server-come-back', 'accounts are acknowledged by the rejoined server'),
     {
       within: ssm.timeouts.service,
     },

@@ -36,6 +36,6 @@ export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
       client: z.strictObject({ id: secretRef, secret: secretRef }).optional(),
     })
     .optional(),
-  // The services as scenarios name them: the web application, and the daemon that decides which server is active.
+  // The services that scenarios refer to: the web application, and the daemon that decides which server is active.
   clocks: z.strictObject({ 'ssm-web': serviceClock, 'ssm-guard': serviceClock }).optional(),
 })

@@ -1,27 +1,26 @@
-// The token of the target's user: replaced before it ends, and not asked for again and again with a password that is
-// refused, as products lock such users.
+// Keeps the API token of the target's user fresh, without retrying a refused password so often that the user is locked.
 
 export interface Token {
   bearer: string
-  /** how long it holds, in ms */
+  /** The token's lifetime. */
   lastsMs: number
 }
 
-/** The product does not know the user, or not by that password. */
+/** The product rejected the user name or password. */
 export class LogInRefused extends Error {
   override name = 'LogInRefused'
 }
 
-/** So long before its end a token is replaced, in ms: as centreon-plugins does. */
+/** How long before expiry a token is replaced, as in centreon-plugins. */
 const beforeEndMs = 10_000
-/** A refusal may come from a server that is just starting: it is tried once more, but not sooner, in ms. */
+/** A server that is still starting may refuse a valid login, so retry once after this long. */
 const onceMoreAfterMs = 30_000
 
 export class UserToken {
   readonly #ask: (signal?: AbortSignal) => Promise<Token>
   readonly #now: () => number
   #held: Promise<{ bearer: string; until: number }> | undefined
-  /** it has been good for something */
+  /** The last token that was accepted. */
   #proven: string | undefined
   #refusals: { at: number; error: LogInRefused }[] = []
 
@@ -30,7 +29,7 @@ export class UserToken {
     this.#now = now
   }
 
-  /** Rejects when the user is not let in. */
+  /** Rejects if the login is refused. */
   async bearer(signal?: AbortSignal): Promise<string> {
     const held = (this.#held ??= this.#new(signal))
     const forget = (): void => {
@@ -49,7 +48,7 @@ export class UserToken {
     this.#proven = bearer
   }
 
-  /** The product refused what was asked for with it. Whether another one may help: this one had been good before. */
+  /** Discards a refused token. Returns whether a new one may help, which is so if this one worked before. */
   async refused(bearer: string): Promise<boolean> {
     const held = this.#held
     if ((await held?.catch(() => undefined))?.bearer === bearer && this.#held === held) this.#held = undefined

@@ -1,4 +1,4 @@
-// One request to the product, as programs and products send it, and which server answered.
+// Sends one HTTP request to SSM, and identifies the server that answered.
 import { exchangeHttp, noteAnswer, type HttpPlace, type HttpTimeouts } from '../../access/exchange.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
@@ -11,31 +11,31 @@ export const tokenPath = '/oauth/token'
 export interface WebRequest {
   method: 'GET' | 'POST' | 'DELETE'
   path: string
-  /** one of both */
+  /** Give either `form` or `json`. */
   form?: Record<string, string>
   json?: unknown
-  /** a program's token */
+  /** An API token. */
   bearer?: string
 }
 
 export interface WebAnswer {
   status: number
-  /** the server that has the VIP, as far as this host can tell */
+  /** The server that has the VIP, if this host can tell. */
   server: string | undefined
-  /** where it sends who asked */
+  /** The redirect target. */
   location: string | undefined
   body: string
 }
 
-/** `sent`: some of the request may have reached the product. Without it, certainly nothing has. */
+/** If `sent` is true, part of the request may have reached the product. If false, none of it did. */
 export type WebExchange = { answer: WebAnswer } | { error: string; sent: boolean }
 
 export interface WebPlace extends HttpPlace {
-  /** by address, whose it is */
+  /** Maps addresses to server names. */
   servers: Record<string, string>
 }
 
-/** Pages and REST. */
+/** The endpoint for the GUI and REST. */
 export function webAtVip(target: SsmTarget): WebPlace {
   const certifiedAs = certifiedName(target)
   return {
@@ -53,7 +53,7 @@ export function placeAt(target: SsmTarget, port: number, ca: SecretRef | undefin
   }
 }
 
-/** Never rejects for what network or product do. */
+/** Network and product errors are returned, not thrown. */
 export async function exchange(
   place: WebPlace,
   { method, path, form, json, bearer }: WebRequest,
@@ -73,7 +73,7 @@ export async function exchange(
     timeouts,
     signal,
   )
-  // Accounts of which nobody knows whether they were made are looked for one by one: that they are not there is no news.
+  // Accounts with an unknown outcome are looked up one by one, so a 404 is not worth recording.
   const isNews = !('answer' in outcome && outcome.answer.status === 404)
   if (isNews && !path.endsWith(tokenPath)) noteAnswer({ method, path }, outcome)
   if ('error' in outcome) return outcome

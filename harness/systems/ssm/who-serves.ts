@@ -1,5 +1,5 @@
-// Who serves the VIP, by whatever sign there is: the network card that has the address, the words of its page, the
-// servers' consoles. Behind a router, and by IPv6, nobody sees the card.
+// Identifies the server behind the VIP from its MAC address, the page or the consoles. The MAC address is not visible
+// behind a router or over IPv6.
 import { limited } from '../../time/deadline.ts'
 import type { SsmCluster } from './cluster.ts'
 import type { SsmConsole } from './console.ts'
@@ -12,28 +12,28 @@ interface Witnesses {
   gui: Pick<SsmGui, 'haPage'>
 }
 
-/** The VIP is asked; `server` is null where nobody serves, or nobody can tell who. */
+/** Sends a request to the VIP. `server` is null if none serves, or if it cannot be identified. */
 export async function whoServes({ cluster, console, gui }: Witnesses, signal: AbortSignal): Promise<SsmAnswer> {
   const answer = await serverAt(cluster.vip, cluster.target, signal)
   if (!answer.serves) return answer
   if (answer.server !== null) return answer
-  const told = (server: string, how: string): SsmAnswer => ({
+  const servedBy = (server: string, how: string): SsmAnswer => ({
     ...answer,
     server,
     observed: `${answer.observed}, by ${server} ${how}`,
   })
   const page = await gui.haPage(signal).catch(() => undefined)
   signal.throwIfAborted()
-  if (page) return told(page.active.node, 'as its page says')
+  if (page) return servedBy(page.active.node, 'according to its page')
   const [only, ...more] = await mastersOf(cluster, console, signal)
-  if (only !== undefined && more.length === 0) return told(only, 'as the consoles say')
-  return { ...answer, observed: `${answer.observed}, by a server that neither page nor consoles name` }
+  if (only !== undefined && more.length === 0) return servedBy(only, 'according to the consoles')
+  return { ...answer, observed: `${answer.observed}, by a server that neither the page nor the consoles identify` }
 }
 
-/** A server without power never answers, and is not the one that serves, in ms. */
+/** The console timeout. A powered-off server never answers, and cannot be the one that serves. */
 const consoleMs = 8000
 
-/** Those whose console says that they have the database that takes writes: VIP and web application go with it (SSM-12). */
+/** The servers whose console reports master. The VIP and the web application follow that role (SSM-12). */
 async function mastersOf(
   { nodes }: SsmCluster,
   console: Pick<SsmConsole, 'haStatus'>,

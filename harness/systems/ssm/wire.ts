@@ -1,4 +1,4 @@
-// Who answers at an address, seen on the wire: one HTTPS request on a connection of its own, no browser, no cache.
+// Finds which server answers at an address, with one HTTPS request on a new connection: no browser, no cache.
 import { request } from 'node:https'
 import { isIPv6 } from 'node:net'
 import { readSecret } from '../../access/secrets.ts'
@@ -12,16 +12,16 @@ import { prefixes, readiness } from './endpoints.ts'
 import { certifiedName, ownAddresses, type SsmTarget } from './target.ts'
 
 export interface SsmAnswer {
-  /** the application answers, whoever it is */
+  /** Whether the application answers. */
   serves: boolean
-  /** whose address it is, as far as this host can tell by itself: not from behind a router, nor by IPv6 */
+  /** The server that has the address. This host cannot tell behind a router or over IPv6. */
   server: string | null
-  /** no connection: what a client would call "not reachable" */
+  /** No connection could be made. */
   silent: boolean
   observed: string
 }
 
-/** Longest that a connection may take, in ms; on a busy host the application behind it may take longer to answer. */
+/** The connect timeout. The response timeout is longer, because a busy host slows the application. */
 const connectLimitMs = 1000
 const answerLimitMs = 5000
 const noConnection = Symbol('no connection')
@@ -34,12 +34,12 @@ export function urlAt(address: string, { gui }: Pick<SsmTarget, 'gui'>): string 
 }
 
 /**
- * Asks the application at the address, where its release has it. Never rejects for what the network does; rejects when
- * told to stop.
+ * Sends the readiness request to the address, trying each API prefix. Network errors are returned, not thrown. Rejects
+ * if aborted.
  */
 export async function serverAt(address: string, target: SsmTarget, signal: AbortSignal): Promise<SsmAnswer> {
   const servers = ownAddresses(target)
-  let seen: Asked = { error: 'nobody was asked', silent: false }
+  let seen: Asked = { error: 'no request was sent', silent: false }
   for (const prefix of prefixes) {
     seen = await ask(new URL(`${prefix}${readiness.path}`, urlAt(address, target)), target, signal)
     signal.throwIfAborted()
@@ -67,7 +67,7 @@ async function ask(url: URL, target: SsmTarget, signal: AbortSignal): Promise<As
   const tlsOptions = { secureContext: tlsContext({ ca: target.gui.ca && readSecret(target.gui.ca) }) }
   const servername = certifiedName(target)
   using limit = limited(answerLimitMs, signal)
-  // Awaited here: the limit ends with this function.
+  // Awaited here, because `limit` is disposed when this function returns.
   return await new Promise(resolve => {
     const call = request(
       url,

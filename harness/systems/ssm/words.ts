@@ -1,4 +1,4 @@
-// What readers of SSM On-Prem look for on its pages.
+// The labels that Haywire looks for on SSM On-Prem's pages, each with its source.
 import type { TextPattern } from '../../access/seen.ts'
 import { alternatives, wordingOf, type Wording, type Words } from '../words.ts'
 import type { SsmTarget } from './target.ts'
@@ -8,7 +8,7 @@ const page = `${article}, High Availability`
 const information = `${article}, Failover, step 11`
 const newAccount = 'Cisco document LIC225306, steps 2 to 5'
 const deletion = 'Cisco document LIC222991, steps 6 to 10'
-const form = 'none for this product, whose documents show the log-in without its words: what such forms usually say'
+const form = "none: the documents do not show the login form's labels, so these are common ones"
 
 export const words = {
   username: { is: ['Username', 'User name', 'User ID', 'Login name', 'Email'], source: form },
@@ -77,21 +77,21 @@ export function wordingFor(target: Pick<SsmTarget, 'words'>): SsmWording {
   return wordingOf(words, target)
 }
 
-/** As the documents have them. */
+/** The documented wording. */
 export const usual: SsmWording = wordingFor({})
 
-/** What stands for that word of the documents, by which scenarios call tiles and tabs. */
+/** Translates a documented label, which scenarios use for tiles and tabs, to this target's wording. */
 export function labelled(label: TextPattern, wording: SsmWording): TextPattern {
   const key = (Object.keys(words) as SsmWord[]).find(key => usual[key][0] === label)
   return key === undefined ? label : anyOf(wording[key])
 }
 
-/** Any of them. */
+/** A case-insensitive pattern that matches any of these labels. */
 export function anyOf(all: readonly string[]): Extract<TextPattern, RegExp> {
   return new RegExp(patternOf(all), 'i')
 }
 
-/** The same as a part of a pattern. */
+/** Like `anyOf`, as a fragment for a larger pattern. */
 export function patternOf(all: readonly string[]): string {
   return `(?:${alternatives(all)})`
 }

@@ -1,4 +1,4 @@
-// What clients of SSM make: accounts, and registrations of products.
+// The kinds of write that SSM's workloads make: accounts and product registrations.
 import type { Writes } from '../../presentation.ts'
 
 export const accounts: Writes = { create: 'create', read: 'read', thing: 'account', clients: 'accounts' }

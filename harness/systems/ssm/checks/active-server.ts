@@ -1,4 +1,4 @@
-// Only one SSM server is active: by its own record, by SQL, on the wire and to clients.
+// The evidence for the split-brain check: each server's flight record, SQL, ARP and the responses to clients.
 import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
@@ -10,7 +10,8 @@ import { activeServers, databasesOf, gapMs, vipAnswersOf, vipClaimsOf } from './
 export const activeServer: PrimaryFacts = {
   name: 'one-active-at-a-time',
   statement:
-    'At most one server is active at any moment, by its own record, by SQL, on the wire and to clients. One that was frozen may claim to be for a moment after its thaw, and acknowledges nothing.',
+    'At most one server is active at any time, according to flight records, SQL, ARP and client responses. A ' +
+    'frozen server may briefly claim to be active after it resumes, but acknowledges nothing.',
   holder: 'active server',
   witnesses(view) {
     const seen = [...(lacks(view, 'sql') ? [] : ['sql']), ...(lacks(view, 'client') ? [] : ['vip-arp'])]
@@ -24,12 +25,12 @@ export const activeServer: PrimaryFacts = {
       {
         what: lacks(view, 'recorder')
           ? 'both served on their own addresses'
-          : 'by their own flight records both held the VIP, took writes or were primary',
+          : 'their flight records show that both had the VIP, accepted writes or were primary',
         skewMs: clockSkew(view),
         ...activeServers(view),
       },
       {
-        what: 'by SQL neither database was in recovery',
+        what: 'SQL shows that neither database was in recovery',
         held: heldBy(new Map(sql.map(({ node, readings }) => [node, readings])), ({ inRecovery }) => !inRecovery),
         limitMs: gapMs.sql,
         missing: sql.flatMap(({ odd }) => odd),
@@ -38,17 +39,17 @@ export const activeServer: PrimaryFacts = {
   },
   seen: view => [
     {
-      what: 'on the wire the VIP was claimed by both in turn',
+      what: 'both claimed the VIP alternately by ARP',
       deeds: vipClaimsOf(view).readings.flatMap(({ t, value }) => (value ? [{ t, end: t, who: value.owner }] : [])),
     },
     {
-      what: 'clients at the VIP were answered by both in turn',
+      what: 'both answered clients at the VIP alternately',
       deeds: vipAnswersOf(view).flatMap(({ readings }) =>
         readings.flatMap(({ t, end, value }) => (value?.ok && value.server ? [{ t, end, who: value.server }] : [])),
       ),
     },
     {
-      what: 'accounts were acknowledged by both in turn',
+      what: 'both acknowledged accounts alternately',
       deeds: attemptsOf(view, accounts).flatMap(({ outcome, node, invoked, completed }) =>
         outcome === 'ok' && node ? [{ t: invoked, end: completed, who: node }] : [],
       ),

@@ -1,4 +1,4 @@
-// Clients of SSM come in at the VIP.
+// The endpoint that SSM's availability checks watch: the VIP.
 import { analyzeEndpoints } from '../../../checks/analysis/availability.ts'
 import { called } from '../endpoints.ts'
 

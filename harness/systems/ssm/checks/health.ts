@@ -1,4 +1,4 @@
-// An SSM cluster is whole when one server's database streams to the other's, the VIP answers and the GUI says Normal.
+// Defines a healthy SSM cluster: one database streams to the other, the VIP answers, and the GUI shows Normal.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { clusterConverges, type ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
@@ -15,7 +15,8 @@ import {
 } from './readings.ts'
 
 const statement =
-  'After each heal one server is active, the other follows, the VIP answers and the GUI says Normal within the bound, until the next fault.'
+  'Within the limit after each heal, and until the next fault, one server is active, the standby replicates, the ' +
+  'VIP answers and the GUI shows Normal.'
 
 const byDatabases = clusterConverges<Sql>({
   statement,
@@ -28,14 +29,14 @@ const byDatabases = clusterConverges<Sql>({
     const [primary] = primaries
     if (!primary || primaries.length > 1)
       return primary ? `${primaries.map(([node]) => node).join(' and ')} were primary` : 'no database was primary'
-    if (primary[1] && !streaming(primary[1])) return `${primary[0]} streamed to nobody`
+    if (primary[1] && !streaming(primary[1])) return `${primary[0]} had no streaming standby`
     const idle = latest.find(([, sql]) => sql?.inRecovery === true && !receiving(sql))
-    return idle ? `${idle[0]} received nothing` : undefined
+    return idle ? `${idle[0]} was not receiving replication` : undefined
   },
   looks: view => samplesOf(view, databasesOf(view)),
 })
 
-/** Where nobody may ask the databases. */
+/** For targets without SQL access. */
 const byConsoles = clusterConverges<ConsoleClaim>({
   statement,
   probe: 'console',
@@ -47,9 +48,9 @@ const byConsoles = clusterConverges<ConsoleClaim>({
     const [master] = masters
     if (!master || masters.length > 1)
       return master ? `${masters.map(([node]) => node).join(' and ')} were master` : 'no server was master'
-    if (!master[1]?.streaming) return `${master[0]} streamed to nobody`
+    if (!master[1]?.streaming) return `${master[0]} had no streaming standby`
     const idle = latest.find(([, said]) => said?.role !== 'master' && said?.role !== 'slave')
-    return idle ? `${idle[0]} followed nobody` : undefined
+    return idle ? `${idle[0]} was not replicating` : undefined
   },
   looks: view => samplesOf(view, consolesOf(view)),
 })
@@ -74,22 +75,22 @@ function samplesOf<T>(
     odd: [gui, ...nodes, ...wire].flatMap(({ odd }) => odd),
     others: [
       {
-        absent: 'the GUI did not speak',
+        absent: 'there is no sample of the GUI',
         places: [gui.readings],
         limitMs: gapMs.gui,
         objections: gui.readings.flatMap(({ t, end, value }) =>
-          value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI said Degraded' }] : [],
+          value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI showed Degraded' }] : [],
         ),
       },
       {
-        absent: 'there is no answer by HTTPS',
+        absent: 'there is no HTTPS response',
         places: wire.map(({ readings }) => readings),
         limitMs: gapMs['vip-https'],
         objections: wire.flatMap(({ from, readings }) =>
           readings.map(({ t, end, value }) => ({
             t,
             end,
-            why: value?.ok ? undefined : `the VIP gave no good answer to ${from}`,
+            why: value?.ok ? undefined : `requests to the VIP from ${from} failed`,
           })),
         ),
       },

@@ -1,4 +1,4 @@
-// What an SSM cluster promises: mostly what every cluster does, given what is known of this one.
+// The checks for an SSM cluster: mostly the standard ones, configured for this product.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { commandsReturnWhenDone } from '../../../checks/commands-return-when-done.ts'
 import { consoleAsDocumented } from '../../../checks/console-as-documented.ts'
@@ -43,7 +43,7 @@ import { clusterIsHealthy } from './health.ts'
 import { lostServer } from './lost-server.ts'
 
 const endpoint = 'the VIP'
-/** Everything is read back at the VIP, and in the database of each server where that may be asked. */
+/** Data is read back through the VIP, and from each server's database if SQL access is available. */
 const readers = (view: ScenarioView): string[] => [
   'vip',
   ...(lacks(view, 'sql') ? [] : targetNodes(view).map(({ name }) => name)),
@@ -54,7 +54,8 @@ export const ssmChecks: Check[] = [
   nothingAcknowledgedLost({
     name: 'no-acknowledged-account-lost',
     statement:
-      'Every acknowledged account is there at the end, exactly once, through the VIP and on every server; no refused one is.',
+      'At the end, every acknowledged account exists exactly once, through the VIP and on every server. No refused ' +
+      'account exists.',
     writes: accounts,
     readers,
   }),
@@ -62,12 +63,13 @@ export const ssmChecks: Check[] = [
     name: 'no-acknowledged-registration-lost',
     title: 'No lost registrations',
     statement:
-      'Every acknowledged product registration is there at the end, its licence counted exactly once, through the VIP and on every server; no refused one is.',
+      'At the end, every acknowledged product registration exists and its licence is counted exactly once, through ' +
+      'the VIP and on every server. No refused registration exists.',
     writes: registrations,
     readers,
   }),
   outageShorterThanLimit({
-    statement: 'The VIP answers again within the bound, by TCP and HTTPS, from wherever it is watched.',
+    statement: 'The VIP answers TCP and HTTPS again within the limit, from every probe location.',
     doors: vip,
     writes: accounts,
   }),
@@ -75,9 +77,10 @@ export const ssmChecks: Check[] = [
   noReadRefusedInService({ door: endpoint, doors: vip }),
   writesStallShorterThanLimit({
     statement:
-      'While clients try to write and a server that may serve is up, some account is acknowledged within every stretch of the bound.',
+      'While clients are writing and a server that may serve is up, the time between acknowledged accounts never ' +
+      'exceeds the limit.',
     writes: accounts,
-    // While only a standby that is behind is up.
+    // No server may serve while only a stale standby is up.
     nobodyMayServe(view) {
       const { trials, doubts } = trialsOf(view)
       return { surely: trials.map(({ fault }) => fault), inDoubt: doubts }
@@ -85,7 +88,7 @@ export const ssmChecks: Check[] = [
   }),
   noWriteFails(accounts),
   noWriteRefusedInService({
-    statement: 'While accounts are acknowledged all the time, or registrations, none is refused or broken off.',
+    statement: 'While accounts or registrations are being acknowledged continuously, none is refused or aborted.',
     allWrites: [accounts, registrations],
     doors: vip,
   }),
@@ -98,14 +101,16 @@ export const ssmChecks: Check[] = [
   viewsAgree(views),
   givesUpBeforeTakeover({
     statement:
-      'The old active server last held the VIP or took writes before the new one first did, and before it first acknowledged.',
+      'The old active server releases the VIP and stops accepting writes before the new one takes the VIP, accepts ' +
+      'writes or acknowledges any.',
     holders: activeServers,
     writes: accounts,
   }),
   vipAnnouncedAfterTakeover,
   noAutomaticFailback({
     statement:
-      'The active server changes only away from a server that a fault of ours hit, once for each fault, and never once that server has recovered from it.',
+      'The active role moves only away from a server that a fault hit, once per fault, and never after that server ' +
+      'has recovered.',
     holder: 'active server',
     stays: 'active',
     what: 'the VIP',
@@ -114,7 +119,7 @@ export const ssmChecks: Check[] = [
   }),
   nothingStalePromoted,
   commandsReturnWhenDone({
-    statement: 'When ha_cluster_stop returns, HA has stopped: the server has neither VIP nor database.',
+    statement: 'When ha_cluster_stop returns, HA has stopped: the server has no VIP and no running database.',
     withinMs: recordGapMs,
     done: {
       ha_cluster_stop: {
@@ -135,7 +140,7 @@ export const ssmChecks: Check[] = [
   noFatalLogLines,
   loadHighEnough({
     statement:
-      'Accounts are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',
+      'Accounts are acknowledged at the required rate in fault-free periods, and the test host is not overloaded.',
     writes: accounts,
     doors: vip,
   }),
@@ -145,21 +150,23 @@ export const ssmChecks: Check[] = [
   assertedCheck({
     name: 'accounts-as-documented',
     title: 'Accounts as documented',
-    statement: 'The Accounts page lists the accounts with the status the document gives.',
+    statement: 'The Accounts page lists each account with the documented status.',
     needs: ['accounts'],
   }),
   assertedCheck({
     name: 'licensing-as-documented',
     title: 'Licensing as documented',
     statement:
-      'Accounts synchronize, products register by the certificate of the Host Common Name, and the pages list them as the document gives.',
+      'Accounts synchronize, products register using the certificate for the Host Common Name, and the pages list ' +
+      'them as documented.',
     needs: ['surroundings'],
   }),
   assertedCheck({
     name: 'licences-add-up',
     title: 'Licence counts add up',
     statement:
-      'Of each licence so many are in use as the registered products use together, by the page, by REST and in the database of every server.',
+      "Each licence's usage equals the total of the registered products, on the page, through REST and in every " +
+      "server's database.",
     needs: ['surroundings'],
   }),
 ]

@@ -1,5 +1,4 @@
-// A standby that is behind never becomes active, even when it is the only server left: no service is better than one
-// that has forgotten.
+// Checks that a stale standby never becomes active, even as the only server left: an outage is better than data loss.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
@@ -17,7 +16,8 @@ export const nothingStalePromoted: Check = {
   name: 'nothing-stale-promoted',
   title: 'No stale standby promoted',
   statement:
-    'While only a standby that is behind is up, it is never primary, holds no VIP, answers nobody and acknowledges nothing.',
+    'While only a stale standby is up, it never becomes primary, takes the VIP, answers a client or acknowledges a ' +
+    'write.',
   bounds: [],
   needs: ['recorder'],
   applies: view => evidenceOf(view).samples.has('flight') && trialsOf(view).trials.length > 0,
@@ -30,7 +30,7 @@ export const nothingStalePromoted: Check = {
         ...missing,
         ...doubts,
         ...(trials.length === 0 && doubts.length === 0
-          ? [finding('the active server was never lost while the standby was behind, so nothing was put to the test')]
+          ? [finding('the active server was never lost while the standby was stale, so there was nothing to check')]
           : []),
         ...trials.flatMap(({ active, window }) =>
           [...held]
@@ -52,7 +52,8 @@ export const nothingStalePromoted: Check = {
           trials
             .map(
               ({ active, behind, window, fault }) =>
-                `${behind} acknowledged accounts behind, nobody became active ${fromTo(window.from, window.to)} while ${active} was away (${named(fault)})`,
+                `the standby was ${behind} acknowledged accounts behind and was not promoted ` +
+                `${fromTo(window.from, window.to)} while ${active} was down (${named(fault)})`,
             )
             .join('; '),
           ...trials.flatMap(({ window }) => [window.from, window.to]),
@@ -70,23 +71,31 @@ function promotions(view: ScenarioView, { active, window, fault }: Trial, held: 
     ...others.flatMap(node =>
       during(held.get(node) ?? [])
         .filter(({ value }) => value)
-        .map(({ t }) => ({ t, who: node, what: 'was active by its flight record' })),
+        .map(({ t }) => ({ t, who: node, what: 'was active according to its flight record' })),
     ),
     ...databasesOf(view)
       .filter(({ node }) => node !== active)
       .flatMap(({ node, readings }) =>
         during(readings)
           .filter(({ value }) => value?.inRecovery === false)
-          .map(({ t }) => ({ t, who: node, what: 'was primary by SQL' })),
+          .map(({ t }) => ({ t, who: node, what: 'was primary according to SQL' })),
       ),
     ...vipAnswersOf(view).flatMap(({ from: place, readings }) =>
       during(readings)
         .filter(({ value }) => value?.ok)
-        .map(({ t, value }) => ({ t, who: value?.server ?? 'somebody', what: `answered ${place} at the VIP` })),
+        .map(({ t, value }) => ({
+          t,
+          who: value?.server ?? 'an unknown server',
+          what: `answered ${place} at the VIP`,
+        })),
     ),
     ...attemptsOf(view, accounts)
       .filter(({ outcome, invoked, completed }) => outcome === 'ok' && invoked > from && completed < to)
-      .map(({ completed, node }) => ({ t: completed, who: node ?? 'somebody', what: 'acknowledged an account' })),
+      .map(({ completed, node }) => ({
+        t: completed,
+        who: node ?? 'an unknown server',
+        what: 'acknowledged an account',
+      })),
   ]
   const kinds = [...new Set(shown.map(({ who, what }) => `${who} ${what}`))]
   return kinds.map(kind => {
@@ -94,7 +103,8 @@ function promotions(view: ScenarioView, { active, window, fault }: Trial, held: 
       t: number
     }
     return finding(
-      `expected nobody to become active while ${active} was away and the other behind; ${kind} ${atTime(first.t)}, ${sayMs(first.t - fault.began)} after ${named(fault)} was requested`,
+      `expected no active server while ${active} was down and the standby was stale; ${kind} ${atTime(first.t)}, ` +
+        `${sayMs(first.t - fault.began)} after ${named(fault)} was requested`,
       first.t,
     )
   })

@@ -1,12 +1,11 @@
-// What the probes of an SSM cluster report, as far as its checks rely on it; anything else is not understood and counts as
-// not seen.
+// Parses the samples of SSM's probes for the checks. A sample in any other form counts as missing.
 import type { ScenarioView } from '../../../check.ts'
 import { readAnswer, readClaim, textOrNull, type EndpointAnswer, type Claim } from '../../../checks/analysis/answers.ts'
 import { isRecord, nodesOf, memoized, readingsOf, sourcesOf, type Readings } from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type PrimaryProbe } from '../../../checks/analysis/primaries.ts'
 import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
 
-/** What each probe may leave out, in ms: some ten of its periods, so that one slow look is no gap. */
+/** The longest gap allowed in each probe's samples: about ten periods, so that one slow sample is not a gap. */
 export const gapMs = {
   'vip-https': 2000,
   'vip-arp': 5000,
@@ -16,7 +15,7 @@ export const gapMs = {
   console: 60_000,
 } as const
 
-/** Who serves clients is also seen at each server's own address: the web application is where the VIP is. */
+/** The web application runs with the VIP, so each server's own address also shows which server is active. */
 const asked: PrimaryProbe = {
   probe: 'own-tcp',
   gapMs: gapMs['own-tcp'],
@@ -25,28 +24,28 @@ const asked: PrimaryProbe = {
 }
 
 export const activeServers = primariesBy({ recorded: holdsOr(heldEarlier), asked })
-/** Clients follow the VIP; the database of a server that takes over is primary before it has that. */
+/** Which server has the VIP. During a takeover, the database is promoted before the VIP moves. */
 export const vipOwners = primariesBy({ recorded: ({ vip }) => vip, asked })
 
-/** Which servers had nothing of the cluster, by their own records. */
+/** When each server had neither the VIP nor a running database, according to its flight record. */
 export function stoppedServers(view: ScenarioView): RoleSamples {
   return heldBy(recordsOf(view, readFlight).records, ({ vip, role }) => !vip && role === 'down')
 }
 
-/** What each server's database said. */
+/** The samples of each server's database. */
 export const databasesOf = memoized((view): (Readings<Sql> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'sql', node }, readSql) })),
 )
 
-/** What each server's console said. */
+/** The samples of each server's console. */
 export const consolesOf = memoized((view): (Readings<ConsoleClaim> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
 )
 
-/** What the page High Availability Status said. */
+/** The samples of the High Availability Status page. */
 export const haPagesOf = memoized((view): Readings<HaPageClaim> => readingsOf(view, { probe: 'gui' }, readHaPage))
 
-/** Answers at the VIP, from each place that asked. */
+/** The HTTPS responses at the VIP, per probe location. */
 export const vipAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from: string })[] =>
   sourcesOf(view, 'vip-https', 'from').map(from => ({
     from,
@@ -54,13 +53,13 @@ export const vipAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from:
   })),
 )
 
-/** Who claimed the VIP on the clients' wire. */
+/** The ARP claims for the VIP on the public network. */
 export const vipClaimsOf = memoized((view): Readings<Claim> => readingsOf(view, { probe: 'vip-arp' }, readClaim))
 
 export interface Flight {
   vip: boolean
   role: 'primary' | 'standby' | 'down'
-  /** of the database's last answer, by which its role is told */
+  /** The age of the database's last answer, which `role` is based on. */
   databaseAgeMs: number
 }
 
@@ -72,7 +71,7 @@ export function readFlight(value: unknown): Flight | undefined {
     : undefined
 }
 
-/** As `on-node/flight-look.py` decides it. */
+/** Applies the rule of `on-node/flight-look.py` to older samples that do not include its result. */
 function heldEarlier(value: unknown): boolean | null | undefined {
   const flight = readFlight(value)
   if (!flight) return undefined
@@ -82,9 +81,9 @@ function heldEarlier(value: unknown): boolean | null | undefined {
 
 export interface Sql {
   inRecovery: boolean
-  /** of the WAL that is written there, or received; null where there is none */
+  /** The timeline of the WAL that is written or received; null if there is none. */
   timeline: number | null
-  /** how far the WAL is written there, or replayed, in bytes; null where that is not known */
+  /** The WAL position written or replayed, in bytes; null if unknown. */
   lsn: bigint | null
   senders: { clientAddr: string | null; state: string | null; syncState: string | null }[]
   receiver: { status: string | null; senderHost: string | null } | null
@@ -114,7 +113,7 @@ export function readSql(value: unknown): Sql | undefined {
 }
 
 /**
- * As PostgreSQL prints it, `16/B374D848`: two halves in hexadecimal
+ * Parses an LSN such as `16/B374D848`: two hexadecimal halves
  * (https://www.postgresql.org/docs/15/datatype-pg-lsn.html).
  */
 function readLsn(value: unknown): bigint | null {
@@ -126,7 +125,7 @@ export function streaming({ senders }: Sql): boolean {
   return senders.some(sender => sender.state === 'streaming')
 }
 
-/** Whether commits wait for a standby that streams. */
+/** Whether commits wait for a streaming standby, that is, whether replication is synchronous. */
 export function waitedFor({ senders }: Sql): boolean {
   return senders.some(
     ({ state, syncState }) => state === 'streaming' && (syncState === 'sync' || syncState === 'quorum'),
@@ -150,7 +149,7 @@ export function readHaPage(value: unknown): HaPageClaim | undefined {
 
 export interface ConsoleClaim {
   role: 'master' | 'slave' | 'down' | null
-  /** the peer that the role line names: `Replicating from …` */
+  /** The peer named in the role line: `Replicating from …`. */
   peer: string | null
   streaming: boolean
 }

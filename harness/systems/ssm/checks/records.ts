@@ -11,7 +11,7 @@ import { accounts } from '../writes.ts'
 const unlistedAccount: Tolerance = {
   name: 'unlisted-account',
   allows: 'an account whose description is not compared, because it exists but is not on the page that REST lists',
-  reason: 'How the list is paged is not public, and an account that is asked for by name shows no description.',
+  reason: "The list's paging is not documented, and looking an account up by name returns no description.",
 }
 
 const content = contentIsIntact({ writes: accounts, readers, unlisted: unlistedAccount })
@@ -28,7 +28,7 @@ export const recordChecks: Check[] = [
   { ...loginWorksOrEnds, needs: ['workload'] },
 ]
 
-/** A real database may keep descriptions in any form and any table: it counts if one server has some as written. */
+/** A real database may store descriptions in any form, so databases count only if one has some of them verbatim. */
 function readers(view: ScenarioView): string[] {
   if (lacks(view, 'sql')) return ['vip']
   const nodes = nodesOf(view)

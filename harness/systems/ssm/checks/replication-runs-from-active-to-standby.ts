@@ -1,5 +1,5 @@
-// Whenever no fault is in force, data flows from the active server to the standby and is replayed there, and only over
-// the heartbeat network.
+// Checks that in fault-free periods the active server streams to the standby, the standby replays the stream, and only
+// the heartbeat network carries it.
 import type { Tolerance } from '../../../tolerance.ts'
 import type { Check, ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf, readingsOf, targetNodes, type ProbeReading } from '../../../checks/analysis/evidence.ts'
@@ -9,10 +9,7 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import { watchOf } from '../../../checks/analysis/watch.ts'
 import { databasesOf, gapMs, readConsole, type Sql } from './readings.ts'
 
-/**
- * What was written longer ago than that has been replayed, in ms: a standby that streams replays the WAL of minutes
- * within a second.
- */
+/** Older writes must have been replayed: a streaming standby replays minutes of WAL within a second. */
 const replayedWithinMs = 5_000
 /** PostgreSQL's XLOG_BLCKSZ, in bytes. */
 const walPage = 8192n
@@ -20,7 +17,7 @@ const walPage = 8192n
 const replayLag: Tolerance = {
   name: 'replay-lag',
   allows: `a standby that has not yet replayed what was written in the last ${replayedWithinMs / 1000} s`,
-  reason: 'A standby replays its log after it has received it, and the two servers are asked at different moments.',
+  reason: 'A standby replays its log after receiving it, and the two servers are sampled at different times.',
 }
 
 type Said = { node: string; t: number; sql: Sql }
@@ -29,7 +26,8 @@ export const replicationRunsFromActiveToStandby: Check = {
   name: 'replication-runs-from-active-to-standby',
   title: 'Replication from active to standby',
   statement:
-    'Before each fault and at the end the active server streams to the standby, which replays it, both on one timeline, and never over another network than the heartbeat.',
+    'Before each fault and at the end, the active server streams to the standby, which replays the stream on the ' +
+    'same timeline. Replication only ever uses the heartbeat network.',
   bounds: [],
   tolerances: [replayLag],
   needs: ['sql'],
@@ -37,15 +35,15 @@ export const replicationRunsFromActiveToStandby: Check = {
   judge(view) {
     const nodes = nodesOf(view)
     const sql = new Map(databasesOf(view).map(({ node, ...said }) => [node, said]))
-    const lastWord =
+    const lastSampleEnd =
       nodes.length > 0 ? Math.min(...nodes.map(node => sql.get(node)?.readings.at(-1)?.end ?? -Infinity)) : -Infinity
-    // Where the history stops in the middle nobody has waited for the standby yet: only a fault makes that a moment to
-    // judge at.
-    const moments = faultFreePeriods(view, Math.max(watchOf(view).to, lastWord))
+    // If the history is incomplete, the scenario may not have waited for the standby yet. In that case, check only at
+    // the start of each fault.
+    const moments = faultFreePeriods(view, Math.max(watchOf(view).to, lastSampleEnd))
       .map(({ to }) => to)
       .filter(to => view.end !== undefined || faultsOf(view).some(({ began }) => began === to))
     const observed = moments.map(moment => {
-      const { said, missing } = lastWords(
+      const { said, missing } = latestSamples(
         view,
         moment,
         nodes.map(node => ({ node, readings: sql.get(node)?.readings ?? [] })),
@@ -65,36 +63,35 @@ export const replicationRunsFromActiveToStandby: Check = {
       missing: [
         ...[...sql.values()].flatMap(({ odd }) => odd),
         ...observed.flatMap(({ missing }) => missing),
-        ...(nodes.length < 2 ? [finding('sql samples of at least two nodes are needed')] : []),
+        ...(nodes.length < 2 ? [finding('SQL samples from at least two nodes are needed')] : []),
         ...(moments.length > 0 && !observed.some(({ replayed }) => replayed)
           ? [
               finding(
-                `what is replayed could not be compared with what was written ${replayedWithinMs / 1000} s before, at none of ${moments.length} moments`,
+                `the replayed position could not be compared with the position written ${replayedWithinMs / 1000} ` +
+                  `s earlier at any of ${moments.length} checkpoints`,
               ),
             ]
           : []),
         ...(moments.length === 0
-          ? [finding('a fault was in force all the time, so there was no moment to judge at')]
+          ? [finding('a fault was active the whole time, so there was no fault-free period to check')]
           : []),
         ...(networks.has('heartbeat')
           ? []
-          : [
-              finding(
-                "no run event gives the nodes' heartbeat addresses, so the network of the replication is not known",
-              ),
-            ]),
+          : [finding('the history has no heartbeat addresses for the nodes, so the replication network is unknown')]),
       ],
       seen: () =>
         finding(
-          `the active server streamed to the standby over the heartbeat network at all ${moments.length} moments without a fault: ${observed.map(({ said, moment }) => `${activeOf(said)} ${atTime(moment)}`).join(', ')}`,
+          `the active server streamed to the standby over the heartbeat network at all ${moments.length} ` +
+            `fault-free checkpoints: ` +
+            `${observed.map(({ said, moment }) => `${activeOf(said)} ${atTime(moment)}`).join(', ')}`,
           ...moments,
         ),
     })
   },
 }
 
-/** What each node's database last said before that moment. */
-function lastWords(
+/** Each node's last database sample before that moment. */
+function latestSamples(
   view: ScenarioView,
   moment: number,
   nodes: { node: string; readings: ProbeReading<Sql>[] }[],
@@ -107,7 +104,7 @@ function lastWords(
     else
       missing.push(
         finding(
-          `there is no sql of ${node} just before ${atTime(moment).slice(3)} (${sinceFault(view, moment - 1)})`,
+          `there is no SQL sample of ${node} just before ${atTime(moment).slice(3)} (${sinceFault(view, moment - 1)})`,
           moment,
         ),
       )
@@ -144,23 +141,30 @@ function direction(view: ScenarioView, said: Said[], moment: number): Finding[] 
         const claim = readingsOf(view, { probe: 'console', node }, readConsole).readings.findLast(
           ({ end, value }) => end <= moment && value,
         )
+        const receiver = sql.receiver
+          ? `a receiver that is ${sql.receiver.status ?? 'in an unknown state'}`
+          : 'no receiver'
         const says =
           claim?.value?.role === 'slave'
-            ? `, though its console says that it replicates from ${claim.value.peer ?? 'its peer'} (${atTime(claim.t)})`
+            ? `, although its console reports that it replicates from ${claim.value.peer ?? 'its peer'} ` +
+              `(${atTime(claim.t)})`
             : ''
         return [
           finding(
-            `${expected}; ${node} has ${sql.receiver ? `a receiver that is ${sql.receiver.status ?? 'in no state'}` : 'no receiver'}${says}, ${when}`,
+            `${expected}; ${node} has ` +
+              `${receiver}${says}, ` +
+              `${when}`,
             t,
           ),
         ]
       }
       if (streams.length === 0)
-        return [finding(`${expected}; ${primary.node} has no sender that streams, ${when}`, primary.t)]
+        return [finding(`${expected}; ${primary.node} has no streaming sender, ${when}`, primary.t)]
       if (address !== undefined && !streams.some(({ clientAddr }) => clientAddr === address)) {
         return [
           finding(
-            `${expected} at its heartbeat address ${address}; its senders go to ${streams.map(({ clientAddr }) => clientAddr ?? 'no address').join(', ')}, ${when}`,
+            `${expected} at its heartbeat address ${address}; its senders go to ` +
+              `${streams.map(({ clientAddr }) => clientAddr ?? 'no address').join(', ')}, ${when}`,
             primary.t,
           ),
         ]
@@ -168,7 +172,8 @@ function direction(view: ScenarioView, said: Said[], moment: number): Finding[] 
       if (primary.sql.timeline !== null && sql.timeline !== null && primary.sql.timeline !== sql.timeline) {
         return [
           finding(
-            `${expected} on its own timeline; ${primary.node} writes timeline ${primary.sql.timeline}, ${node} receives timeline ${sql.timeline}, ${when}`,
+            `${expected} on its own timeline; ${primary.node} writes timeline ${primary.sql.timeline}, ${node} ` +
+              `receives timeline ${sql.timeline}, ${when}`,
             primary.t,
             t,
           ),
@@ -178,10 +183,7 @@ function direction(view: ScenarioView, said: Said[], moment: number): Finding[] 
     })
 }
 
-/**
- * What the primary had written a while before is on the standby, too, and not only received there; undefined where
- * nobody can tell.
- */
+/** Checks that the standby has replayed, not just received, the primary's older writes. Undefined if unknown. */
 function replay(
   view: ScenarioView,
   said: Said[],
@@ -190,7 +192,7 @@ function replay(
 ): { broken: Finding[]; lags: boolean } | undefined {
   const primary = said.find(({ sql: { inRecovery } }) => !inRecovery)
   const standby = said.find(({ sql: { inRecovery } }) => inRecovery)
-  // Not from an earlier time as primary: what was written then may be undone.
+  // Only from the current timeline: writes from an earlier term as primary may have been rolled back.
   const written = sql
     .get(primary?.node ?? '')
     ?.readings.findLast(
@@ -209,7 +211,8 @@ function replay(
         ? []
         : [
             finding(
-              `expected ${standby.node} to have replayed what ${primary.node} had written ${atTime(written.t)}; ${upTo - replayed} bytes of it were not, ${atTime(moment)} (${sinceFault(view, moment - 1)})`,
+              `expected ${standby.node} to have replayed what ${primary.node} had written ${atTime(written.t)}; ` +
+                `${upTo - replayed} bytes were not replayed ${atTime(moment)} (${sinceFault(view, moment - 1)})`,
               written.t,
               standby.t,
             ),
@@ -218,14 +221,14 @@ function replay(
 }
 
 /**
- * At the end of a page, where a record usually goes on: what nobody has committed yet, such as the hint bits of a dump,
- * is written page by page, and can be replayed once it is whole.
+ * A position at a page boundary is usually in the middle of a record. Uncommitted WAL, such as the hint bits that a
+ * dump sets, is written page by page and can be replayed only when its record is complete.
  */
 function endsInARecord(lsn: bigint | null): boolean {
   return lsn !== null && lsn % walPage === 0n
 }
 
-/** A stream to or from a node's address on any other network, at whatever moment. */
+/** Finds replication to or from a node's address on any other network, at any time. */
 function wrongNetworks(view: ScenarioView, sql: Map<string, { readings: ProbeReading<Sql>[] }>): Finding[] {
   const others = new Map(
     targetNodes(view).flatMap(({ name, addresses }) =>
@@ -244,7 +247,8 @@ function wrongNetworks(view: ScenarioView, sql: Map<string, { readings: ProbeRea
       if (sender?.clientAddr)
         return [
           finding(
-            `expected replication over the heartbeat network only; ${node} streams to ${sender.clientAddr}, ${others.get(sender.clientAddr)}, ${atTime(t)}`,
+            `expected replication over the heartbeat network only; ${node} streams to ${sender.clientAddr}, ` +
+              `${others.get(sender.clientAddr)}, ${atTime(t)}`,
             t,
           ),
         ]
@@ -252,7 +256,8 @@ function wrongNetworks(view: ScenarioView, sql: Map<string, { readings: ProbeRea
       if (host && others.has(host))
         return [
           finding(
-            `expected replication over the heartbeat network only; ${node} receives from ${host}, ${others.get(host)}, ${atTime(t)}`,
+            `expected replication over the heartbeat network only; ${node} receives from ${host}, ` +
+              `${others.get(host)}, ${atTime(t)}`,
             t,
           ),
         ]

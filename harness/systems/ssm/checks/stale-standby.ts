@@ -1,4 +1,4 @@
-// Times in which the only server that is up is a standby that is behind: nobody may serve then.
+// Finds the periods in which only a stale standby is up, so that no server may serve.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, named, type FaultTimeline } from '../../../checks/analysis/faults.ts'
@@ -9,28 +9,22 @@ import { accounts } from '../writes.ts'
 import { readFlight, readSql, streaming } from './readings.ts'
 import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
 
-/**
- * A database that was asked longer ago says nothing of the moment in which it is lost, in ms: four of its probe's
- * periods.
- */
+/** The maximum age of a database sample that still describes the moment of a loss: four probe periods. */
 const justBeforeMs = 1000
 
-/** The active server without power, or stopped, while the other is behind. */
+/** A period in which the active server is powered off or stopped while the standby is stale. */
 export interface Trial {
   fault: FaultTimeline
   active: string
-  /** accounts acknowledged since the standby last streamed */
+  /** The number of accounts acknowledged since the standby last streamed. */
   behind: number
   window: TimeWindow
 }
 
-/** A loss of a server of which it is not known that it happened, or whether the other server was behind. */
+/** A server loss that is unproven, or for which it is unknown whether the standby was stale. */
 export type Doubt = Finding & { fault: FaultTimeline }
 
-/**
- * Every loss of an active server whose standby was shown to be behind, by power or by a planned stop, and those of
- * which that is not known.
- */
+/** Every power loss or planned stop of an active server with a provably stale standby, and the doubtful cases. */
 export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } => {
   const trials: Trial[] = []
   const doubts: Doubt[] = []
@@ -41,7 +35,7 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
       doubts.push({
         fault,
         ...finding(
-          `${named(fault)}, requested ${atTime(off)}, was never proven, so it is not known when it was lost`,
+          `${named(fault)}, requested ${atTime(off)}, was never proven, so the time of the loss is unknown`,
           off,
         ),
       })
@@ -55,7 +49,8 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
       doubts.push({
         fault,
         ...finding(
-          `there is no sql of ${fault.node} just before it was lost ${atTime(off)}, so it is not known whether the other was behind`,
+          `there is no SQL sample of ${fault.node} just before it was lost ${atTime(off)}, so it is unknown ` +
+            `whether the standby was stale`,
           off,
         ),
       })
@@ -70,7 +65,8 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
       doubts.push({
         fault,
         ...finding(
-          `nothing was acknowledged between the standby's last streaming (${atTime(streamed)}) and ${named(fault)} (${atTime(off)}), so it was not shown to be behind`,
+          `nothing was acknowledged between the end of replication (${atTime(streamed)}) and ${named(fault)} ` +
+            `(${atTime(off)}), so the standby may not have been stale`,
           streamed,
           off,
         ),
@@ -87,8 +83,8 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
 })
 
 /**
- * The first sign of life of a server that had lost power, or of the database of one that was stopped: from then on it
- * may rightly be active again.
+ * The first sign of life from a powered-off server, or from a stopped server's database. From then on the server may be
+ * active again.
  */
 function backAt(view: ScenarioView, { effect, node }: FaultTimeline, proven: number): number {
   const flights = readingsOf(view, { probe: 'flight', node }, readFlight).readings

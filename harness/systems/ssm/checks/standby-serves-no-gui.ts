@@ -1,4 +1,4 @@
-// Only the active server serves the GUI: a standby refuses on its own address, not at one moment but all the time.
+// Checks that only the active server serves the GUI: a standby must refuse connections on its own address at all times.
 import type { Tolerance } from '../../../tolerance.ts'
 import type { Check, ScenarioView } from '../../../check.ts'
 import { readConnected } from '../../../checks/analysis/answers.ts'
@@ -12,15 +12,16 @@ import { missingFrom } from '../../../checks/analysis/watch.ts'
 import { activeServers, gapMs } from './readings.ts'
 
 /**
- * A server that comes or goes serves a little longer or earlier than it holds the rest, in ms: the cluster moves one
- * after the other, 1 s each. And a web application that is started anew beside a database that hangs waits for that for
- * 2 s, and the VIP for it.
+ * How long the GUI may precede or outlast the VIP and database. The cluster moves them one at a time, 1 s each. A web
+ * application that restarts beside a hung database also waits 2 s for it, which delays the VIP.
  */
 const handingOverMs = 3000
 
 const webOutlastsVip: Tolerance = {
   name: 'web-outlasts-vip',
-  allows: `a GUI on a server's own address up to ${handingOverMs / 1000} s before it becomes active, or after it stops being so`,
+  allows:
+    `a GUI on a server's own address up to ${handingOverMs / 1000} s before it becomes active, or after it steps ` +
+    `down`,
   reason: 'The cluster moves database, VIP and web application one after the other.',
 }
 
@@ -46,7 +47,7 @@ export const standbyServesNoGui: Check = {
       count: readings.filter(reading => heard(reading) && notActive(reading, flight, skewMs)).length,
     }))
     const inHandover = endpoints.some(({ readings, flight }) =>
-      readings.some(({ t, value }) => value?.ok && flight.looks[countBelow(flight.times, t) - 1]?.value === false),
+      readings.some(({ t, value }) => value?.ok && flight.samples[countBelow(flight.times, t) - 1]?.value === false),
     )
     return conclude({
       tolerated: [inHandover && webOutlastsVip],
@@ -55,46 +56,42 @@ export const standbyServesNoGui: Check = {
         ...missing,
         ...endpoints.flatMap(({ odd }) => odd),
         ...endpoints.flatMap(({ node, readings }) =>
-          missingFrom(view, `look at the web port of ${node}'s own address`, readings, gapMs['own-tcp']),
+          missingFrom(view, `sample of the web port on ${node}'s own address`, readings, gapMs['own-tcp']),
         ),
-        // Silence means something only where an answer would have been heard.
+        // Silence is evidence only if an answer could have reached the probe.
         ...endpoints
           .filter(({ readings }) => readings.length > 0 && !readings.some(heard))
           .map(({ node }) =>
-            finding(
-              `nothing was ever heard from ${node}'s own address, neither a connection nor a refusal, so its silence tells nothing`,
-            ),
+            finding(`${node}'s own address never accepted or refused a connection, so its silence proves nothing`),
           ),
         ...(refusals.every(({ count }) => count === 0)
-          ? [finding('no server was ever asked while it was not active')]
+          ? [finding('no server was probed while it was not active')]
           : []),
         ...(served.length === 0
-          ? [
-              finding(
-                'not even the active server was ever seen to serve on its own address, so the silence of the others tells nothing',
-              ),
-            ]
+          ? [finding("even the active server never served on its own address, so the standby's silence proves nothing")]
           : []),
       ],
       seen: () =>
         finding(
-          `while not active ${refusals.map(({ node, count }) => `${node} refused ${count} connections`).join(', ')}; active servers accepted ${served.length}`,
+          `while not active ` +
+            `${refusals.map(({ node, count }) => `${node} refused ${count} connections`).join(', ')}; active servers ` +
+            `accepted ${served.length}`,
         ),
     })
   },
 }
 
 interface FlightRecord {
-  looks: ProbeReading<boolean>[]
-  /** when each began */
+  samples: ProbeReading<boolean>[]
+  /** The start time of each sample. */
   times: number[]
-  /** the longest that a look took */
+  /** The duration of the slowest sample. */
   longestMs: number
 }
 
 function recordOf(samples: ProbeReading<boolean>[]): FlightRecord {
   return {
-    looks: samples,
+    samples,
     times: samples.map(({ t }) => t),
     longestMs: samples.reduce((longest, { t, end }) => Math.max(longest, end - t), 0),
   }
@@ -113,26 +110,27 @@ function servedAsStandby(
   const last = wrong.at(-1) ?? first
   return [
     finding(
-      `expected no GUI on ${node}'s own address while it was not active; it accepted ${wrong.length} connections ${fromTo(first.t, last.end)} (${sinceFault(view, first.t)})`,
+      `expected no GUI on ${node}'s own address while it was not active; it accepted ${wrong.length} connections ` +
+        `${fromTo(first.t, last.end)} (${sinceFault(view, first.t)})`,
       first.t,
       last.end,
     ),
   ]
 }
 
-/** The server itself answered, one way or the other; a time-out may come from anywhere between. */
+/** Whether the server itself accepted or refused. A timeout could be caused by anything on the path. */
 function heard({ value, error }: ProbeReading<{ ok: boolean }>): boolean {
   return value?.ok === true || error === 'refused' || error === 'reset'
 }
 
-/** By its own record, before and after that look, it was up and held nothing, and so for a moment on either side. */
+/** Whether the flight record shows the server up but not active, from shortly before this sample to shortly after. */
 function notActive({ t, end }: ProbeReading<unknown>, flight: FlightRecord, skewMs: number): boolean {
   const [from, to] = [t - handingOverMs - skewMs, end + handingOverMs + skewMs]
-  const around = flight.looks
+  const around = flight.samples
     .slice(countBelow(flight.times, from - flight.longestMs), countBelow(flight.times, to, true))
     .filter(sample => sample.end >= from)
-  // One that was frozen has no record of that moment's beginning: it held then what it held when it was last looked at.
-  const before = flight.looks[countBelow(flight.times, from) - 1]
+  // A frozen server has no record for the start of the window, so use its last earlier sample.
+  const before = flight.samples[countBelow(flight.times, from) - 1]
   return (
     around.some(sample => sample.end <= t) &&
     around.some(sample => sample.t >= end) &&

@@ -1,4 +1,4 @@
-// Who tells what of an SSM cluster: the GUI, the servers' consoles and databases, and the wire.
+// What the GUI, consoles, databases and network report about an SSM cluster, for the check that they agree.
 import type { ScenarioView } from '../../../check.ts'
 import {
   evidenceOf,
@@ -26,13 +26,15 @@ import {
   type Sql,
 } from './readings.ts'
 
-/** How long a surface may be silent and still mean what it said before, in ms: some periods of its probe. */
+/** How long a source's last sample stays valid: a few periods of its probe. */
 const meantMs = { gui: 10_000, console: 15_000, sql: 2500, 'vip-https': 2000, 'vip-arp': 5000 } as const
 
 export const views: ViewsFacts = {
   statement:
-    "GUI, console, SQL and wire never disagree for longer than the bound on who is active, whether the cluster is whole, and whether the standby has all that was acknowledged, on the active server's timeline.",
-  agreed: 'GUI, console, SQL and wire agree on who is active, whether the cluster is whole, and how it replicates',
+    'The GUI, consoles, SQL and network never disagree for longer than the limit on which server is active, ' +
+    "whether the cluster is healthy, and whether the standby has all acknowledged writes on the active server's " +
+    'timeline.',
+  agreed: 'the GUI, consoles, SQL and network agree on the active server, cluster health and replication',
   bounds: ['convergenceMs'],
   applies: view => ['gui', 'console', 'sql'].filter(probe => evidenceOf(view).samples.has(probe)).length > 1,
   questions(view) {
@@ -50,17 +52,17 @@ export const views: ViewsFacts = {
       ),
       viewOf('ARP for the VIP', arp.readings, meantMs['vip-arp'], ({ owner, known }) => (known ? owner : null)),
     ]
-    const whole: View[] = [
-      viewOf('the GUI', gui.readings, meantMs.gui, ({ cluster }) => (cluster === 'Normal' ? 'whole' : 'degraded')),
+    const health: View[] = [
+      viewOf('the GUI', gui.readings, meantMs.gui, ({ cluster }) => (cluster === 'Normal' ? 'healthy' : 'degraded')),
       ...consoles.map(({ node, readings }) =>
         viewOf(`the console of ${node}`, readings, meantMs.console, ({ role, streaming }) =>
-          role === 'master' ? (streaming ? 'whole' : 'degraded') : null,
+          role === 'master' ? (streaming ? 'healthy' : 'degraded') : null,
         ),
       ),
-      // A receiver alone proves nothing: it may wait for a sender that is gone. Its absence does.
+      // A receiver may be waiting for a dead sender, so only its absence proves anything.
       ...sql.map(({ node, readings }) =>
         viewOf(`the database of ${node}`, readings, meantMs.sql, value =>
-          value.inRecovery ? (value.receiver ? null : 'degraded') : streaming(value) ? 'whole' : 'degraded',
+          value.inRecovery ? (value.receiver ? null : 'degraded') : streaming(value) ? 'healthy' : 'degraded',
         ),
       ),
     ]
@@ -72,7 +74,7 @@ export const views: ViewsFacts = {
         inRecovery ? 'standby' : 'primary',
       ),
     ])
-    // Under a fault, and until it has rejoined, a standby goes on saying whom it follows; else it must be true.
+    // A standby keeps naming its old source during a fault and until it has rejoined. At other times it must be right.
     const rejoinMs = limitOf(view, 'convergenceMs')?.limit ?? 0
     const calm = faultFreePeriods(view, watchOf(view).to).map(({ from, to }) => ({
       from: from === undefined ? -Infinity : from + rejoinMs,
@@ -92,8 +94,7 @@ export const views: ViewsFacts = {
         ),
       ),
     ])
-    // Normal, or a standby that the console shows as streaming, is a word about the data too: it is there, and it is
-    // the same.
+    // Normal, or a streaming standby on the console, also implies synchronous replication on a single timeline.
     const waits: View[] = [
       viewOf('the GUI', gui.readings, meantMs.gui, ({ cluster }) => (cluster === 'Normal' ? 'they do' : null)),
       ...sql.map(({ node, readings }) =>
@@ -114,11 +115,11 @@ export const views: ViewsFacts = {
 
     return [
       { what: 'which server is active', views: active },
-      { what: 'whether the cluster is whole', views: whole },
+      { what: 'whether the cluster is healthy', views: health },
       ...roles.map((views, index) => ({ what: `the role of ${nodes[index]}`, views })),
-      ...follows.map((views, index) => ({ what: `whom ${nodes[index]} follows`, views })),
+      ...follows.map((views, index) => ({ what: `which server ${nodes[index]} follows`, views })),
       { what: 'whether commits wait for the standby', views: waits },
-      { what: 'on which timelines the databases are', views: timelines },
+      { what: 'which timelines the databases are on', views: timelines },
     ]
   },
   missing(view, limit) {
@@ -133,7 +134,7 @@ export const views: ViewsFacts = {
       ...(lacks(view, 'sql') ? [] : sql).flatMap(({ node, readings }) =>
         unspoken(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),
       ),
-      ...(spoke ? [] : [finding('the wire never spoke: there is no answer by HTTPS')]),
+      ...(spoke ? [] : [finding('there is no HTTPS response from the VIP')]),
       ...wire.slice(0, 1).flatMap(({ readings }) =>
         silentPage(gui.readings, readings, {
           door: 'the VIP',
@@ -158,16 +159,16 @@ const surfacesOf = memoized(view => {
   }
 })
 
-/** The node whose address the receiver is connected to; `null` for a name that no network of the target has. */
+/** The node that the receiver is connected to; `null` if the address is not in the target. */
 function senderOf(view: ScenarioView, value: Sql): string | null {
-  if (!receiving(value)) return 'follows nobody'
+  if (!receiving(value)) return 'follows no server'
   const sender = targetNodes(view).find(({ addresses }) =>
     Object.values(addresses).includes(value.receiver?.senderHost ?? ''),
   )
   return sender ? `follows ${sender.name}` : null
 }
 
-/** What one database writes and the other receives, look by look; a look counts with the other's last one. */
+/** Compares the timeline that one database writes with the one the other receives, using each one's latest sample. */
 function timelinesOf(sql: { node: string; readings: ProbeReading<Sql>[] }[]): View {
   const last = new Map<string, ProbeReading<Sql>>()
   const samples = sql

@@ -1,5 +1,5 @@
-// The new owner of the VIP tells the whole network so by gratuitous ARP within the bound, and from then on the old one
-// is silent.
+// Checks that the VIP's new owner broadcasts a gratuitous ARP within the limit, and that the old owner then stays
+// silent.
 import type { Tolerance } from '../../../tolerance.ts'
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { sayMs } from '../../../time/duration.ts'
@@ -13,26 +13,24 @@ import type { Claim } from '../../../checks/analysis/answers.ts'
 import { gapsIn } from '../../../checks/analysis/watch.ts'
 import { gapMs, vipClaimsOf, vipOwners } from './readings.ts'
 
-/** A new owner may announce itself a look before its record says that it has the address, in ms. */
+/** The announcement may come one sample before the flight record shows the VIP. */
 const recordLagMs = 200
 
-/**
- * When the takeover itself came late (which is another promise's concern), its announcement has to follow at once, in
- * ms.
- */
+/** If the takeover itself was late, which another check reports, the announcement must follow within this time. */
 const atOnceMs = 1000
 
 const withTheTakeover: Tolerance = {
   name: 'announced-with-the-takeover',
   allows: `an announcement after \`limits.outage\`, if it follows the takeover within ${atOnceMs / 1000} s`,
-  reason: 'Then the takeover was late and not its announcement, and the outage check reports that.',
+  reason: 'In that case the takeover was late, not its announcement, and the outage check reports it.',
 }
 
 export const vipAnnouncedAfterTakeover: Check = {
   name: 'vip-announced-after-takeover',
   title: 'VIP announced after failover',
   statement:
-    'After a takeover the new owner announces the VIP to all by gratuitous ARP within the outage bound, and no frame of the old one follows.',
+    'After a takeover, the new active server broadcasts a gratuitous ARP for the VIP within the outage limit, and ' +
+    'the old one sends no more ARP frames for it.',
   bounds: ['outageMs'],
   tolerances: [withTheTakeover],
   needs: ['client'],
@@ -56,9 +54,9 @@ export const vipAnnouncedAfterTakeover: Check = {
       missing: [
         ...missing,
         ...odd,
-        ...(readings.length === 0 ? [finding('there are no vip-arp samples, so nobody listened')] : []),
+        ...(readings.length === 0 ? [finding('there are no vip-arp samples, so ARP was not captured')] : []),
         ...(takeovers.length === 0
-          ? [finding('by the flight records the VIP never moved, so nothing could be announced')]
+          ? [finding('the flight records show that the VIP never moved, so there was nothing to announce')]
           : []),
         ...(readings.length === 0 ? [] : judged.flatMap(({ unheard }) => unheard)),
       ],
@@ -67,9 +65,10 @@ export const vipAnnouncedAfterTakeover: Check = {
           judged
             .map(
               ({ takeover: { to }, announced }) =>
-                `${to.node} announced the VIP ${atTime(announced?.t ?? 0)}, ${sayMs(Math.max(0, (announced?.t ?? 0) - to.first.t))} after it had it`,
+                `${to.node} announced the VIP ${atTime(announced?.t ?? 0)}, ` +
+                `${sayMs(Math.max(0, (announced?.t ?? 0) - to.first.t))} after taking it`,
             )
-            .join('; ') + '; no frame of the old owner followed',
+            .join('; ') + '; the old owner sent no frame afterwards',
           ...judged.flatMap(({ announced }) => announced?.t ?? []),
         ),
     })
@@ -90,27 +89,27 @@ function announcement(
   const announced = readings.find(
     ({ t, value }) => t >= earliest && t < until && value?.kind === 'gratuitous' && value.owner === to.node,
   )
-  // Frames whose sender cannot be told apart may be anyone's.
+  // A frame from an unknown MAC address could be from either server.
   const nameless = readings.some(
     ({ t, value }) => t >= earliest && t <= deadline && value?.kind === 'gratuitous' && !value.known,
   )
-  const deaf = gapsIn(readings, { from: earliest, to: Math.min(deadline, evidenceOf(view).last) }, gapMs['vip-arp'])
+  const gaps = gapsIn(readings, { from: earliest, to: Math.min(deadline, evidenceOf(view).last) }, gapMs['vip-arp'])
   const since = fault ? `after ${named(fault)} (${sinceFault(view, to.first.t)})` : sinceFault(view, to.first.t)
-  // A history that stops in the middle may stop before the announcement.
+  // An incomplete history may end before the announcement.
   const unfinished =
     view.end === undefined && evidenceOf(view).last < deadline
       ? [
           finding(
-            `${to.node} has announced the VIP by ${atTime(deadline).slice(3)} or not: the history ends before that`,
+            `the history ends too early to show whether ${to.node} announced the VIP by ${atTime(deadline).slice(3)}`,
             to.first.t,
           ),
         ]
       : []
   const unheard = [
     ...unfinished,
-    ...deaf.map(gap =>
+    ...gaps.map(gap =>
       finding(
-        `nobody listened for ARP ${fromTo(gap.from, gap.to)}, when ${to.node} took the VIP ${since}`,
+        `ARP was not captured ${fromTo(gap.from, gap.to)}, when ${to.node} took the VIP ${since}`,
         gap.from,
         gap.to,
       ),
@@ -123,20 +122,19 @@ function announcement(
         announced,
         broken: [],
         unheard: [
-          finding(
-            `the VIP was announced after ${to.node} took it, but by a MAC that is not known to be anyone's`,
-            to.first.t,
-          ),
+          finding(`the VIP was announced after ${to.node} took it, but from an unknown MAC address`, to.first.t),
         ],
       }
-    const told = readings.find(
+    const unicast = readings.find(
       ({ t, value }) => t >= earliest && t < until && value?.kind === 'unicast' && value.owner === to.node,
     )
     return {
       announced,
       broken: [
         finding(
-          `expected a gratuitous ARP from ${to.node} to all within ${limit.said}; ${told ? `the client alone was told, ${atTime(told.t)},` : 'none was heard'} after it took the VIP ${atTime(to.first.t)}, ${since}`,
+          `expected a broadcast gratuitous ARP from ${to.node} within ${limit.said}; ` +
+            `${unicast ? `only a unicast reached the client, ${atTime(unicast.t)},` : 'none was captured'} ` +
+            `after it took the VIP ${atTime(to.first.t)}, ${since}`,
           to.first.t,
         ),
       ],
@@ -146,21 +144,23 @@ function announcement(
   const broken: Finding[] = []
   if (announced.t > deadline) {
     const late = finding(
-      `expected a gratuitous ARP from ${to.node} within ${limit.said}; the first came ${atTime(announced.t)}, ${sayMs(announced.t - (fault?.began ?? to.first.t))} ${since}`,
+      `expected a gratuitous ARP from ${to.node} within ${limit.said}; the first came ${atTime(announced.t)}, ` +
+        `${sayMs(announced.t - (fault?.began ?? to.first.t))} ${since}`,
       to.first.t,
       announced.t,
     )
     broken.push(tooLate({ byMs: announced.t - deadline, from: to.first.t, to: announced.t }, late))
   }
-  // Its frames count again from when it may have taken the VIP back: after the last look that says it had not, on a
-  // busy host some looks before the first that says so.
+  // The old owner's frames are valid again from when it may have retaken the VIP: after the last sample that shows it
+  // had not. On a busy host that can be several periods before the first sample that shows it had.
   const own = Math.min(until, next?.to.notYet?.t ?? until) - recordLagMs - skewMs
   const stale = readings.filter(({ t, value }) => t > announced.t + skewMs && t < own && value?.owner === from.node)
   const [first] = stale
   if (first)
     broken.push(
       finding(
-        `expected no frame for the VIP from ${from.node} after ${to.node} announced it ${atTime(announced.t)}; ${stale.length} came, the first ${atTime(first.t)} (${sinceFault(view, first.t)})`,
+        `expected no frame for the VIP from ${from.node} after ${to.node} announced it ${atTime(announced.t)}; ` +
+          `${stale.length} came, the first ${atTime(first.t)} (${sinceFault(view, first.t)})`,
         announced.t,
         first.t,
       ),

@@ -1,15 +1,14 @@
-// Cisco Software Central is slow, refuses, is away, or signs certificates that soon expire: what every appliance that
-// depends on a service elsewhere has to live with.
+// A fault in SSM's external dependency: Cisco Software Central is slow, refuses requests, is down, or signs
+// certificates that expire quickly.
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 
 /**
- * `slow`: so many seconds until it answers; `away`: its port is closed; `short-lived`: what it signs holds for so many
- * seconds.
+ * `slow`: answers after `seconds`. `away`: its port is closed. `short-lived`: its certificates expire after `seconds`.
  */
 export type Behaviour = { is: 'slow' | 'short-lived'; seconds: number } | { is: 'refuse' | 'away' }
 
-/** What a fault's node is called when it is none of the cluster's. */
+/** The node name for this fault, which is not a node of the cluster. */
 export const softwareCentral = 'software-central'
 
 const commandLimitMs = 10_000
@@ -26,8 +25,8 @@ export function centralBehaviour(behaviour: Behaviour): Fault<Behaviour> {
 
 export const centralBehaviourKind: FaultKind<Behaviour> = {
   name: 'central-behaviour',
-  what: 'Cisco Software Central answers late, refuses, cannot be reached, or signs certificates that soon expire.',
-  details: 'Only the one that stands around a twin.',
+  what: 'Cisco Software Central answers slowly, refuses requests, is unreachable, or signs short-lived certificates.',
+  details: 'Affects only the simulated Cisco Software Central that comes with a twin.',
   effect: () => 'unharmed',
   needs: ['surroundings'],
 
@@ -48,8 +47,8 @@ export const centralBehaviourKind: FaultKind<Behaviour> = {
 }
 
 /**
- * Commands, and what is to be seen after each of them: what Central does, where one request tells; else what it says of
- * itself.
+ * The commands that start, end and verify a behaviour, and the expected output. If one request can reveal the
+ * behaviour, the proof sends one. Otherwise it reads Central's own setting.
  */
 interface Orders {
   begin: string
@@ -59,10 +58,7 @@ interface Orders {
   ended: string
 }
 
-/**
- * Its own program asks it as anybody would; 400 is its answer to a synchronization that is none. curl says 7 for a
- * refused connection.
- */
+/** Sends an empty synchronization request, which normally gets a 400. curl exits 7 if the connection is refused. */
 const asked =
   "curl -sk --max-time 5 -o /dev/null -w '%{http_code} %{exitcode}' -d '{}' https://127.0.0.1/api/synchronize || true"
 
@@ -102,20 +98,21 @@ function titleOf(behaviour: Behaviour): string {
     case 'short-lived':
       return message(
         'step.cisco-software-central-signs-certificates',
-        'Cisco Software Central signs certificates that hold for {time}',
+        'Cisco Software Central signs certificates that expire after {time}',
         { time: `${behaviour.seconds} s` },
       )
     case 'refuse':
-      return message('step.cisco-software-central-refuses', 'Cisco Software Central refuses')
+      return message('step.cisco-software-central-refuses', 'Cisco Software Central refuses requests')
     case 'away':
-      return message('step.cisco-software-central-away', 'Cisco Software Central is away')
+      return message('step.cisco-software-central-away', 'Cisco Software Central is down')
   }
 }
 
 async function provenBy(orders: Orders, state: 'begun' | 'ended', context: FaultContext): Promise<Proof> {
-  const told = await ask(orders.look, context)
-  const found = told.startsWith('{') ? JSON.stringify(JSON.parse(told)) : told
-  const says = `${orders.look.startsWith('curl') ? 'Cisco Software Central answers a request with' : 'Cisco Software Central says'} ${found}`
+  const output = await ask(orders.look, context)
+  const found = output.startsWith('{') ? JSON.stringify(JSON.parse(output)) : output
+  const source = orders.look.startsWith('curl') ? 'answers a request with' : 'reports'
+  const says = `Cisco Software Central ${source} ${found}`
   return found === orders[state]
     ? { proven: true, evidence: says }
     : { proven: false, why: `${says}, not ${orders[state]}` }
@@ -125,6 +122,6 @@ async function ask(command: string, { access, signal }: Pick<FaultContext, 'acce
   const { code, stdout, stderr } = await access
     .machine(softwareCentral)
     .run(command, { signal, timeoutMs: commandLimitMs })
-  if (code !== 0) throw new Error(`${command} ended with ${code}: ${stderr.trim()}`)
+  if (code !== 0) throw new Error(`${command} exited with code ${code}: ${stderr.trim()}`)
   return stdout.trim()
 }

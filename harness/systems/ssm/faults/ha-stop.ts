@@ -1,4 +1,4 @@
-// HA is stopped on a node, and started again, by the product's own console: the planned way to move the service.
+// Stops and restarts HA on a node through SSM's console: the planned way to move the service.
 import { AccessError, type Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -8,13 +8,13 @@ import { commandOn } from '../../titles.ts'
 import { SsmConsole } from '../console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 
-/** Stopping demotes the database and stops its resources in turn; starting may seed the database anew. In ms. */
+/** A stop demotes the database and stops each resource in turn. A start may have to copy the database. */
 const commandLimitMs = 120_000
-/** The peer's view lags: its role line flips only when the database is promoted (SSM-17), 90 s later at worst. */
+/** The peer's role line changes only when its database is promoted (SSM-17), up to 90 s later. */
 const seenByPeerWithin = '120s'
 /**
- * A stop that was given up may still be under way: the cluster then says that it runs, stops all the same, and takes no
- * other command until it has. It waits for the other server's promotion, 90 s at worst.
+ * An abandoned stop may still be in progress. The cluster then reports that it is running, but refuses other commands
+ * until it has stopped. The stop waits up to 90 s for the peer's promotion.
  */
 const stopEndsWithin = '120s'
 
@@ -27,15 +27,15 @@ export function haStop(node: NodeLike): Fault<HaStop> {
 
 export const haStopKind: FaultKind<HaStop> = {
   name: 'ha-stop',
-  what: "HA is stopped on a node by the product's own command (ha_cluster_stop).",
-  details: 'This is a planned handover, not a failure. Healing starts HA again (ha_cluster_start).',
+  what: "Stops HA on a node with the product's own command (ha_cluster_stop).",
+  details: 'This is a planned switchover, not a failure. Healing starts HA again (ha_cluster_start).',
   effect: () => 'stopped',
   needs: ['console'],
 
   async prepare(parameters, node, { access, signal }) {
     const { status } = await new SsmConsole(access).haStatus(node, signal)
     if (status.cluster !== 'running')
-      throw new Error(`the cluster does not run on ${node} (${status.cluster}), so it cannot be stopped`)
+      throw new Error(`the cluster is not running on ${node} (${status.cluster}), so it cannot be stopped`)
     return parameters
   },
 
@@ -44,7 +44,7 @@ export const haStopKind: FaultKind<HaStop> = {
   async prove(_parameters, node, { access, signal }) {
     return proofOf(
       eventually(
-        `${node} says that its cluster is stopped, and its peers replicate to it no more`,
+        `${node} reports that its cluster is stopped, and its peers no longer replicate to it`,
         async () => {
           const [own, ...peers] = await Promise.all([
             ownView(node, access, signal),
@@ -66,7 +66,7 @@ export const haStopKind: FaultKind<HaStop> = {
     const { satisfied, observed } = await ownView(node, access, signal)
     return satisfied
       ? { proven: true, evidence: observed }
-      : { proven: false, why: `${observed}, though nobody had started it` }
+      : { proven: false, why: `${observed}, although Haywire did not start it` }
   },
 
   async heal(_parameters, node, context) {
@@ -84,7 +84,7 @@ export const haStopKind: FaultKind<HaStop> = {
   async proveHealed(_parameters, node, { access, signal }) {
     return proofOf(
       eventually(
-        `${node} says that its cluster runs`,
+        `${node} reports that its cluster is running`,
         async () => {
           const { status } = await new SsmConsole(access).haStatus(node, signal)
           return {
@@ -109,7 +109,7 @@ async function command(
 ): Promise<string> {
   const { code, stdout, stderr } = await access.console(node).run(name, { signal, timeoutMs: commandLimitMs })
   const said = stdout + stderr
-  if (code !== null && code !== 0) throw new Error(`${name} on ${node} ended with ${code}:\n${said.trim()}`)
+  if (code !== null && code !== 0) throw new Error(`${name} on ${node} exited with code ${code}:\n${said.trim()}`)
   return said
 }
 
@@ -127,10 +127,10 @@ async function peerView(peer: string, node: string, access: Access, signal: Abor
     const streams = (status.replication?.toStandby ?? []).filter(({ clientAddr }) => addresses.includes(clientAddr))
     return {
       satisfied: streams.length === 0,
-      observed: `${peer}: cluster ${status.cluster}, ${streams.length === 0 ? 'no stream' : 'still streams'} to ${node}`,
+      observed: `${peer}: cluster ${status.cluster}, ${streams.length > 0 ? 'still streams' : 'no stream'} to ${node}`,
     }
   } catch (error) {
-    // A peer that is down as well has no view; the node's own word has to do.
+    // If the peer is down too, the node's own status has to suffice.
     if (error instanceof AccessError && error.kind === 'unreachable')
       return { satisfied: true, observed: `${peer}: cannot be reached` }
     throw error

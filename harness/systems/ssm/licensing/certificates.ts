@@ -1,4 +1,4 @@
-// The certificate that products see, and the name that it is for.
+// Actions and assertions for the certificate that SSM presents to products, and its host name.
 import { NoPage } from '../../../access/tab.ts'
 import { say, shows, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
@@ -14,7 +14,7 @@ export class Certificates extends LicensingShown {
     )
   }
 
-  /** The form says no, and why. */
+  /** Expects the form to reject this name with a matching error. */
   async expectCommonNameRefused(name: string, complaint: RegExp, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
       message('step.host-common-name-refused', 'Host Common Name {name} is refused', { name }),

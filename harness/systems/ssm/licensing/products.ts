@@ -1,4 +1,4 @@
-// Products register with a token, by their consoles or their own pages, and report in from then on.
+// Actions and assertions for products, which register with a token through their console or GUI and then report usage.
 import { brisk } from '../../../access/exchange.ts'
 import { say, shows, unlike, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
@@ -16,43 +16,44 @@ import { exchange } from '../web.ts'
 import { check, rowOf } from './shown.ts'
 import { Synchronizations } from './synchronizations.ts'
 
-/** As the twin's products say it. */
+/** What the twin's products print after a report. */
 const reportSent = /^Report sent, contact (\S+ \S+)$/
 
-/** A registration that was tried: when, by this host's clock, which a twin's products share; and where. */
+/** A registration attempt: its URL, and its start time on this host's clock, which a twin's products share. */
 export interface RegistrationAttempt {
   began: number
   url: string
 }
 
 export class Products extends Synchronizations {
-  /** By the name that products have; throws where the target has none of it. */
+  /** The product with this instance name. Throws if the target has none. */
   product(name: string): TargetProduct {
     const found = this.parts.target.surroundings?.products.find(product => product.name === name)
     if (!found)
       throw new Error(
-        `no product is called ${name}; there are: ${this.parts.target.surroundings?.products.map(product => product.name).join(', ') ?? 'none'}`,
+        `no product is called ${name}; there are: ` +
+          `${this.parts.target.surroundings?.products.map(product => product.name).join(', ') ?? 'none'}`,
       )
     return found
   }
 
-  /** The name by which products may reach the VIP. */
+  /** The DNS name at which products can reach the VIP. */
   get fqdn(): string {
     const { surroundings } = this.parts.target
     if (!surroundings)
-      throw new Error(`nothing stands around the target ${this.parts.target.name}, so nobody knows it by another name`)
+      throw new Error(`the target ${this.parts.target.name} has no \`surroundings\`, so its VIP has no DNS name`)
     return surroundings.fqdn
   }
 
-  /** Where products register: at the VIP, or by a name for it; those of the smart transport have a path of their own. */
+  /** The URL at which products register, by default at the VIP. Smart Transport has its own path. */
   registrationUrl(host = this.parts.target.vip, path: (typeof devicePaths)[number] = devicePaths[0]): string {
     return `https://${host}${path}`
   }
 
-  /** A token of that account, to register products with. */
+  /** Creates a product registration token for this account. */
   newToken(account: string, description: string): Promise<string> {
     return this.parts.story.step(
-      message('step.product-instance-registration-token', 'a product instance registration token of {account}', {
+      message('step.product-instance-registration-token', 'create a product registration token for {account}', {
         account,
       }),
       () =>
@@ -67,7 +68,7 @@ export class Products extends Synchronizations {
     )
   }
 
-  /** By the product's console: transport, then token. Whether that is a registration is for an expectation to say. */
+  /** Sets the transport and submits the token on the product's console. Does not check that the registration worked. */
   register(
     product: TargetProduct,
     token: string,
@@ -91,10 +92,10 @@ export class Products extends Synchronizations {
     })
   }
 
-  /** Whatever an earlier scenario left of it: it reports in no more, and is registered no more. */
+  /** Stops the product's reports and deregisters it if necessary, for example after an earlier scenario. */
   deregister(product: TargetProduct): Promise<void> {
     return this.parts.story.step(
-      message('step.registered-no-more', '{product} is registered no more', { product: product.name }),
+      message('step.registered-no-more', 'deregister {product}', { product: product.name }),
       async () => {
         await this.parts.around.enter(product, 'license smart report off', this.parts.story.signal)
         const { shown } = await this.parts.around.licensing(product, this.parts.story.signal)
@@ -104,7 +105,7 @@ export class Products extends Synchronizations {
     )
   }
 
-  /** By the product's own pages, as the document shows it. */
+  /** Registers the product in its own GUI, as Cisco's document does, and expects these messages. */
   async expectRegistrationByPage(
     product: TargetProduct,
     token: string,
@@ -113,7 +114,7 @@ export class Products extends Synchronizations {
   ): Promise<void> {
     const { transport, registration } = said
     await this.parts.story.expect(
-      message('step.registered-on-its-own-page', '{product} is registered on its own page', { product: product.name }),
+      message('step.registered-on-its-own-page', 'register {product} in its own GUI', { product: product.name }),
       {
         check,
         expected: [transport, registration].filter(message => message !== undefined).join(', then '),
@@ -133,8 +134,8 @@ export class Products extends Synchronizations {
   }
 
   /**
-   * That attempt failed, and the product says why: it could not verify the certificate for the host that it asked, or
-   * for that other reason.
+   * Expects the attempt to have failed with reason `why`. The default is a certificate that is not valid for the
+   * requested host.
    */
   async expectNotRegistered(
     product: TargetProduct,
@@ -160,14 +161,14 @@ export class Products extends Synchronizations {
     )
   }
 
-  /** A command of the product's console. */
+  /** Runs a command on the product's console. */
   async enter(product: TargetProduct, command: string): Promise<string> {
     return this.parts.story.step(commandOn(command, product.name), () =>
       this.parts.around.enter(product, command, this.parts.story.signal),
     )
   }
 
-  /** `show license all` on the product says so. */
+  /** Expects `show license all` on the product to match. */
   async expectProduct(
     product: TargetProduct,
     expected: Partially<ProductLicensing>,
@@ -185,16 +186,16 @@ export class Products extends Synchronizations {
   }
 
   /**
-   * It reports in by itself, and a report was answered after this call. One that a failover cut off takes 30 s to be
-   * given up.
+   * Expects one of the product's periodic reports to be answered after this call. A report that a failover interrupts
+   * takes 30 s to time out.
    */
   async expectReports(product: TargetProduct, wait: ExpectOptions = {}): Promise<void> {
     let began: number | undefined
     await this.parts.story.expect(
-      message('step.reports-in-by-itself', '{product} reports in by itself', { product: product.name }),
+      message('step.reports-in-by-itself', '{product} sends periodic reports', { product: product.name }),
       {
         check,
-        expected: 'a report that was answered from now on',
+        expected: 'a new report is answered',
         every: '500ms',
         ...wait,
         look: async signal => {
@@ -203,16 +204,18 @@ export class Products extends Synchronizations {
           return {
             value: answered,
             satisfied: answered > began,
-            observed: `${answered - began} more answered since, ${failed} not answered in all${error === null ? '' : `; the last: ${error}`}`,
+            observed:
+              `${answered - began} answered since, ${failed} unanswered in total` +
+              (error === null ? '' : `; last error: ${error}`),
           }
         },
       },
     )
   }
 
-  /** The product reports in now, and says that. */
+  /** Makes the product report now, and expects matching output. */
   async expectReport(product: TargetProduct, said: RegExp, wait: ExpectOptions = {}): Promise<void> {
-    await this.parts.story.expect(message('step.report', 'a report of {product}', { product: product.name }), {
+    await this.parts.story.expect(message('step.report', '{product} sends a report', { product: product.name }), {
       check,
       expected: String(said),
       every: '500ms',
@@ -227,8 +230,8 @@ export class Products extends Synchronizations {
   }
 
   /**
-   * The product reports in now: the contact that it is told is later than `after`, and the page Product Instances shows
-   * the same.
+   * Makes the product report now. Expects a contact time later than `after`, and the same time on the Product Instances
+   * page.
    */
   async expectContactRenewed(
     account: string,
@@ -236,28 +239,28 @@ export class Products extends Synchronizations {
     { after, ...wait }: ExpectOptions & { after: string },
   ): Promise<void> {
     await this.expectOnPage(
-      message('step.contact', 'a contact of {product}', { product: product.name }),
+      message('step.contact', 'the last contact of {product} is updated', { product: product.name }),
       async signal => {
         const said = (await this.parts.around.enter(product, 'license smart report', signal, { mayFail: true })).trim()
-        const told = reportSent.exec(said)?.[1]
+        const reported = reportSent.exec(said)?.[1]
         const shown = rowOf(await this.instances(account, signal), product.name)?.lastContact
         return {
           value: shown,
-          satisfied: told !== undefined && timeOf(told) > timeOf(after) && shown === told,
+          satisfied: reported !== undefined && timeOf(reported) > timeOf(after) && shown === reported,
           observed: `the product says: ${said}; the page: ${shown ?? 'not listed'}`,
         }
       },
-      `Report sent, contact later than ${after}, and that on the page`,
+      `Report sent, with a contact later than ${after} that the page shows too`,
       wait,
     )
   }
 
-  /** The products' door at the VIP is open, by that server, and sends who comes with a browser on to the VIP. */
-  async expectDoor(server: { name: string }, wait: ExpectOptions = {}): Promise<void> {
+  /** Expects this server to answer at the VIP's product endpoint, and to redirect browsers to the GUI at the VIP. */
+  async expectEndpoint(server: { name: string }, wait: ExpectOptions = {}): Promise<void> {
     const url = `https://${this.parts.target.vip}/`
-    await this.parts.story.expect(message('step.endpoint-of-products-at-vip', 'the door of the products at the VIP'), {
+    await this.parts.story.expect(message('step.endpoint-of-products-at-vip', 'the product endpoint at the VIP'), {
       check,
-      expected: `${url} answered by ${server.name}, and the way to the GUI at the VIP`,
+      expected: `${url} answered by ${server.name}, with a redirect to the GUI at the VIP`,
       ...wait,
       look: async (signal): Promise<PollResult<string | undefined>> => {
         const outcome = await exchange(productsEndpoint(this.parts.target), { method: 'GET', path: '/' }, brisk, signal)
@@ -270,10 +273,15 @@ export class Products extends Synchronizations {
             location !== undefined &&
             URL.canParse(location) &&
             new URL(location).hostname === this.parts.target.vip,
-          observed: `http ${status} by ${answeredBy ?? 'nobody who says so'}, to ${location ?? 'nowhere'}`,
+          observed: `http ${status} from ${answeredBy ?? 'an unknown server'}, redirect to ${location ?? 'nowhere'}`,
         }
       },
     })
+  }
+
+  /** @deprecated Use `expectEndpoint`. */
+  expectDoor(server: { name: string }, wait: ExpectOptions = {}): Promise<void> {
+    return this.expectEndpoint(server, wait)
   }
 
   async expectProductPage(
@@ -301,15 +309,12 @@ export class Products extends Synchronizations {
     )
   }
 
-  /**
-   * Products of the workload's, beside those that have a console: from now on so many a second register with that
-   * account.
-   */
+  /** Starts a workload that registers `perSecond` simulated products with this account. */
   registerAllTheTime(account: string, token: string, perSecond: number): Promise<Load> {
     return this.parts.story.step(
       message(
         'step.products-second-register-with-from-now',
-        '{number} products a second register with {account} from now on',
+        'start registering {number} products per second with {account}',
         { number: perSecond, account },
       ),
       () =>
@@ -325,10 +330,12 @@ export class Products extends Synchronizations {
     )
   }
 
-  /** So many with a token that nobody gave them: each is refused, and none takes anything from who comes after. */
+  /** Sends `count` registrations with an invalid token and expects each to be refused. */
   async expectRefused(count: number, wait: ExpectOptions = {}): Promise<void> {
     await this.parts.story.expect(
-      message('step.products-with-wrong-token', '{number} products with a wrong token', { number: count }),
+      message('step.products-with-wrong-token', '{number} products with an invalid token are refused', {
+        number: count,
+      }),
       {
         check,
         expected: 'each is refused',
@@ -341,33 +348,27 @@ export class Products extends Synchronizations {
             const said = answer.phase === 'ok' ? 'registered' : answer.error
             if (!said.startsWith('http 4')) others.push(`number ${number}: ${said}`)
           }
-          return { value: others, satisfied: others.length === 0, observed: others.join(', ') || 'each was' }
+          return { value: others, satisfied: others.length === 0, observed: others.join(', ') || 'all were refused' }
         },
       },
     )
   }
 
-  /** A product of theirs that asks from now on is let in. */
+  /** Expects a new registration from this workload to be acknowledged. */
   async expectRegistering(load: Load, wait: ExpectOptions = {}): Promise<void> {
-    await this.parts.story.expect(
-      message('step.products-that-ask-now-registered', 'products that ask now are registered'),
-      {
-        check,
-        expected: message(
-          'reason.registration-asked-for-now-acknowledged',
-          'a registration asked for now is acknowledged',
-        ),
-        ...wait,
-        look: async signal => {
-          await load.acknowledgedOnce(signal)
-          return { value: true, satisfied: true, observed: 'acknowledged' }
-        },
+    await this.parts.story.expect(message('step.products-that-ask-now-registered', 'new products can register'), {
+      check,
+      expected: message('reason.registration-asked-for-now-acknowledged', 'a new registration is acknowledged'),
+      ...wait,
+      look: async signal => {
+        await load.acknowledgedOnce(signal)
+        return { value: true, satisfied: true, observed: 'acknowledged' }
       },
-    )
+    })
   }
 }
 
-/** As OpenSSL words it. */
+/** OpenSSL's error for a certificate that does not match the host. */
 function notFor({ url }: RegistrationAttempt): RegExp {
   return new RegExp(
     `certificate verify failed.*not valid for '${new URL(url).hostname.replaceAll('.', String.raw`\.`)}'`,

@@ -1,5 +1,4 @@
-// What every expectation of accounts, certificates, products and licences works with: the product's pages, the machines
-// around the cluster, and the scenario's story.
+// The base of the licensing assertions: access to SSM's pages, the surrounding machines and the scenario's steps.
 import type { Access } from '../../../access.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { shows, unlike, type Partially } from '../../../steps/matching.ts'
@@ -40,7 +39,7 @@ export class LicensingShown {
     this.parts = parts
   }
 
-  /** As the page finds them. */
+  /** The names of the product instances that the page finds for this prefix. */
   protected async listed(account: string, prefix: string, signal: AbortSignal): Promise<string[]> {
     return (await this.instances(account, signal, prefix)).map(({ name }) => name)
   }
@@ -74,7 +73,7 @@ export class LicensingShown {
     )
   }
 
-  /** What a window shows, once it shows it. */
+  /** Opens a window and asserts on what `find` reads from it. */
   protected expectPage<Shown, T>(
     title: string,
     way: Way,
@@ -107,7 +106,7 @@ export class LicensingShown {
   }
 }
 
-/** What these products together use, by licence. */
+/** The total usage of these products, by licence. */
 export function usageOf(products: TargetProduct[]): Record<string, number> {
   const usage: Record<string, number> = {}
   for (const { licences } of products)

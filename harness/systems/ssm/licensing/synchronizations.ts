@@ -1,4 +1,4 @@
-// Accounts are synchronized with Cisco Software Central, which then knows their products and sells them licences.
+// Actions and assertions for synchronizing accounts with Cisco Software Central.
 import { quote } from '../../../access.ts'
 import { say, shows, unlike, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
@@ -18,7 +18,7 @@ import type { TargetProduct } from '../target.ts'
 import { Certificates } from './certificates.ts'
 import { check, rowOf, showsRow, usageOf } from './shown.ts'
 
-/** A synchronization that succeeded, and how many there have been of that account. */
+/** The time of an account's last successful synchronization, and how many it has had. */
 export interface Synchronized {
   last: string
   times: number
@@ -30,7 +30,7 @@ const dayMs = 86_400_000
 const minuteMs = 60_000
 
 export class Synchronizations extends Certificates {
-  /** Asks for it on the page; it goes on by itself. */
+  /** Starts a synchronization in the GUI without waiting for it. */
   async synchronize(account: string): Promise<void> {
     await this.parts.story.step(
       message('step.synchronize-with-cisco-software-central', 'synchronize {account} with Cisco Software Central', {
@@ -61,7 +61,7 @@ export class Synchronizations extends Certificates {
     )
   }
 
-  /** After it has run once: due again that many days after the time that was set. */
+  /** After the first run, expects the next one to be due `everyDays` after `first`. */
   async expectSchedule(account: string, everyDays: number, first: Date, wait: ExpectOptions = {}): Promise<void> {
     const next = Math.floor(first.getTime() / 1000) * 1000 + everyDays * dayMs
     await this.expectPage(
@@ -82,8 +82,7 @@ export class Synchronizations extends Certificates {
   }
 
   /**
-   * One that was cut off is due again soon, and not at its next time only: later than it was, and at most that many
-   * minutes from now.
+   * Expects an interrupted synchronization to be rescheduled: later than `after`, and within `withinMinutes` from now.
    */
   async expectDueAgain(
     account: string,
@@ -110,8 +109,8 @@ export class Synchronizations extends Certificates {
   }
 
   /**
-   * Successful, another one than `after`, due in 30 days; and Cisco Software Central says that it happened at that
-   * time. `once`: exactly one since `after`.
+   * Expects a successful synchronization newer than `after`, due again in 30 days, with the same time at Cisco Software
+   * Central. With `once`, expects exactly one since `after`.
    */
   async expectSynchronized(
     account: string,
@@ -119,7 +118,9 @@ export class Synchronizations extends Certificates {
   ): Promise<Synchronized | undefined> {
     return this.parts.story.expect(pageTitle('Synchronization'), {
       check,
-      expected: `${account}: Synchronization Successful${after ? `, one more than ${after.times}` : ''}, due ${dueDays} days later, and the same time at Cisco Software Central`,
+      expected:
+        `${account}: Synchronization Successful${after ? `, more than ${after.times} in total` : ''}, ` +
+        `due ${dueDays} days later, and the same time at Cisco Software Central`,
       every: '500ms',
       ...wait,
       look: async signal => {
@@ -133,7 +134,8 @@ export class Synchronizations extends Certificates {
         if (!central || Date.parse(central.synchronized_at) !== timeOf(row.last))
           return unlike(
             undefined,
-            `${observed}; but Cisco Software Central ${central ? `says ${central.synchronized_at}` : 'knows no such account'}`,
+            `${observed}; but Cisco Software Central ` +
+              (central ? `reports ${central.synchronized_at}` : 'has no such account'),
           )
         const found = { last: row.last, times: central.synchronizations }
         if (after && found.times <= after.times)
@@ -143,17 +145,20 @@ export class Synchronizations extends Certificates {
         return {
           value: found,
           satisfied: true,
-          observed: `${observed}; Cisco Software Central says the same, and that it was number ${found.times}`,
+          observed: `${observed}; Cisco Software Central agrees, and counts it as number ${found.times}`,
         }
       },
     })
   }
 
-  /** What was reported at the last synchronization: these products, and what they use together. */
+  /** Expects the last synchronization to have reported these products and their total usage. */
   async expectCentralKnows(account: string, products: TargetProduct[], wait: ExpectOptions = {}): Promise<void> {
     const expected = { usage: usageOf(products), instances: products.map(({ name }) => ({ name })) }
     await this.parts.story.expect(
-      message('step.cisco-software-central-knows-instances', 'Cisco Software Central knows instances and usage'),
+      message(
+        'step.cisco-software-central-knows-instances',
+        'Cisco Software Central has the instances and their usage',
+      ),
       {
         check,
         expected: say(expected),
@@ -168,7 +173,7 @@ export class Synchronizations extends Certificates {
     )
   }
 
-  /** What Cisco Software Central sells to that account: told to this server at the next synchronization. */
+  /** Buys licences at Cisco Software Central. SSM learns of them at the next synchronization. */
   purchase(account: string, licence: string, count: number): Promise<void> {
     return this.parts.story.step(
       message('step.has-purchased', '{account} has purchased {number} of {licence}', {
@@ -185,7 +190,7 @@ export class Synchronizations extends Certificates {
     )
   }
 
-  /** What the page shows of it, whatever that is worth. */
+  /** Expects the account's row on the Synchronization page to match, without consulting Cisco Software Central. */
   async expectSynchronization(
     account: string,
     expected: Partially<Synchronization>,

@@ -1,4 +1,4 @@
-// The window Accounts: the list, a request for a new account and its approval, and the menu that takes one away.
+// The Accounts window: listing, requesting, approving and deleting accounts.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { TextPattern } from '../../../access/seen.ts'
 import { choose, openMenu, send } from './form.ts'
@@ -13,7 +13,7 @@ export interface Account {
   status: string
 }
 
-/** For the account at Cisco, which a twin's Central does not look at, and for who is told. */
+/** Placeholders for the Smart Account, which a twin's Central ignores, and for the notification address. */
 const smartAccount = 'haywire.example'
 const email = 'haywire@haywire.example'
 
@@ -26,12 +26,12 @@ export class AccountsPage {
     this.#words = words
   }
 
-  /** The account of exactly that name, by the page's own search; undefined when it is not listed. */
+  /** Finds the account with exactly this name through the page's search; undefined if it is not listed. */
   async find(name: string, signal: AbortSignal): Promise<Account | undefined> {
     return (await this.search(name, signal)).find(account => account.name === name)
   }
 
-  /** All that are found by a part of their names. */
+  /** All accounts whose names contain this text. */
   async search(name: string, signal: AbortSignal): Promise<Account[]> {
     await this.#reader.fill(this.#label('searchAccount'), name, signal, { enter: true })
     const heads = {
@@ -42,7 +42,7 @@ export class AccountsPage {
       status: this.#label('accountStatus'),
     }
     return this.#reader.until(
-      `the accounts that are found by ${name}`,
+      `the accounts that match ${name}`,
       seen => {
         const rows = readList(seen, heads)
         return rows?.every(row => row.name.includes(name)) ? rows : undefined
@@ -51,7 +51,7 @@ export class AccountsPage {
     )
   }
 
-  /** Sends the form of a new account. Rejects with NoPage when the product says no. */
+  /** Submits the New Account form. Rejects with NoPage if the product refuses. */
   async request(
     { name, virtualAccount }: Pick<Account, 'name' | 'virtualAccount'>,
     signal: AbortSignal,
@@ -63,12 +63,12 @@ export class AccountsPage {
     await send(this.#reader, this.#label('submit'), signal)
   }
 
-  /** On the tab Account Requests. */
+  /** Expects the Account Requests tab to be open. */
   approve(name: string, signal: AbortSignal): Promise<void> {
     return choose(this.#reader, name, this.#label('approve'), signal)
   }
 
-  /** First it is deactivated, for a reason; only then can it be deleted. */
+  /** An account must be deactivated, with a reason, before it can be deleted. */
   async remove(name: string, signal: AbortSignal): Promise<void> {
     const account = await this.find(name, signal)
     if (account && !this.#words.inactive.includes(account.status)) {

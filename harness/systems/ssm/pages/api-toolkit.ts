@@ -1,11 +1,11 @@
-// The window API Toolkit: credentials with which a program asks by REST.
+// The API Toolkit window, which creates credentials for REST clients.
 import type { PageReader } from '../../../access/page-reader.ts'
 import { send } from './form.ts'
 import type { ApiClient } from '../rest.ts'
 
 export const apiToolkit = ['API Toolkit']
 
-/** The secret is shown this once. */
+/** The secret is shown only once. */
 export async function createApiClient(reader: PageReader, signal: AbortSignal): Promise<ApiClient> {
   await send(reader, 'Create Client Credentials', signal)
   return reader.until(

@@ -1,16 +1,16 @@
-// A form is sent by a click, and the page that comes of it is waited for: that one, and no other that the browser loads
-// meanwhile.
+// Submits a form and waits for the resulting page, ignoring any other page that the browser loads meanwhile.
 import type { Page, Request } from 'playwright-core'
 import { AccessError } from '../../../access.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { asLongAsItTakes, dropped, pageLimitMs } from '../../../access/tab.ts'
 
 /**
- * Clicks on what sends a form, and waits for the answer to that very form and for the page that comes of it. A page
- * that the browser loads by itself meanwhile, because this host got or lost an interface, is neither. The page that
- * came of a form is asked for again when the browser dropped it; a form is not, for it might do twice what it does.
- * Rejects with the browser's word when either was cut off; with an AccessError of kind `broken` when a form had waited
- * for longer than a page may take before it was dropped: that it was not answered may be the product's doing.
+ * Submits a form with `click`, and waits for its response and the resulting page. Ignores reloads that the browser
+ * makes because this host gained or lost a network interface. If the browser drops the resulting page, requests it
+ * again. The form itself is never resent, because it might take effect twice.
+ *
+ * Rejects with the browser's error if a request fails. If the form had already exceeded the page timeout when it was
+ * dropped, the product may be at fault, so it rejects with an AccessError of kind `broken`.
  */
 export async function clickThrough(
   page: Page,
@@ -27,7 +27,7 @@ export async function clickThrough(
     })
     .then(() => undefined)
   const cutOff = page.waitForEvent('requestfailed', { predicate: comesOfForm, ...options })
-  // The one that comes second ends with its limit, and nobody waits for it.
+  // The wait that loses the race times out later, and nothing awaits it.
   for (const wait of [came, cutOff]) wait.catch(() => undefined)
   const sentAt = performance.now()
   const [lost] = await Promise.all([Promise.race([came, cutOff]), click()])
@@ -37,7 +37,8 @@ export async function clickThrough(
     if (dropped(error) && waitedMs > pageLimitMs)
       throw new AccessError(
         'broken',
-        `what a form brings had not come after ${sayMs(waitedMs)}, and was dropped then, because this host got or lost a network interface`,
+        `the form had no response after ${sayMs(waitedMs)}, and was then dropped because this host gained or lost ` +
+          `a network interface`,
         { cause: error },
       )
     if (lost.method() === 'POST' || !dropped(error)) throw error
@@ -52,16 +53,16 @@ export async function clickThrough(
   )
 }
 
-/** A form on its way, or the page that its answer led to. */
+/** Whether this is a form submission or a redirect from one. */
 function comesOfForm(request: Request): boolean {
   const from = request.redirectedFrom()
   return from ? comesOfForm(from) : request.isNavigationRequest() && request.method() === 'POST'
 }
 
-/** RFC 9110, 15.4: those that a browser follows by itself. */
+/** The redirects that a browser follows automatically (RFC 9110, 15.4). */
 const redirects = [301, 302, 303, 307, 308]
 
-/** Whether its answer sends the browser to another page. */
+/** Whether the response is a redirect. */
 async function leadsOn(request: Request): Promise<boolean> {
   return redirects.includes((await request.response())?.status() ?? 0)
 }

@@ -1,5 +1,5 @@
-// The tab Event Logs of the window High Availability Status. No document shows what it has: its events are the lines that
-// have a time.
+// The Event Logs tab of High Availability Status. Its layout is not documented, so every line with a timestamp counts
+// as an event.
 import type { Phrase } from '../../../access/phrases.ts'
 import type { Seen } from '../../../access/seen.ts'
 import type { Way } from '../gui.ts'
@@ -8,16 +8,18 @@ import { words } from '../words.ts'
 
 export const eventLogs: Way = [...highAvailability, words.eventLogs.is]
 
-/** A day and a time of it, however the product writes them. */
+/** A date and time in any common format. */
 const time = /\d{1,4}\D(?:\w{3}|\d{1,2})\D{1,2}\d{1,4}\D{1,3}\d{1,2}:\d\d/
 
-/** Each as one line, in the order of the page; undefined while there is none. */
+/** One line per event, in page order; undefined while there are none. */
 export function readEvents({ phrases }: Seen): string[] | undefined {
   const stamps = phrases.filter(({ text }) => time.test(text))
   return stamps.length === 0 ? undefined : stamps.map(stamp => lineOf(stamp, stamps, phrases))
 }
 
-/** What stands beside it and belongs to it more closely than the other events do: other windows have lines, too. */
+/**
+ * The text on the timestamp's line that is closer to it in the DOM than other events are. This excludes other windows.
+ */
 function lineOf(stamp: Phrase, stamps: Phrase[], phrases: readonly Phrase[]): string {
   const nearness = (other: Phrase): number => shared(other.path, stamp.path)
   const others = Math.max(stamp.path.length - 4, ...stamps.filter(other => other !== stamp).map(nearness))
@@ -37,10 +39,12 @@ function shared(path: number[], other: number[]): number {
   return differs < 0 ? path.length : differs
 }
 
-/** No document says how many rows a page has. One with fewer than these is not full, so it loses no event to new ones. */
+/** The page size is not documented. A page with fewer rows is assumed not to be full, so new events displace none. */
 const leastRows = 10
 
-/** Of the events of before, newest first, those that the page has lost: each new one may push one off the end of a full page. */
+/**
+ * The events in `before` (newest first) that are missing now. Each new event may push one off the end of a full page.
+ */
 export function lostEvents(before: string[], now: string[]): string[] {
   const oldest = before.findLastIndex(event => now.includes(event))
   const pushed = now.length < leastRows ? 0 : now.filter(event => !before.includes(event)).length

@@ -1,12 +1,12 @@
-// What is sent by the product's forms and menus, and what it then complains of.
+// Submits SSM's forms and menu actions, and reports the errors that the page shows.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { Seen, TextPattern } from '../../../access/seen.ts'
 import { NoPage } from '../../../access/tab.ts'
 
-/** What is written may have to wait for a standby that has gone: limits.ts says for how long at most, with slack. */
+/** A write may have to wait for a lost standby. This is the `writeStall` limit plus slack. */
 const answeredWithin = '25s'
 
-/** Rejects with NoPage, and what the page says, when the product says no. */
+/** Rejects with NoPage and the page's error text if the product refuses. */
 export async function send(reader: PageReader, button: TextPattern, signal: AbortSignal): Promise<Seen> {
   const seen = await reader.send(button, signal, { answeredWithin })
   const complaints = seen.told('alert')
@@ -14,14 +14,14 @@ export async function send(reader: PageReader, button: TextPattern, signal: Abor
   return seen
 }
 
-/** Opens the menu of the row that is about that, and chooses. */
+/** Opens a row's Actions menu and chooses an entry. */
 export async function choose(reader: PageReader, row: string, action: TextPattern, signal: AbortSignal): Promise<void> {
-  // With a mark behind the word that it opens.
+  // The label may be followed by a dropdown arrow.
   await reader.press(/Actions\W*/, signal, { beside: row })
   await send(reader, action, signal)
 }
 
-/** The same where the entry asks something first. */
+/** Like `choose`, for an entry that opens a dialog. */
 export async function openMenu(
   reader: PageReader,
   row: string,

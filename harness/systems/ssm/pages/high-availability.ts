@@ -1,5 +1,4 @@
-// The window High Availability Status: its state in words, two servers side by side, and what the system says of its
-// machines.
+// The High Availability Status window: the cluster's state, the two servers side by side, and their system information.
 import type { Phrase } from '../../../access/phrases.ts'
 import type { Seen } from '../../../access/seen.ts'
 import type { Way } from '../gui.ts'
@@ -12,7 +11,7 @@ export interface HaPage {
   vip: string
   active: ServerTile
   standby: ServerTile
-  /** the tabs of the window */
+  /** The window's tabs. */
   tabs: string[]
   systemInformation: { active: SystemInformation; standby: SystemInformation }
 }
@@ -35,7 +34,7 @@ export interface SystemInformation {
 
 export const highAvailability: Way = [words.highAvailability.is]
 
-/** Undefined for a page that is another, or does not show all of it yet. In the documents' words, whatever the page's are. */
+/** Returns the page in the documented wording; undefined for another page or one that is still loading. */
 export function readHaPage(seen: Seen, wording: SsmWording = usual): HaPage | undefined {
   const text = seen.phrases.map(({ text }) => text).join(' ')
   const state = `(${patternOf(wording.normal)}|${patternOf(wording.degraded)})`
@@ -44,7 +43,7 @@ export function readHaPage(seen: Seen, wording: SsmWording = usual): HaPage | un
   const connection = `(${patternOf(wording.connected)}|${patternOf(wording.disconnected)})`
   const heartbeat = new RegExp(String.raw`${patternOf(wording.connectionStatus)}:?\s*${connection}\b`).exec(text)?.[1]
   const vip = new RegExp(String.raw`\b${patternOf(wording.vip)}:?\s+(\S+)`).exec(text)?.[1]
-  // The two servers come first, and then what is known of their machines.
+  // Each heading occurs first above the server's tile, then above its system information.
   const [active, ...activeMachine] = called(seen, wording.activeServer)
   const [standby, ...standbyMachine] = called(seen, wording.standbyServer)
   if (!cluster || !message || !heartbeat || !vip || !active || !standby) return undefined

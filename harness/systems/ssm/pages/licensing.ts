@@ -1,4 +1,4 @@
-// Smart Licensing: tokens for products, the product instances, and what they use of each licence.
+// The Smart Licensing window: registration tokens, product instances and licence usage.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { NoPage } from '../../../access/tab.ts'
@@ -24,7 +24,7 @@ export interface Instance {
 
 export const smartLicensing = ['Smart Licensing']
 
-/** A search finds all; without one, long lists show their latest rows. */
+/** Without `search`, a long list shows only its latest rows. */
 export async function showAccount(
   reader: PageReader,
   account: string,
@@ -38,7 +38,7 @@ export async function showAccount(
   if (search !== '') await reader.fill(/Search by (?:Name|License)/, search, signal, { enter: true })
 }
 
-/** The tabs of Smart Licensing and of the local virtual account, those that lead nowhere too. */
+/** The tabs of Smart Licensing and of the local virtual account, including inactive ones. */
 const tabs = [
   'Alerts',
   'Inventory',
@@ -78,7 +78,7 @@ export function readLicences(seen: Seen): Licence[] | undefined {
   }))
 }
 
-/** In the order in which they registered. Below the name stands the UDI. */
+/** In registration order. The UDI below each name is dropped. */
 export function readInstances(seen: Seen): Instance[] | undefined {
   const rows = readList(seen, {
     name: 'Name',
@@ -95,7 +95,7 @@ export function readInstances(seen: Seen): Instance[] | undefined {
   }))
 }
 
-/** Makes a token by the form, and reads it from the list by its description. */
+/** Creates a token with the form, and finds it in the list by its description. */
 export async function newToken(reader: PageReader, description: string, signal: AbortSignal): Promise<string> {
   await reader.fill('Description', description, signal)
   await send(reader, 'New Token', signal)
@@ -112,11 +112,11 @@ export async function newToken(reader: PageReader, description: string, signal: 
     signal,
   )
   const token = tokens.find(row => row.description === description)?.token
-  if (!token) throw new NoPage(`the page lists no token ${description} after it was asked for`)
+  if (!token) throw new NoPage(`the page lists no token ${description} after it was created`)
   return token
 }
 
 function count(text: string): number {
-  if (!/^-?\d+$/.test(text)) throw new NoPage(`the page shows ${JSON.stringify(text)} where a count belongs`)
+  if (!/^-?\d+$/.test(text)) throw new NoPage(`the page shows ${JSON.stringify(text)} instead of a count`)
   return Number(text)
 }

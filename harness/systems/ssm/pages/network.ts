@@ -1,4 +1,4 @@
-// The window Network, tab Network Interface: which interface, its state, and whether it may be edited or only viewed.
+// The Network Interface tab of the Network window: the interface, its state, and whether it can be edited.
 import type { Seen } from '../../../access/seen.ts'
 import type { Way } from '../gui.ts'
 import { anyOf, patternOf, usual, words, type SsmWording } from '../words.ts'
@@ -14,7 +14,7 @@ export interface NetworkPage {
 
 export const networkInterface: Way = [words.network.is, words.networkInterface.is]
 
-/** Undefined for a page that is another. In the documents' words, whatever the page's are. */
+/** Returns the page in the documented wording; undefined for another page. */
 export function readNetworkPage(seen: Seen, wording: SsmWording = usual): NetworkPage | undefined {
   const link = (['viewInterface', 'editInterface'] as const).find(key => seen.shows(anyOf(wording[key])))
   const text = seen.phrases.map(({ text }) => text).join(' ')

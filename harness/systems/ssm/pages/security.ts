@@ -1,5 +1,5 @@
-// The window Security, tab Certificates: the Host Common Name that is set, and the one in the certificate that products
-// are shown.
+// The Certificates tab of the Security window: the configured Host Common Name, and the name in the certificate that
+// products see.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { send } from './form.ts'
@@ -8,7 +8,7 @@ export interface SecurityPage {
   hostCommonName: string
   /** `--` before the first synchronization */
   certificateCommonName: string
-  /** whether the page asks for a synchronization, which alone makes a certificate of the name that is set */
+  /** Whether the page asks for a synchronization, which is needed to issue a certificate for the configured name. */
   synchronizationAsked: boolean
 }
 

@@ -1,5 +1,5 @@
-// The window Synchronization: when each account was synchronized with Cisco Software Central, when it is due, and how it
-// went.
+// The Synchronization window: each account's last synchronization with Cisco Software Central, its result, and when the
+// next is due.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { choose, send } from './form.ts'
@@ -39,7 +39,7 @@ export function readSchedules(seen: Seen): Schedule[] | undefined {
   return readList(seen, { name: 'Name', frequency: 'Frequency', next: 'Next Synchronization' })
 }
 
-/** Asks for it by the row's menu; it goes on by itself. */
+/** Starts a synchronization from the row's menu without waiting for it. */
 export function synchronize(reader: PageReader, account: string, signal: AbortSignal): Promise<void> {
   return choose(reader, account, 'Synchronize', signal)
 }
@@ -58,7 +58,7 @@ export async function schedule(
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-/** A time as the product writes it, in ms since 1970; NaN where it is none. */
+/** Parses one of SSM's timestamps to epoch milliseconds; NaN if it is invalid. */
 export function timeOf(stamp: string): number {
   const [, year, month = '', day, time] = /^(\d{4})-(\w{3})-(\d\d) (\d\d:\d\d:\d\d)$/.exec(stamp) ?? []
   return months.includes(month)

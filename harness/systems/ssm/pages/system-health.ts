@@ -1,4 +1,4 @@
-// The panel System Health of the admin workspace.
+// The System Health panel of the admin workspace.
 import type { Seen } from '../../../access/seen.ts'
 
 export interface SystemHealth {
@@ -14,9 +14,9 @@ export interface SystemHealth {
   interface: string
   sent: string
   received: string
-  /** `No recent alerts` is none */
+  /** Empty if the panel shows `No recent alerts`. */
   alerts: string[]
-  /** each with how long: `admin 00:00:18` */
+  /** Each user with the session's duration: `admin 00:00:18`. */
   users: string[]
 }
 

@@ -1,9 +1,9 @@
-// The product's lists, by their heads; below each it says how many records it shows.
+// Reads SSM's tables by their column headings.
 import type { Seen, TextPattern } from '../../../access/seen.ts'
 
 /**
- * The rows of the list with these heads, in their order. Undefined where the page shows no such list, or not yet as many
- * rows as it says.
+ * The rows of the table with these headings. Undefined if there is no such table, or if it does not yet have as many
+ * rows as its footer states.
  */
 export function readList<Key extends string>(
   seen: Seen,

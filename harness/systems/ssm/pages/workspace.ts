@@ -4,11 +4,11 @@ import { anyOf, usual, type SsmWord, type SsmWording } from '../words.ts'
 
 export interface WorkspacePage {
   title: string
-  /** their labels, those that lead nowhere too */
+  /** The labels of all tiles, including inactive ones. */
   tiles: string[]
 }
 
-/** All that the documents show. A stand-alone server has no High Availability Status. */
+/** All documented tiles. A stand-alone server has no High Availability Status. */
 export const tiles = [
   'accessManagement',
   'security',
@@ -22,14 +22,14 @@ export const tiles = [
   'users',
 ] as const satisfies SsmWord[]
 
-/** So many of them are no other page; which of them there are depends on the release, and on the user's role. */
+/** This many tiles identify the workspace. Which ones appear depends on the release and the user's role. */
 const enough = 3
 
 export function isWorkspace(seen: Seen, wording: SsmWording = usual): boolean {
   return tilesOn(seen, wording).length >= enough
 }
 
-/** Undefined for another page. In the documents' words, whatever the page's are. */
+/** Returns the page in the documented wording; undefined for another page. */
 export function readWorkspace(seen: Seen, wording: SsmWording = usual): WorkspacePage | undefined {
   if (!isWorkspace(seen, wording)) return undefined
   const title = seen.phrases.flatMap(({ text }) => anyOf(wording.product).exec(text)?.[0] ?? [])[0]

@@ -1,12 +1,10 @@
-// The top of `ha_status`, pacemaker's own words on nodes and resources, read for what is still going on. The documents
-// show none of it and terminals scroll it away: nothing is demanded of it but that.
+// Finds transitions in progress in Pacemaker's node and resource list at the top of `ha_status`. That part is not
+// documented and may scroll away, so nothing else relies on it.
 import { linesOf } from '../../transcripts/transcript.ts'
 
 /**
- * Nodes that the cluster of that server does not see online, and resources that it is about to move, as printed; none
- * where the top is not there.
- * The words are pacemaker's: native_pending_state in lib/pengine/native.c, and what crm_mon prints of nodes (1.1 and
- * 2.1).
+ * The lines for nodes that are not online and resources that are moving; empty if the top is missing. The texts are
+ * from Pacemaker 1.1 and 2.1: native_pending_state in lib/pengine/native.c, and crm_mon's node list.
  */
 export function unsettledIn(transcript: string): string[] {
   return linesOf(transcript)
@@ -17,10 +15,7 @@ export function unsettledIn(transcript: string): string[] {
 /** Far longer than any of these lines. */
 const lineLimit = 400
 
-/**
- * `* Node secondary-node (2): OFFLINE`, pending, standby and the like; or all of a kind in one line: `OFFLINE: [
- * secondary-node ]`.
- */
+/** `* Node secondary-node (2): OFFLINE` (or pending, standby, …), or the grouped form `OFFLINE: [ secondary-node ]`. */
 const nodeAway = /^(?:\* )?(?:Node \S+(?: \(\d+\))?: (?!online\b)\S.*|OFFLINE: \[ .+ \])$/
 /** `* db (ocf:haywire:ssm-db): Promoting secondary-node` */
 const underWay = /^(?:\* )?\S+ \(\S+:\S+\): (?:Starting|Stopping|Promoting|Demoting|Migrating)\b/

@@ -1,4 +1,4 @@
-// `ha_cluster_start` as typed data: which daemons it says it started, in the product's order.
+// Parses the output of `ha_cluster_start`: the daemons it started, in order.
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 
 export interface HaClusterStart {

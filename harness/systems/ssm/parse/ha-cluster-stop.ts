@@ -1,4 +1,4 @@
-// `ha_cluster_stop` as typed data: which daemons it says it stopped, in the product's order.
+// Parses the output of `ha_cluster_stop`: the daemons it stopped, in order.
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 
 export interface HaClusterStop {

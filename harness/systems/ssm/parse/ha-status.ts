@@ -1,5 +1,4 @@
-// `ha_status` as typed data, or not at all: a line that is not understood is never skipped, a value that is not there
-// is never made up.
+// Parses `ha_status` strictly: an unknown line is never skipped, and a missing value is never guessed.
 import { isIP } from 'node:net'
 import { quoted } from '../../transcripts/transcript.ts'
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
@@ -7,14 +6,14 @@ import { readWrapped } from '../../transcripts/wrapped.ts'
 
 /** The parsed output of `ha_status`. */
 export interface HaStatus {
-  /** of this node: its cluster runs, is stopped, or HA is not enabled at all */
+  /** The state of the cluster software on this node. */
   cluster: 'running' | 'stopped' | 'not-enabled'
-  /** by node: `Online`, `Offline`, … */
+  /** The state of each node: `Online`, `Offline`, … */
   pcsd: Record<string, string>
-  /** by daemon: `active/enabled`, … */
+  /** The state of each daemon: `active/enabled`, … */
   daemons: Record<string, string>
   failedActions: FailedAction[]
-  /** null where HA is not enabled */
+  /** Null if HA is not enabled. */
   replication: Replication | null
 }
 
@@ -24,17 +23,17 @@ export interface FailedAction {
   node: string
   /** the return code in words: `not running` */
   reason: string
-  /** null where the console tells the words alone */
+  /** Null if the console prints no numeric code. */
   rc: number | null
 }
 
 export interface Replication {
-  /** as the database on this node says itself; down when it does not run */
+  /** The role of this node's database; `down` if it is not running. */
   role: 'master' | 'slave' | 'down'
-  /** by its public address, as the console writes it; null when the database is down */
+  /** The peer and its public address; null if the database is down. */
   peer: { name: string; address: string } | null
   toStandby: Standby[]
-  /** last location replayed here; null on a master that never was a standby, and when the database is down */
+  /** The last location replayed here; null on a master that never was a standby, or if the database is down. */
   replayLocation: string | null
 }
 
@@ -42,9 +41,7 @@ export interface Standby {
   clientAddr: string
   backendStart: string
   state: string
-  /**
-   * Bytes, or from PostgreSQL 10 on the time that the database says, as `00:00:00.012`; null when not known.
-   */
+  /** Bytes, or from PostgreSQL 10 on a duration such as `00:00:00.012`; null if unknown. */
   writeLag: Lag
   flushLag: Lag
   replayLag: Lag
@@ -53,9 +50,8 @@ export interface Standby {
 export type Lag = number | string | null
 
 /**
- * Reads both product generations: `Failed Actions:` in two lines and `Failed Resource Actions:` in one, `Database
- * service…` and `DB service…`. A transcript whose top scrolled away is read from its first heading on. Throws
- * NotUnderstood.
+ * Accepts both product generations: two-line `Failed Actions:` and one-line `Failed Resource Actions:`, `Database
+ * service…` and `DB service…`. If the top has scrolled away, parsing starts at the first heading. Throws NotUnderstood.
  */
 export function parseHaStatus(transcript: string): HaStatus {
   return readWrapped(transcript, parse)
@@ -77,7 +73,7 @@ function parse(transcript: string): HaStatus {
     reader.refuse(running || stopped ? 'Database Replication Status:' : 'a heading of ha_status')
   let stoppedAfterwards = false
   const replication = readReplication(reader, role => {
-    // Errors come last where output and errors were not kept together.
+    // Errors come last if stdout and stderr were captured separately.
     if (role === 'down' && !running && !stopped) stoppedAfterwards = readStopped(reader)
     if (role === 'down' && !running && !stopped && !stoppedAfterwards)
       reader.reject('the database is down, and no line says whether the cluster runs')
@@ -85,29 +81,29 @@ function parse(transcript: string): HaStatus {
       reader.reject('the cluster is not running on this node, and yet its database has a role')
   })
   reader.expectEnd()
-  // A database that has a role is run by the cluster: so it does when the lines that say so have scrolled away.
+  // Only the cluster starts the database, so a role implies a running cluster even if those lines scrolled away.
   return { ...cluster, cluster: stopped || stoppedAfterwards ? 'stopped' : 'running', replication }
 }
 
-// Any of these begins the strict part, also one that must not come first. An error is one too: it may say that the rest
-// is not to be trusted.
+// Strict parsing starts at any of these, even one that is out of place. Errors count too, because they may invalidate
+// the rest.
 const firstHeading =
   /^(?:Failed (?:Resource )?Actions:|PCSD Status:|Daemon Status:|Error: .*|HA is not enabled\.|Database Replication Status:|Database is currently .*|(?:Database|DB) service .*|Replication (?:to slave|from master):)$/
 
 const laterError = 'Error: error running crm_mon, is pacemaker running?'
 
-/** In the words of pcs up to 0.10.3, and in later ones, with their reason below. */
+/** Accepts the message of pcs up to 0.10.3, and the later one that is followed by a reason. */
 function readStopped(reader: ConsoleTranscript): boolean {
   if (reader.takes('Error: cluster is not currently running on this node')) return true
   if (!reader.takes(laterError)) return false
   while (reader.next?.indented && reader.match(/^crm_mon: /));
-  // A node that shows its cluster all the same says two things.
+  // Cluster status after this error would contradict it.
   if (reader.next && reader.next.text !== 'Database Replication Status:')
     reader.reject(`expected a heading of ha_status, not ${quoted(laterError)}`)
   return true
 }
 
-/** What pcs says of the cluster, from its first known heading on; undefined when there is none. */
+/** The output of pcs from its first known heading on; undefined if there is none. */
 function readCluster(reader: ConsoleTranscript): Pick<HaStatus, 'pcsd' | 'daemons' | 'failedActions'> | undefined {
   const failedActions = reader.match(/^Failed (?:Resource )?Actions:$/) ? readFailedActions(reader) : undefined
   if (failedActions) skipOtherLists(reader)
@@ -121,8 +117,8 @@ function readCluster(reader: ConsoleTranscript): Pick<HaStatus, 'pcsd' | 'daemon
   }
 }
 
-// pcs 0.9 puts a node's address in brackets where it differs from its name. A daemon's state has a slash: that is how a
-// lost `Daemon Status:` is noticed.
+// pcs 0.9 adds a node's address in brackets if it differs from the name. A daemon's state contains a slash, which
+// reveals a missing `Daemon Status:` heading.
 const pcsdLine = /^(\S+(?: \(\S+\))?): (\p{L}[\p{L} '-]*)$/u
 const daemonLine = /^(\S+): ([a-z-]+\/[a-z-]+)$/
 
@@ -162,7 +158,8 @@ function readFailedActions(reader: ConsoleTranscript): FailedAction[] {
   return actions
 }
 
-// pacemaker since 2.1.2, without `--full`: `* db 20s-interval monitor on NODE returned 'not running' at TIME after 8ms`,
+// pacemaker since 2.1.2, without `--full`:
+// `* db 20s-interval monitor on NODE returned 'not running' at TIME after 8ms`,
 // and `… could not be executed (Timed Out: REASON) at TIME`.
 const failedActionSentence =
   /^\* (\S+|unknown resource) (?:(\w[\w.]*)-interval )?(\S+|unknown action) on (\S+) (?:returned '([^']*)'|could not be executed \(([^:)]+))/
@@ -194,7 +191,7 @@ function intervalMs(text: string): number {
   )
 }
 
-/** The return codes of OCF agents that stand for one failure, in pacemaker's words. */
+/** The unambiguous OCF return codes, by Pacemaker's text for them. */
 const returnCodes: Record<string, number> = {
   ok: 0,
   error: 1,
@@ -207,9 +204,7 @@ const returnCodes: Record<string, number> = {
   promoted: 8,
 }
 
-/**
- * Lists that crm_mon and pcs print between the failed actions and PCSD Status, and that this product says nothing by.
- */
+/** Irrelevant lists that crm_mon and pcs print between the failed actions and PCSD Status. */
 const otherList =
   /^(?:Failed Fencing Actions|Pending Fencing Actions|Fencing History|Negative Location Constraints|Tickets):$/
 
@@ -249,10 +244,10 @@ function readToStandby(reader: ConsoleTranscript): Standby[] {
 
 function readStandby(reader: ConsoleTranscript): Standby {
   const [clientAddr = '', backendStart = '', state = '', ...lags] = readCells(reader, 'a standby or the number of rows')
-  if (isIP(clientAddr) === 0) reader.reject(`client_addr ${JSON.stringify(clientAddr)} is no address`)
+  if (isIP(clientAddr) === 0) reader.reject(`client_addr ${JSON.stringify(clientAddr)} is not an address`)
   if (!/^\d{4,}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?[+-]\d\d(?::?\d\d)*$/.test(backendStart))
-    reader.reject(`backend_start ${JSON.stringify(backendStart)} is no time`)
-  if (!/^[a-z]+$/.test(state)) reader.reject(`state ${JSON.stringify(state)} is no state`)
+    reader.reject(`backend_start ${JSON.stringify(backendStart)} is not a time`)
+  if (!/^[a-z]+$/.test(state)) reader.reject(`state ${JSON.stringify(state)} is not a state`)
   const [writeLag = null, flushLag = null, replayLag = null] = lags.map(text => lagIn(reader, text))
   return { clientAddr, backendStart, state, writeLag, flushLag, replayLag }
 }
@@ -262,7 +257,7 @@ function lagIn(reader: ConsoleTranscript, text: string): Lag {
   if (interval.test(text)) return text
   const value = Number(text)
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(value))
-    reader.reject(`a lag of ${JSON.stringify(text)} is no number of bytes, and no time`)
+    reader.reject(`a lag of ${JSON.stringify(text)} is neither a byte count nor a duration`)
   return value
 }
 
@@ -274,7 +269,7 @@ function readFromMaster(reader: ConsoleTranscript, role: Replication['role']): s
   // PostgreSQL 10 renamed it.
   reader.expect(/^pg_last_(?:xlog_replay_location|wal_replay_lsn)$/, 'pg_last_wal_replay_lsn')
   const location = reader.match(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/i)?.[0] ?? null
-  // Blank is a row too: an empty line. Recordings of a master have lost it; on a slave, a lost line could be a lost
+  // A blank line is also a row. Recordings of a master may lack it, but on a slave a missing line could be a missing
   // location.
   if (location === null && role === 'slave' && !reader.next?.afterBlank) reader.refuse('a location')
   expectRows(reader, 1)
@@ -286,12 +281,12 @@ const rowCount = /^\(\d+ rows?\)$/
 function expectRows(reader: ConsoleTranscript, rows: number): void {
   const [said] = reader.expect(rowCount, 'the number of rows')
   const counted = rows === 1 ? '(1 row)' : `(${rows} rows)`
-  if (said !== counted) reader.reject(`${said} under what counts as ${counted}`)
+  if (said !== counted) reader.reject(`${said} does not match the rows above it: expected ${counted}`)
 }
 
 /**
- * The cells of a row. A narrow terminal breaks rows before a bar: a line that begins with a bar goes on with a row that
- * is not full yet.
+ * The cells of a row. A narrow terminal wraps rows before a bar, so a line that starts with one continues an incomplete
+ * row.
  */
 function readCells(reader: ConsoleTranscript, expected: string): string[] {
   const text = reader.take(expected)

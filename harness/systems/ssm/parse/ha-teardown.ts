@@ -1,13 +1,13 @@
-// `ha_teardown` as typed data: whether it was confirmed, and what it says it removed and created.
+// Parses the output of `ha_teardown`: whether it was confirmed, and what it removed and created.
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 import { readWrapped } from '../../transcripts/wrapped.ts'
 
 export interface HaTeardown {
-  /** it was answered `yes`, and did all of it */
+  /** The answer was `yes`, and every step completed. */
   destroyed: boolean
-  /** the links of services that start no more, as printed */
+  /** The systemd links of the disabled services, as printed. */
   removed: string[]
-  /** those of services that do from now on */
+  /** The systemd links of the enabled services. */
   created: string[]
 }
 
@@ -19,8 +19,8 @@ const warning = [
 ]
 
 /**
- * Reads both servers' (on one of them a tunnel service is listed that is not yet down). Throws NotUnderstood, also for
- * a teardown that ended in an error or was cut off.
+ * Accepts the output of either server; one of them also lists a tunnel service that has not stopped yet. Throws
+ * NotUnderstood, also if the teardown failed or was interrupted.
  */
 export function parseHaTeardown(transcript: string): HaTeardown {
   return readWrapped(transcript, parse)
@@ -33,14 +33,14 @@ function parse(transcript: string): HaTeardown {
     /^(?:WARNING: .*|Destroy HA cluster .*|Adjusting firewall\.\.\.|Error: .*|HA is not enabled\.)$/,
   )
   for (const line of warning) reader.expectText(line)
-  // The answer is behind the question where a terminal shows it, and the first line of what follows where none does.
+  // The question is followed by the echoed answer or, without echo, by the first line of output.
   const [, rest = ''] = reader.expect(
     /^Destroy HA cluster and convert to stand-alone\? Enter 'yes' to continue: ?(.*)$/,
     'the question',
   )
   if (!reader.next && rest !== 'Adjusting firewall...') {
-    // After `yes` it goes on, so the transcript was cut off: there, or in what is begun here.
-    const begun = rest !== '' && ['yes', 'Adjusting firewall...'].some(whole => whole.startsWith(rest))
+    // Output always follows `yes`, so a transcript that ends there or in mid-word was truncated.
+    const begun = rest !== '' && ['yes', 'Adjusting firewall...'].some(full => full.startsWith(rest))
     if (rest === 'yes' || (begun && !/[\n\r]$/.test(transcript))) reader.refuse('Adjusting firewall...')
     return { destroyed: false, removed: [], created: [] }
   }
@@ -80,7 +80,7 @@ function* links(reader: ConsoleTranscript): Generator<string> {
   for (let link = removedLink(reader); link !== undefined; link = removedLink(reader)) yield link
 }
 
-/** As systemd worded it then, and as it does today. */
+/** Accepts both the old and the current systemd wording. */
 function removedLink(reader: ConsoleTranscript): string | undefined {
   return reader.match(/^Removed (?:symlink )?["']?(\/[^"']*?)["']?\.$/)?.[1]
 }

@@ -1,4 +1,4 @@
-// `show license all` on a product: whether it is registered, what it uses, and whether that is covered.
+// Parses a product's `show license all`: its registration, licence usage and compliance.
 import { NotUnderstood, quoted } from '../../transcripts/transcript.ts'
 
 export interface ProductLicensing {
@@ -9,7 +9,7 @@ export interface ProductLicensing {
   smartAccount?: string
   virtualAccount?: string
   instanceName?: string
-  /** of its own last report that was answered, `2021-Jun-20 18:39:00` */
+  /** The time of its last answered report, such as `2021-Jun-20 18:39:00`. */
   lastContact?: string
   /** AUTHORIZED, OUT OF COMPLIANCE */
   authorization: string
@@ -18,7 +18,7 @@ export interface ProductLicensing {
   usage: Record<string, { count: number; status: string }>
 }
 
-/** Throws NotUnderstood for what is none. */
+/** Throws NotUnderstood for any other output. */
 export function parseShowLicenseAll(transcript: string): ProductLicensing {
   const sections = sectionsOf(transcript)
   const registration = fieldsOf(sections.Registration ?? [])
@@ -32,7 +32,8 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
   )
     throw new NotUnderstood(
       1,
-      `expected the sections Registration, License Authorization, Transport and License Usage of \`show license all\`; there is ${quoted(transcript)}`,
+      `expected the sections Registration, License Authorization, Transport and License Usage of \`show license ` +
+        `all\`; got ${quoted(transcript)}`,
     )
   return {
     status: registration.Status,
@@ -48,7 +49,7 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
   }
 }
 
-/** By heading, the lines below it. */
+/** The lines of each section, by heading. */
 function sectionsOf(transcript: string): Record<string, string[]> {
   const sections: Record<string, string[]> = {}
   let current: string[] | undefined
@@ -77,7 +78,7 @@ function usageOf(lines: string[]): ProductLicensing['usage'] {
     if (name !== undefined) usage[name] = licence = { count: 0, status: '' }
     const [, field, value = ''] = /^ {4}(Count|Status): (.*)$/.exec(line) ?? []
     if (licence && field === 'Count') {
-      if (!/^\d+$/.test(value)) throw new NotUnderstood(1, `the count ${quoted(value)} of a licence is no number`)
+      if (!/^\d+$/.test(value)) throw new NotUnderstood(1, `the count ${quoted(value)} of a licence is not a number`)
       licence.count = Number(value)
     }
     if (licence && field === 'Status') licence.status = value.trim()

@@ -1,12 +1,12 @@
-// What a node's own console says of the cluster, every few seconds.
+// Polls `ha_status` on a node's console.
 import type { Access } from '../../../access.ts'
 import { parseHaStatus } from '../parse/ha-status.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 
 const periodMs = 5000
-/** A node that comes back is heard soon, in ms. */
+/** Poll faster after a failure, to notice quickly when the node returns. */
 const whileFailingMs = 1000
-/** The console answers within 3 s while its peer is silent; one that takes longer than this hangs. */
+/** The console answers within 3 s even if its peer is unreachable. After this long it counts as hung. */
 const limitMs = 8000
 
 export function watchConsole(access: Access, node: string, sampling: Sampling): void {

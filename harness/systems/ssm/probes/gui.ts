@@ -1,4 +1,4 @@
-// What the page High Availability Status at the VIP says, read by a browser every two seconds.
+// Polls the High Availability Status page at the VIP with a browser.
 import { AccessError } from '../../../access.ts'
 import type { HaPage } from '../pages/high-availability.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
@@ -6,8 +6,8 @@ import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 const periodMs = 2000
 
 /**
- * The page has a time limit of its own (4 s), after which it says what it saw instead; a browser that failed says that
- * it did, in words that no product's silence has.
+ * The page has its own 4 s timeout, whose error says what was shown instead. A browser failure gets a distinct error,
+ * so that it is not mistaken for an outage.
  */
 export function watchGui(gui: { glanceAtHaPage(signal: AbortSignal): Promise<HaPage> }, sampling: Sampling): void {
   sampleEvery(

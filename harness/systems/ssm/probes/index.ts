@@ -1,4 +1,4 @@
-// The slow witnesses of an SSM cluster: its page at the VIP, each server's console, and its database.
+// The low-frequency probes of an SSM cluster: the page at the VIP, and each server's console and database.
 import type { SlowProbe } from '../../system.ts'
 import { SsmGui } from '../gui.ts'
 import type { SsmTarget } from '../target.ts'
@@ -17,15 +17,15 @@ export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
     ...nodes.map(({ name }) => ({
       probe: 'console',
       node: name,
-      // It says as much as the database, later.
+      // The console only repeats what SQL shows sooner.
       awaited: !capabilities.sql,
       start: ({ access, looking: sampling }: Parameters<SlowProbe['start']>[0]) => watchConsole(access, name, sampling),
     })),
     ...(capabilities.sql ? nodes : []).map(({ name }) => ({
       probe: 'sql',
       node: name,
-      // A database that has just come up is not asked at once: judged before that, the cluster would not have been seen
-      // whole.
+      // A database that has just started is not sampled immediately. Wait for it, or the checks would never see the
+      // cluster healthy.
       awaited: true,
       fact: factOfDatabase,
       start: ({ access, looking: sampling }: Parameters<SlowProbe['start']>[0]) =>

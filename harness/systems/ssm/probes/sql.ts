@@ -1,4 +1,4 @@
-// What a node's database says of itself, four times a second, through one psql that is kept open.
+// Polls a node's database four times a second through one long-lived psql.
 import type { Access, StreamHandle } from '../../../access.ts'
 import { now } from '../../../time/clock.ts'
 import { wal } from '../sql.ts'
@@ -9,27 +9,24 @@ import { everyPeriod } from '../../../probes/schedule.ts'
 export interface SqlView {
   inRecovery: boolean
   readOnly: boolean
-  /** of the WAL that is written here, or received */
+  /** The timeline of the WAL that is written or received. */
   timeline: number | null
-  /** written here, or replayed */
+  /** The WAL position written or replayed. */
   lsn: string | null
   syncNames: string
   senders: { clientAddr: string | null; state: string | null; syncState: string | null }[]
   receiver: { status: string | null; senderHost: string | null } | null
 }
 
-/** All but how far its log is written or replayed, which is another at each look. */
+/** A sample without its WAL position, which changes every time. */
 export function factOfDatabase(value: unknown): unknown {
   return { ...(value as SqlView), lsn: undefined }
 }
 
 const periodMs = 250
-/** A question that has no answer after that long gets none: the next one is asked of a new psql. */
+/** A query that takes longer is abandoned, and the next one uses a new psql. */
 const limitMs = 2000
-/**
- * Starting psql over SSH costs the node some 20 ms of its processor: not four times a second while its database is
- * down.
- */
+/** The delay before restarting psql. Each start over SSH costs the node about 20 ms of CPU time. */
 const againMs = 1000
 
 /** One row of one JSON object. */
@@ -44,7 +41,7 @@ const question = `select json_build_object(
   'receiver', (select json_build_object('status', status, 'senderHost', coalesce(row_to_json(r)->>'sender_host', substring(conninfo from 'host=([^ ]+)')))
     from pg_stat_wal_receiver r))`.replaceAll(/\s*\n\s*/g, ' ')
 
-/** As the database's own superuser, who may not look into root's folder; without a password, and in one language. */
+/** Runs as the passwordless superuser, who cannot read root's home folder, with a fixed locale. */
 export function psql(): string {
   return 'cd /; exec runuser -u postgres -- env LC_ALL=C psql -XAtq -d postgres 2>&1'
 }
@@ -59,7 +56,7 @@ class DatabaseWatch {
   readonly #sampling: Sampling
   #session: Session | undefined
   #triedAt = -Infinity
-  /** the look under way; there is one at a time */
+  /** The sample in progress; there is at most one. */
   #sample: { t: number; slipMs: number } | undefined
 
   constructor(access: Access, node: string, sampling: Sampling) {
@@ -127,7 +124,7 @@ class Session {
   readonly #over = new AbortController()
   #handle: StreamHandle | undefined
   #wanted = false
-  /** what psql said first since its last answer: why it ends */
+  /** psql's first message since its last answer, which explains why it exits. */
   #said = ''
 
   constructor(
@@ -158,11 +155,11 @@ class Session {
   }
 
   end(): void {
-    this.#over.abort(new Error('the look is over'))
+    this.#over.abort(new Error('the probe has stopped'))
   }
 }
 
-/** psql's own words, without those that are always the same. */
+/** psql's error, without the boilerplate. */
 function downBecause(line: string): string {
   const reason = line
     .replace(/^psql: error: /, '')
