@@ -44,7 +44,6 @@ export class SsmGui {
 
   readonly #timeoutFactor: number
 
-  /** The third argument multiplies the page timeouts. */
   constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
     this.#timeoutFactor = timeoutFactor
     this.#target = target

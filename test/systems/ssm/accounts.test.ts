@@ -1,5 +1,5 @@
-// The workload may call an account refused only where it provably was not created, and acknowledged only on the
-// product's own word.
+// The workload reports an account as refused only if it provably was not created, and as acknowledged only if the
+// product said so.
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SsmAccounts } from '../../../harness/systems/ssm/accounts.ts'
 import type { SsmTarget } from '../../../harness/systems/ssm/target.ts'
@@ -40,7 +40,7 @@ const status =
     response.writeHead(code).end()
   }
 
-describe('what an answer says of the account', () => {
+describe('classifying the response to a create request', () => {
   const table: [string, Behaviour, CreateAnswer][] = [
     ['200', status(200), { phase: 'ok' }],
     ['303, to wherever', status(303), { phase: 'info', error: 'http 303' }],
@@ -84,13 +84,13 @@ describe('what an answer says of the account', () => {
   test.each(table)('%s', async (_what, behaviour, answer) => {
     await using server = await serve(onCreate(behaviour))
     expect(await new SsmAccounts(targetAt(server.port)).create('hw-1')).toEqual(answer)
-    // However it ends: asked for once, never a second time.
+    // Whatever the outcome, the request is sent only once.
     expect(server.forms.filter(form => form.includes('hw-1'))).toEqual(['name=hw-1&description=made+by+Haywire'])
   })
 })
 
-describe('what never reached the product cannot have created anything', () => {
-  /** Logged in while all was well; then, at the same port, there is only what `instead` makes of it. */
+describe('a request that never reached the product created nothing', () => {
+  /** Logs in while the product works, then replaces it on the same port with `instead`. */
   async function createAfter(instead: (port: number) => Promise<AsyncDisposable | void>): Promise<CreateAnswer> {
     const server = await serve(wellBehaved)
     const accounts = new SsmAccounts(targetAt(server.port))
@@ -102,7 +102,7 @@ describe('what never reached the product cannot have created anything', () => {
     return answer
   }
 
-  test('nobody listens', async () => {
+  test('the port is closed', async () => {
     expect(await createAfter(async () => undefined)).toEqual({ phase: 'fail', error: 'refused' })
   })
 
@@ -113,14 +113,14 @@ describe('what never reached the product cannot have created anything', () => {
     })
   })
 
-  test('somebody who does not speak TLS', async () => {
+  test('the server does not speak TLS', async () => {
     expect(await createAfter(port => servePlain(socket => socket.end('SSH-2.0-OpenSSH_9.2\r\n'), port))).toEqual({
       phase: 'fail',
       error: 'ERR_SSL_WRONG_VERSION_NUMBER',
     })
   })
 
-  test('a server whose certificate nobody vouches for', async () => {
+  test("the server's certificate is not trusted", async () => {
     await using server = await serve(wellBehaved)
     expect(await new SsmAccounts(targetAt(server.port, {})).create('hw-1')).toEqual({
       phase: 'fail',
@@ -130,7 +130,7 @@ describe('what never reached the product cannot have created anything', () => {
   })
 
   describe('silence', () => {
-    test('before TLS: after 1 s it certainly was not sent', async () => {
+    test('before TLS: fails after 1 s, because nothing was sent', async () => {
       const accepted = Promise.withResolvers<void>()
       const answer = createAfter(port => servePlain(() => accepted.resolve(), port))
       await accepted.promise
@@ -138,7 +138,7 @@ describe('what never reached the product cannot have created anything', () => {
       expect(await answer).toEqual({ phase: 'fail', error: 'timeout' })
     })
 
-    test('after it was sent: after 10 s nobody knows', async () => {
+    test('after sending: the outcome is unknown after 10 s', async () => {
       const taken = Promise.withResolvers<void>()
       await using server = await serve(onCreate(() => taken.resolve()))
       const answer = new SsmAccounts(targetAt(server.port)).create('hw-1')
@@ -152,7 +152,7 @@ describe('what never reached the product cannot have created anything', () => {
 describe('tokens', () => {
   const logIns = ({ forms }: { forms: string[] }): number => forms.filter(form => form.startsWith('grant_type=')).length
 
-  test.each([401, 403])('one that has ended, answered by %i, costs no account: it was not made', async refusal => {
+  test.each([401, 403])('an expired token, answered with %i, is renewed and loses no account', async refusal => {
     let created = 0
     await using server = await serve(
       onCreate((request, response, wire) => {
@@ -166,13 +166,13 @@ describe('tokens', () => {
     expect(logIns(server)).toBe(2)
   })
 
-  test('a user who may not make accounts is refused, and not logged in again for the same', async () => {
+  test('a user without permission is refused, and does not log in again', async () => {
     await using server = await serve(onCreate(status(403)))
     expect(await new SsmAccounts(targetAt(server.port)).create('hw-1')).toEqual({ phase: 'fail', error: 'http 403' })
     expect(logIns(server)).toBe(1)
   })
 
-  test('a password that is refused is not sent for each account: that would lock the user', async () => {
+  test('a refused password is not resent for each account, which would lock the user', async () => {
     await using server = await serve((request, response, wire) => {
       if (request.url === '/oauth/token') response.writeHead(401).end('{"error":"invalid_grant"}')
       else wellBehaved(request, response, wire)
@@ -189,7 +189,7 @@ describe('tokens', () => {
   })
 })
 
-describe('one that ends after a minute', () => {
+describe('a token that expires after a minute', () => {
   function tokensAt(times: number[]): { now: (ms: number) => void; token: UserToken; asked: () => number } {
     let [time, asked] = [0, 0]
     const token = new UserToken(
@@ -203,7 +203,7 @@ describe('one that ends after a minute', () => {
     return { now: ms => void (time = ms), token, asked: () => asked }
   }
 
-  test('is renewed before that', async () => {
+  test('is renewed before it expires', async () => {
     const { now, token } = tokensAt([])
     const seen: string[] = []
     for (const ms of [0, 49_000, 51_000, 90_000]) {
@@ -213,7 +213,7 @@ describe('one that ends after a minute', () => {
     expect(seen).toEqual(['token 1', 'token 1', 'token 2', 'token 2'])
   })
 
-  test('is asked for twice at most where the user is refused, and not at once', async () => {
+  test('is requested at most twice, with a delay, if the login is refused', async () => {
     const { now, token, asked } = tokensAt([0, 31_000, 90_000])
     const seen: number[] = []
     for (const ms of [0, 100, 31_000, 90_000, 200_000]) {
@@ -225,11 +225,11 @@ describe('one that ends after a minute', () => {
   })
 })
 
-/** A product with these virtual accounts; `lists`: it has a route for all of them, `deletes`: one to take one away. */
+/** A product with these virtual accounts. `lists` and `deletes` say whether it has those routes. */
 function keeping(names: string[], { lists = true, deletes = true } = {}): Behaviour {
   return (request, response, wire) => {
     const [, name = '', tokens] = /\/virtual-accounts\/([^/]+)(\/tokens)?$/.exec(request.url ?? '') ?? []
-    // Nobody who has not logged in learns what there is.
+    // A client that has not logged in sees nothing.
     if (tokens && !request.headers.authorization) status(403)(request, response, wire)
     else if (request.method === 'DELETE') {
       if (deletes) names.splice(names.indexOf(name), 1)
@@ -242,14 +242,14 @@ function keeping(names: string[], { lists = true, deletes = true } = {}): Behavi
   }
 }
 
-test('what begins so is removed, and nothing else', async () => {
+test('only accounts with the prefix are deleted', async () => {
   const names = ['hw-1', 'not-hw-2', 'hw-3']
   await using server = await serve(keeping(names))
   expect(await new SsmAccounts(targetAt(server.port)).remove('hw-', untilEnd())).toEqual({ removed: 2, left: 0 })
   expect(names).toEqual(['not-hw-2'])
 })
 
-test('a release that deletes none by REST leaves them, and that is said', async () => {
+test('accounts that REST cannot delete are reported as left', async () => {
   await using server = await serve(keeping(['hw-1'], { deletes: false }))
   expect(await new SsmAccounts(targetAt(server.port)).remove('hw-', untilEnd())).toEqual({ removed: 0, left: 1 })
 })
@@ -295,7 +295,7 @@ test.each([
   expect(accounts.field).toEqual(field)
 })
 
-test('of a list that shows a page only, the others are asked for by name', async () => {
+test('accounts missing from a paged list are looked up by name', async () => {
   const names = ['hw-1', 'hw-2', 'hw-3']
   const keeps = keeping(names)
   await using server = await serve((request, response, wire) => {
@@ -308,7 +308,7 @@ test('of a list that shows a page only, the others are asked for by name', async
   expect((await reader?.read('hw-', untilEnd()))?.toSorted()).toEqual(names)
 })
 
-test('a release without a list is asked for each by name', async () => {
+test('without a list route, each account is looked up by name', async () => {
   await using server = await serve(keeping(['hw-1', 'hw-3'], { lists: false }))
   const accounts = new SsmAccounts(targetAt(server.port))
   for (const name of ['hw-1', 'hw-2', 'hw-3']) await accounts.create(name)
@@ -316,7 +316,7 @@ test('a release without a list is asked for each by name', async () => {
   expect((await reader?.read('hw-', untilEnd()))?.toSorted()).toEqual(['hw-1', 'hw-3'])
 })
 
-/** What a server sends for an address that it does not know. */
+/** What a server sends for an unknown path. */
 const nothingThere: [string, Behaviour][] = [
   ['404', status(404)],
   ['405', status(405)],

@@ -1,5 +1,5 @@
-// With console, page and wire alone a healthy failover is green and a broken cluster red; what nobody could see is not
-// judged. The history is of the twin as an appliance, thinned: one connection in twenty.
+// With only the console, page and network probes, a good failover passes and a broken cluster fails; the rest is not
+// checked. The history is from the twin as an appliance, thinned to one connection in twenty.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'

@@ -1,5 +1,4 @@
-// What stands around the SSM twin: Central reads synchronizations strictly, products read answers strictly, and both
-// keep their state whole.
+// The machines around the SSM twin: Central and the products parse their input strictly and keep their state intact.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -13,7 +12,7 @@ const missing = ['python3', 'openssl'].filter(command => !has(command, command =
 const here = test.skipIf(missing.length > 0)
 const because = missing.length > 0 ? ` (skipped: there is no ${missing.join(', no ')} here)` : ''
 
-/** What a program says that finds the modules of one service, and its `given`. */
+/** The output of a program that can import one service's modules and has `given`. */
 function around(service: 'central' | 'product', program: string, given: unknown = null): Promise<unknown> {
   const prelude = `import json, sys
 sys.path[:0] = [f'{sys.argv[1]}/${service}', f'{sys.argv[1]}/around']

@@ -1,4 +1,4 @@
-// A form that the browser drops is not sent again; the page that comes of it is asked for again.
+// A form that the browser drops is not resent, but the resulting page is requested again.
 import { expect, test, vi } from 'vitest'
 import type { Page, Request } from 'playwright-core'
 import { clickThrough } from '../../../harness/systems/ssm/pages/click-through.ts'
@@ -58,13 +58,13 @@ test('a form that is answered by a page is done', async () => {
   await expect(clickThrough(page, click, options)).resolves.toBeUndefined()
 })
 
-test('a page that the browser dropped is asked for again, the form is not sent again', async () => {
+test('a dropped page is requested again, but the form is not resent', async () => {
   const { page, click, visited } = pageWith([form, request({ method: 'GET', failure: changed, from: form })])
   await clickThrough(page, click, options)
   expect(visited).toEqual(['https://10.1.0.12/accounts'])
 })
 
-test('one that had waited for longer than a page may take is another matter', async () => {
+test('a form dropped after the page timeout is an error', async () => {
   vi.spyOn(performance, 'now').mockReturnValueOnce(0).mockReturnValue(4001)
   const { page, click } = pageWith([request({ method: 'POST', failure: changed })])
   await expect(clickThrough(page, click, options)).rejects.toMatchObject({ name: 'AccessError', kind: 'broken' })

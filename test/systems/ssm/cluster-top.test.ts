@@ -1,4 +1,4 @@
-// What pacemaker says at the top of ha_status: whether anything is still going on.
+// The top of ha_status shows whether Pacemaker has a transition in progress.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { unsettledIn } from '../../../harness/systems/ssm/parse/cluster-top.ts'

@@ -1,4 +1,4 @@
-// A link is not taken down where the product would not come back from it.
+// A link is not taken down if the product would not recover from it.
 import { expect, test } from 'vitest'
 import { linkDown } from '../../../harness/faults/link-down.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
@@ -32,7 +32,7 @@ test.each([
   )
 })
 
-test('it is refused before it is done, with why', async () => {
+test('the fault is refused before it is injected, with the reason', async () => {
   const files = runFiles()
   const leases = new Leases({ access: running("version '2.4.3'"), ...files, kinds: faultKinds })
   await expect(leases.inject(linkDown('primary-node', 'heartbeat'))).rejects.toThrow(`not injected: ${why}`)

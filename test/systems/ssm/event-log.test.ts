@@ -1,4 +1,4 @@
-// What the Event Logs told before has to be told still, as far as the page goes.
+// Earlier Event Logs entries must remain, unless new ones push them off the page.
 import { expect, test } from 'vitest'
 import { lostEvents } from '../../../harness/systems/ssm/pages/event-log.ts'
 
@@ -11,7 +11,7 @@ test('an event that is gone from a page with room is lost', () => {
   expect(lostEvents(events(5, 1), ['event 6'])).toEqual(events(5, 1))
 })
 
-test('each new event may push one off the end of a full page, and none from between', () => {
+test('each new event may push one off the end of a full page, but none from the middle', () => {
   expect(lostEvents(events(10, 1), events(12, 3))).toEqual([])
   expect(
     lostEvents(

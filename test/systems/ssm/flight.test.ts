@@ -1,4 +1,4 @@
-// A server knows whether it is the active one, unless only an answer says so that its database gave too long ago.
+// The flight recorder reports whether a server is active, unless the only evidence is an outdated database answer.
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { ssm } from '../../../harness/systems/ssm/system.ts'

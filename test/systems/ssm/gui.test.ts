@@ -1,5 +1,4 @@
-// Somebody who comes and goes at the product's pages: sessions are given back, and a password that is refused is not
-// sent again and again.
+// GUI logins: every session is ended, and a refused password is not retried indefinitely.
 import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
 import { SsmGui } from '../../../harness/systems/ssm/gui.ts'
@@ -52,7 +51,7 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
       timeoutFactor,
     )
 
-  test('each session that was begun is ended', async () => {
+  test('every session is logged out', async () => {
     await using server = await product('right')
     const gui = guiAt(server)
     await gui.workspace(untilEnd())
@@ -62,7 +61,7 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
     expect(server.sessions.size).toBe(0)
   })
 
-  test('also where the browser is closed and nobody says good-bye', async () => {
+  test('sessions are logged out even if only the browser is closed', async () => {
     await using server = await product('right')
     const own = new KeptBrowser()
     await guiAt(server, own).workspace(untilEnd())
@@ -76,7 +75,7 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
     ['without a word', 2, ''],
   ])('a password that is refused %s is sent %i times at most', async (_, times, refusal) => {
     await using server = await product('another', refusal)
-    // The page that asks for the password again is waited for as long as a person does.
+    // A repeated password prompt is detected only after the page timeout.
     const gui = guiAt(server, browser, refusal === '' ? 1 : 10)
     for (let tries = 0; tries < times; tries += 1) await expect(gui.workspace(untilEnd())).rejects.toThrow()
     await expect(gui.workspace(untilEnd())).rejects.toThrow(/the product refuses the log-in of admin/)

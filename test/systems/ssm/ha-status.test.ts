@@ -1,4 +1,4 @@
-// ha_status is read whole or not at all, whichever generation of the product printed it.
+// ha_status is parsed completely or not at all, whichever product generation printed it.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -102,7 +102,7 @@ describe('ha_status is understood', () => {
     `)
   })
 
-  test('of the survivor after its promotion: nobody follows, the location stays', () => {
+  test('of the survivor after its promotion: no standby, the location stays', () => {
     expect(parseHaStatus(recorded('survivor-after-its-promotion'))).toMatchInlineSnapshot(`
       {
         "cluster": "running",
@@ -746,8 +746,7 @@ describe('ha_status is not understood', () => {
       understand(active.replace('(1 row)', `${noise.repeat(1000)}x\n(1 row)`))
       understand(`${block.replaceAll(noise, `${noise}\n`)}${active}`)
     }
-    // Some 7 MB in all: a second of a processor. One pattern that goes back over what it has read would take minutes at
-    // least.
+    // About 7 MB, or one second of CPU time. A pattern that backtracks would take minutes.
     expect(process.cpuUsage(before).user / 1e6).toBeLessThan(30)
   }, 60_000)
 })
@@ -796,7 +795,7 @@ Replication from master:
     expect(parseHaStatus(transcript)).toEqual(parseHaStatus(wide))
   })
 
-  test('what cannot be understood either way is told as it came', () => {
+  test('output that neither way can parse is quoted unchanged', () => {
     expect(() => parseHaStatus(narrow.replace('Daemon Status:', 'Demon Status:'))).toThrow(/^not understood: line 3: /)
   })
 })

@@ -1,11 +1,11 @@
-// A stop that was given up goes on by itself: whoever heals it has to start the cluster, whatever its status says.
+// An abandoned stop continues, so healing must start the cluster whatever its status says.
 import { expect, test } from 'vitest'
 import type { Shell } from '../../../harness/access.ts'
 import { haStop, haStopKind } from '../../../harness/systems/ssm/faults/ha-stop.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
 
-/** It says that it runs, until it has stopped; meanwhile it takes no other command. */
+/** A cluster that reports running until it has stopped, and refuses other commands meanwhile. */
 class Stopping extends MemoryCluster {
   refusals = 2
 

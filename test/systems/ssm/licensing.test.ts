@@ -1,5 +1,4 @@
-// What products and the product's pages say of licensing is read strictly: what cannot be read for certain is never a
-// pass.
+// Licensing output from products and pages is parsed strictly: anything uncertain is never a pass.
 import { describe, expect, test } from 'vitest'
 import { judgeRegistration } from '../../../harness/systems/ssm/registrations.ts'
 import { parseShowLicenseAll } from '../../../harness/systems/ssm/parse/show-license-all.ts'

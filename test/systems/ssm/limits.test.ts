@@ -1,5 +1,4 @@
-// A target's own bounds make the scenarios wait longer, never shorter: a slow cluster is judged by its bound, not by a
-// wait that ended early.
+// A target's own limits only lengthen timeouts, so a slow cluster fails by its limit and not by an early timeout.
 import { expect, test } from 'vitest'
 import type { LimitValues } from '../../../harness/history/history.ts'
 import { limitsFor, limitFor } from '../../../harness/scenario.ts'
@@ -13,7 +12,7 @@ import {
   takeOver,
 } from '../../../harness/systems/ssm/limits.ts'
 
-test('waits are longer than the bounds of the target', () => {
+test('timeouts are longer than the limits of the target', () => {
   const on = (limits: LimitValues, twin = true) => timeoutsFor({ twin, bounds: limits })
   const usual = on({})
   expect(usual).toMatchObject({ handover: '20s', rejoin: '50s', view: '15s' })
@@ -29,12 +28,12 @@ test('waits are longer than the bounds of the target', () => {
     view: '60000ms',
     page: '70000ms',
   })
-  // Nobody has said how long a real cluster may take, but for what its file says.
+  // A real cluster has no limits except those in its target file.
   expect(on({}, false)).toMatchObject({ handover: '610000ms', rejoin: '610000ms', alone: '40s' })
   expect(on({ outageMs: 60_000 }, false)).toMatchObject({ handover: '70000ms', rejoin: '610000ms' })
 })
 
-test('of a real cluster the order is judged and not when another takes over, and a lasting split is no moment', () => {
+test('on a real cluster the order of a takeover is checked but not its time, and a lasting split brain fails', () => {
   const { bounds: limits } = limitsFor(
     { bounds: { takeOverMs: takeOver, letGoMs: letGo } },
     { twin: false, bounds: {} },

@@ -1,4 +1,4 @@
-// Every pattern of the lists is one, says why, and is about lines that the programs really write.
+// Every log pattern is valid, has a reason, and matches lines that the programs really write.
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { matches, type ExpectedLine } from '../../../harness/logs.ts'
@@ -19,7 +19,7 @@ const understood = (text: string) =>
     priority: null,
   })
 
-test('only a scenario excuses bad news, and each line that is expected has a program and a reason', async () => {
+test('only a scenario can excuse a fatal line, and each expected line has a program and a reason', async () => {
   const own = (await catalogue()).flatMap(({ expectedLines = [] }) => expectedLines)
   const poor = [...expected, ...own].filter(
     ({ program, why, pattern }) => program === undefined || why.length < 20 || !(new RegExp(pattern) instanceof RegExp),
@@ -108,13 +108,13 @@ test('a severity is seen behind another prefix, too', () => {
   ])
 })
 
-test('a worker of pcsd that is told to stop in the middle of a finalizer is no bad news', () => {
+test('a pcsd worker that is stopped inside a finalizer is not fatal', () => {
   const text =
     'Traceback (most recent call last):\n  File "/usr/lib/python3.11/multiprocessing/connection.py", line 132, in __del__\n    self._close()\n  File "/usr/lib/python3/dist-packages/pcs/daemon/async_tasks/worker/executor.py", line 58, in _sigterm_handler\n    raise SystemExit(0)\nSystemExit: 0'
   expect(badNews.filter(news => matches(news, { program: 'pcsd', text }))).toEqual([])
 })
 
-test('whoever is being stopped lets nobody in, and says so as an error', () => {
+test('a stopping daemon that refuses clients is expected', () => {
   const text = 'error: Error in connection setup (/dev/shm/qb-88-84-10-vlAiWk/qb): Operation not permitted (1)'
   expect(expected.filter(entry => matches(entry, { program: 'pacemaker-based', text })).length).toBe(1)
   expect(expected.filter(entry => matches(entry, { program: 'pacemaker-controld', text }))).toEqual([])
@@ -127,7 +127,7 @@ test.each([
   expect(expected.filter(entry => matches(entry, { program, text })).length).toBe(1)
 })
 
-test('the log is looked for where the target has it', () => {
+test('the log is read from the path in the target', () => {
   expect([productLog({}).files, productLog({ databaseLog: '/srv/pg.log' }).files]).toEqual([
     ['/var/log/postgresql/ssm.log'],
     ['/srv/pg.log'],

@@ -1,4 +1,4 @@
-// A page is read by its words, whatever it is made of; a server's own page is at its own address and the GUI's port.
+// A page is read by its text, whatever its markup. A server's own GUI is at its address and the GUI's port.
 import { afterAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
 import { PageReader } from '../../../harness/access/page-reader.ts'

@@ -1,4 +1,4 @@
-// How readings of SSM's probes show in reports and in the live view.
+// How samples of SSM's probes appear in reports and on the dashboard.
 import { expect, test } from 'vitest'
 import type { SampleEvent } from '../../../harness/history/history.ts'
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'

@@ -1,5 +1,4 @@
-// What a server of the SSM twin decides: who is out of the clients' reach, whom commits need not wait for, and how old
-// a session is, by whatever clock.
+// The decisions of an SSM twin server: whether clients can reach it, when commits stop waiting, and a session's age.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -8,7 +7,7 @@ import { python } from '../../python.ts'
 const lib = join(import.meta.dirname, '../../../containers/ssm/node/usr/lib/ssm')
 const here = test.skipIf(spawnSync('python3', ['--version']).status !== 0)
 
-/** What a program beside the server's own says. The database's client library need not be on this machine. */
+/** The output of a program that uses the server's modules. The database client library need not be installed. */
 function onServer(program: string, given: unknown): Promise<unknown> {
   const prelude = `import json, sys, types
 sys.path[:0] = [sys.argv[1], f'{sys.argv[1]}/web']
@@ -27,7 +26,7 @@ interface ServerSample {
   promotable: boolean
 }
 
-/** Whether a server takes itself to be out of reach, look after look; each time from the beginning. */
+/** Whether a server considers itself unreachable, sample by sample, starting fresh each time. */
 function outOfReach(...times: ServerSample[][]): Promise<unknown> {
   return onServer(
     `

@@ -1,4 +1,4 @@
-// Whether somebody serves, and who: whatever prefix a release has, and whether or not this host sees network cards.
+// Detects whether the VIP is served and by which server, with any API prefix and with or without MAC addresses.
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { endpointsOf } from '../../../harness/systems/ssm/endpoints.ts'
@@ -22,7 +22,7 @@ const targetAt = (port: number): SsmTarget => ({
   gui: { url: `https://127.0.0.1:${port}`, username: 'admin', password: 'env:PASSWORD', ca: 'env:HAYWIRE_TEST_CA' },
 })
 
-/** A release that answers so below its prefix, and elsewhere with its application's page, as nginx does. */
+/** A release that answers this way under its prefix, and with its application page elsewhere, as nginx does. */
 const release =
   (prefix: string, status: number): Behaviour =>
   ({ url = '' }, response) =>
@@ -44,7 +44,7 @@ describe.each(releases)('%s answers %i', (prefix, status, serves) => {
       ({ status: { replication: { role: String(node) === name ? role : 'slave' } } }) as never,
   })
 
-  test(`a scenario ${serves ? 'sees that it serves, and by the consoles who' : 'sees nobody'}`, async () => {
+  test(`a scenario ${serves ? 'identifies the server from the consoles' : 'sees no server'}`, async () => {
     await using server = await serve(release(prefix, status))
     const cluster = new SsmCluster(targetAt(server.port), undefined as never, undefined as never)
     const gui = { haPage: () => Promise.reject(new Error('no page')) }
@@ -52,7 +52,7 @@ describe.each(releases)('%s answers %i', (prefix, status, serves) => {
     expect([seen.serves, seen.server]).toEqual([serves, serves ? 'secondary-node' : null])
   })
 
-  test('the door says so from its first or second look on', async () => {
+  test('the endpoint probe agrees from its first or second sample on', async () => {
     await using server = await serve(release(prefix, status))
     const [endpoint] = endpointsOf(targetAt(server.port))
     if (!endpoint?.http) throw new Error('no door')
@@ -66,13 +66,13 @@ describe.each(releases)('%s answers %i', (prefix, status, serves) => {
   })
 })
 
-test('nobody waits for an address that accepts and says nothing', async () => {
+test('an address that accepts but never answers times out', async () => {
   await using silent = await servePlain(() => undefined)
   const seen = await serverAt('127.0.0.1', targetAt(silent.port), untilEnd())
   expect(seen).toMatchObject({ serves: false, observed: expect.stringContaining('no answer within') })
 })
 
-test('the page says whose it is; where none comes and the consoles do not agree, nobody can tell', async () => {
+test('the page identifies the server; with no page and disagreeing consoles it is unknown', async () => {
   await using server = await serve(release('/api/v1/', 403))
   const cluster = new SsmCluster(targetAt(server.port), undefined as never, undefined as never)
   const console = { haStatus: async () => ({ status: { replication: { role: 'master' } } }) as never }

@@ -151,9 +151,7 @@ function direction(view: ScenarioView, said: Said[], moment: number): Finding[] 
             : ''
         return [
           finding(
-            `${expected}; ${node} has ` +
-              `${receiver}${says}, ` +
-              `${when}`,
+            `${expected}; ${node} has ${receiver}${says}, ${when}`,
             t,
           ),
         ]
