@@ -204,8 +204,8 @@ test('a planned handover, as every check words it', () => {
       "no-acknowledged-account-lost: every acknowledged account is there once (729), through vip, primary-node, secondary-node, and no refused one (0); those of unknown fate may be there or not (2)",
       "no-write-refused-in-service: none of 686 accounts was refused in 35.0 s of service",
       "no-read-refused-in-service: none of 6905 attempts in service was refused; all were answered",
-      "replication-runs-from-active-to-standby: the active server streamed to the standby over the heartbeat network at all 2 moments without a fault: primary-node at 10 s, secondary-node at 41.46 s",
-      "views-agree: GUI, console, SQL and wire agree on who is active, whether the cluster is whole, and how it replicates; none lagged longer than 8 s (statusLag)",
+      "replication-runs-from-active-to-standby: the active server streamed to the standby over the heartbeat network at all 2 fault-free checkpoints: primary-node at 10 s, secondary-node at 41.46 s",
+      "views-agree: the GUI, consoles, SQL and network agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
       "no-automatic-failback: each change of the active server followed a fault: primary-node → secondary-node at 10.4 s (ha-stop on primary-node)",
       "standby-serves-no-gui: while not active primary-node refused 112 connections, secondary-node refused 28 connections; active servers accepted 166",
       "cluster-converges: whole again at most 4.46 s after the heal; allowed are 30 s (convergence): 0.15 × the bound",
@@ -216,7 +216,7 @@ test('a planned handover, as every check words it', () => {
       "outage-shorter-than-bound: the longest outage was 100 ms ± 10 ms after ha-stop on primary-node, by vip-tcp from harness; allowed are 15 s (outage: T2 8 s, promotion 4 s, slack): 0.01 × the bound",
       "recovery-interrupts-nobody: nothing interrupted clients after the heal",
       "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 2.14 s, from 10.3 s to 12.43 s; allowed are 15 s (writeStall): 0.14 × the bound",
-      "vip-announced-after-takeover: secondary-node announced the VIP at 10.41 s, 13 ms after it had it; no frame of the old owner followed",
+      "vip-announced-after-takeover: secondary-node announced the VIP at 10.41 s, 13 ms after taking it; the old owner sent no frame afterwards",
       "console-as-documented: its one assertion held: the cluster settles",
     ]
   `)
@@ -230,7 +230,7 @@ test('a standby that is behind stays what it is, as its checks word it', () => {
   ])
   expect(verdicts.map(({ check, why }) => `${check}: ${why}`)).toMatchInlineSnapshot(`
     [
-      "nothing-stale-promoted: 140 acknowledged accounts behind, nobody became active from 20.15 s to 30 s while primary-node was away (power-off on primary-node)",
+      "nothing-stale-promoted: the standby was 140 acknowledged accounts behind and was not promoted from 20.15 s to 30 s while primary-node was down (power-off on primary-node)",
       "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 7.14 s, from 30 s to 37.14 s; allowed are 15 s (writeStall): 0.48 × the bound",
       "no-automatic-failback: primary-node held the VIP all the time",
     ]

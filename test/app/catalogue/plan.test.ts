@@ -81,7 +81,7 @@ test('what only a twin can do, and what needs leave to create accounts, is skipp
     line => lines.push(line),
   )
   expect(lines.join('\n')).toContain(
-    'skipped: the target memory has no workload, which alone allows to create accounts and no way to install a server anew, as a twin has',
+    'skipped: the target memory has no workload, which is required to create accounts and no way to install a server anew, as a twin has',
   )
 })
 

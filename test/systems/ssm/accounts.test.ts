@@ -275,7 +275,9 @@ test.each([
     () => 'in',
     (error: Error) => error.message,
   )
-  expect(await loggedIn).toEqual(deletes ? 'in' : expect.stringMatching(/cleanUp: keep.* delete hw-trial-\w+ by hand$/))
+  expect(await loggedIn).toEqual(
+    deletes ? 'in' : expect.stringMatching(/cleanUp: keep.* delete hw-trial-\w+ manually$/),
+  )
   expect(names).toEqual(deletes ? [] : [expect.stringMatching(/^hw-trial-/)])
 })
 

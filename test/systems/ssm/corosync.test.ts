@@ -7,7 +7,7 @@ import { brokenByLinkDown } from '../../../harness/systems/ssm/corosync.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
 
-const why = 'corosync 2.4.3 on primary-node does not come back after its link was down; 2.4.5 and newer do'
+const why = 'corosync 2.4.3 on primary-node does not recover after its link goes down; 2.4.5 and newer do'
 
 const running = (said: string, target = memoryTarget): MemoryCluster =>
   new MemoryCluster({

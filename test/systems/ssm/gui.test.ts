@@ -78,7 +78,7 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
     // A repeated password prompt is detected only after the page timeout.
     const gui = guiAt(server, browser, refusal === '' ? 1 : 10)
     for (let tries = 0; tries < times; tries += 1) await expect(gui.workspace(untilEnd())).rejects.toThrow()
-    await expect(gui.workspace(untilEnd())).rejects.toThrow(/the product refuses the log-in of admin/)
+    await expect(gui.workspace(untilEnd())).rejects.toThrow(/the product refuses the login of admin/)
     expect(server.forms).toHaveLength(times)
     await gui.close()
   })

@@ -572,11 +572,15 @@ describe('ha_status is not understood', () => {
       active.replace('Replicating to', 'Replicating from'),
       'line 35: expected the role of the database, not "Database is currently the replication master - Replicating from secondary-node ("…',
     ],
-    ['lost rows', active.replace(/^ 192.*\n/m, ''), 'line 40: (1 row) under what counts as (0 rows)'],
+    [
+      'lost rows',
+      active.replace(/^ 192.*\n/m, ''),
+      'line 40: (1 row) does not match the rows above it: expected (0 rows)',
+    ],
     [
       'fewer rows than counted',
       active.replace('(1 row)', '(2 rows)'),
-      'line 41: (2 rows) under what counts as (1 row)',
+      'line 41: (2 rows) does not match the rows above it: expected (1 row)',
     ],
     [
       'lost columns',
@@ -588,26 +592,30 @@ describe('ha_status is not understood', () => {
       active.replace(/ \|\s+0$/m, ''),
       'line 40: expected a standby or the number of rows (6 cells), not 5 cells: "192.168.1.5 | 2020-09-01 07:58:45.628722+00 | streaming | 0 | 0"',
     ],
-    ['a negative lag', active.replace(/\| +0$/m, '| -8'), 'line 40: a lag of "-8" is no number of bytes, and no time'],
+    [
+      'a negative lag',
+      active.replace(/\| +0$/m, '| -8'),
+      'line 40: a lag of "-8" is neither a byte count nor a duration',
+    ],
     [
       'a lag that is a time',
       active.replace(/\| +0$/m, '| 0.000123 s'),
-      'line 40: a lag of "0.000123 s" is no number of bytes, and no time',
+      'line 40: a lag of "0.000123 s" is neither a byte count nor a duration',
     ],
     [
       'a lag beyond counting',
       active.replace(/\| +0$/m, `| ${'9'.repeat(20)}`),
-      'line 40: a lag of "99999999999999999999" is no number of bytes, and no time',
+      'line 40: a lag of "99999999999999999999" is neither a byte count nor a duration',
     ],
     [
       'a standby at no address',
       active.replace('192.168.1.5 |', '192.168.1.555 |'),
-      'line 40: client_addr "192.168.1.555" is no address',
+      'line 40: client_addr "192.168.1.555" is not an address',
     ],
     [
       'a standby since no time',
       active.replace('2020-09-01 07:58', 'yesterday'),
-      'line 40: backend_start "yesterday:45.628722+00" is no time',
+      'line 40: backend_start "yesterday:45.628722+00" is not a time',
     ],
     ['a misread location', standby.replace('0/530C0E8', '#/530C0e'), 'line 45: expected a location, not "#/530C0e"'],
     ["a slave's lost location", standby.replace(' 0/530C0E8\n', ''), 'line 45: expected a location, not "(1 row)"'],

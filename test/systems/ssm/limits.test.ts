@@ -23,6 +23,7 @@ test('timeouts are longer than the limits of the target', () => {
     handover: '130000ms',
     service: '130000ms',
     rejoin: '310000ms',
+    recovery: '310000ms',
     mended: '310000ms',
     alone: '300000ms',
     view: '60000ms',

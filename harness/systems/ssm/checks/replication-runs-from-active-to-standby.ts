@@ -149,12 +149,7 @@ function direction(view: ScenarioView, said: Said[], moment: number): Finding[] 
             ? `, although its console reports that it replicates from ${claim.value.peer ?? 'its peer'} ` +
               `(${atTime(claim.t)})`
             : ''
-        return [
-          finding(
-            `${expected}; ${node} has ${receiver}${says}, ${when}`,
-            t,
-          ),
-        ]
+        return [finding(`${expected}; ${node} has ${receiver}${says}, ${when}`, t)]
       }
       if (streams.length === 0)
         return [finding(`${expected}; ${primary.node} has no streaming sender, ${when}`, primary.t)]
