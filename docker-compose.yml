@@ -1,5 +1,5 @@
-# The twins, started by hand: docker compose up -d (v2), or docker-compose up -d (v1.29).
-# Made from the folders in containers/ by `npm run compose`; change it there.
+# Starts the twins (simulated clusters) manually: docker compose up -d (v2), or docker-compose up -d (v1.29).
+# Generated from containers/ by `npm run compose`. Do not edit.
 #
 # ssm
 #   GUI      https://10.93.0.12:8443   user admin, password Haywire-1
@@ -11,8 +11,8 @@
 #   product  https://10.93.0.23   ssh -i KEY admin@10.93.0.23   # pi37
 #   product  https://10.93.0.24   ssh -i KEY admin@10.93.0.24   # cucm-pub-30
 #   KEY      the file "id" in the volume "credentials"
-#   network  SSM_PUBLIC=10.93.0 is the beginning of one that is free on this host
-#   network  SSM_HEARTBEAT=10.93.1 is the beginning of one that is free on this host
+#   network  SSM_PUBLIC=10.93.0 is the prefix of a /24 that must be free on this host
+#   network  SSM_HEARTBEAT=10.93.1 is the prefix of a /24 that must be free on this host
 #
 # zstack: docker compose --profile zstack up -d
 #   web UI   http://10.93.10.20:5000   user admin, password Haywire-1
@@ -21,9 +21,9 @@
 #   console  ssh -i KEY root@10.93.10.12   # nfs-2: zsha status
 #   console  ssh -i KEY root@10.93.10.13   # nfs-3: zsha status
 #   KEY      the file "id" in the volume "zstack-credentials"
-#   network  ZSTACK_MANAGEMENT=10.93.10 is the beginning of one that is free on this host
-#   network  ZSTACK_STORAGE=10.93.11 is the beginning of one that is free on this host
-#   network  ZSTACK_DATA=10.93.12 is the beginning of one that is free on this host
+#   network  ZSTACK_MANAGEMENT=10.93.10 is the prefix of a /24 that must be free on this host
+#   network  ZSTACK_STORAGE=10.93.11 is the prefix of a /24 that must be free on this host
+#   network  ZSTACK_DATA=10.93.12 is the prefix of a /24 that must be free on this host
 #
 # expressway: docker compose --profile expressway up -d
 #   pages    https://10.93.20.15   user admin, password Haywire-1   # expc01
@@ -31,9 +31,9 @@
 #   pages    https://10.93.20.16   user admin, password Haywire-1   # expc02
 #   console  ssh -i KEY admin@10.93.20.16   # expc02; root@… is a shell
 #   KEY      the file "id" in the volume "expressway-credentials"
-#   network  EXPRESSWAY_PUBLIC=10.93.20 is the beginning of one that is free on this host
+#   network  EXPRESSWAY_PUBLIC=10.93.20 is the prefix of a /24 that must be free on this host
 #
-# image     `npx haywire engine start` builds them where no registry can be reached, and says which DOCKER_HOST they are in
+# image     `npx haywire engine start` builds the images without a registry, and prints their DOCKER_HOST
 # remove    docker compose down --volumes (with the same --profile)
 services:
   credentials:

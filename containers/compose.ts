@@ -1,5 +1,4 @@
-// docker-compose.yml starts the same twins by hand; it is made from their one description. `npm run compose` writes it
-// anew.
+// Generates docker-compose.yml from the twins' definitions, for starting them manually. Run it with `npm run compose`.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
@@ -12,7 +11,7 @@ import { addressIn, variantOf, unbuilt } from './twin-lab.ts'
 import { firstVariant, shortName, type Variant, type Lab, type LabFile, type Twin } from './twin.ts'
 
 const password = 'Haywire-1'
-/** Starts without being asked for by name. */
+/** The twin that starts without `--profile`. */
 const [usual] = allTwins
 const credentialsFolder = '/credentials'
 
@@ -34,7 +33,7 @@ export function composeFile(): string {
   return `${header(stands)}${stringify(content, { lineWidth: 0, aliasDuplicateObjects: false })}`
 }
 
-/** A twin in its place: addresses that docker-compose reads from the environment. */
+/** A twin with its subnets, which docker-compose reads from environment variables. */
 interface Stand {
   twin: Twin
   lab: Lab
@@ -45,7 +44,7 @@ interface Stand {
 function stand(twin: Twin, index: number): Stand {
   const name = firstVariant(twin)
   const demonstration = variantOf(twin, name)
-  // Outside of what labs take for themselves, with room for ten networks each.
+  // Outside the ranges that Haywire's own runs use, with room for ten networks per twin.
   const subnets = Object.fromEntries(
     Object.keys(demonstration.networks).map((network, place) => [
       network,
@@ -66,15 +65,15 @@ function variable({ system }: Twin, what: string): string {
   return `${system}_${what}`.toUpperCase().replaceAll('-', '_')
 }
 
-/** What only one twin has is called by the twin; the usual one's names are plain. */
+/** Prefixes a name with its twin's system, except for the default twin. */
 function named(twin: Twin, what: string): string {
   return twin === usual ? what : `${twin.system}-${what}`
 }
 
 function header(stands: Stand[]): string {
   const lines = [
-    'The twins, started by hand: docker compose up -d (v2), or docker-compose up -d (v1.29).',
-    'Made from the folders in containers/ by `npm run compose`; change it there.',
+    'Starts the twins (simulated clusters) manually: docker compose up -d (v2), or docker-compose up -d (v1.29).',
+    'Generated from containers/ by `npm run compose`. Do not edit.',
     '',
     ...stands.flatMap(({ twin, lab, subnets }) => [
       `${twin.system}${twin === usual ? '' : `: docker compose --profile ${twin.system} up -d`}`,
@@ -84,11 +83,12 @@ function header(stands: Stand[]): string {
       `  KEY      the file "id" in the volume "${named(twin, 'credentials')}"`,
       ...Object.entries(subnets).map(
         ([network, subnet]) =>
-          `  network  ${variable(twin, network)}=${withoutVariables(subnet).replace('.0/24', '')} is the beginning of one that is free on this host`,
+          `  network  ${variable(twin, network)}=${withoutVariables(subnet).replace('.0/24', '')} ` +
+          'is the prefix of a /24 that must be free on this host',
       ),
       '',
     ]),
-    'image     `npx haywire engine start` builds them where no registry can be reached, and says which DOCKER_HOST they are in',
+    'image     `npx haywire engine start` builds the images without a registry, and prints their DOCKER_HOST',
     'remove    docker compose down --volumes (with the same --profile)',
   ]
   return lines.map(line => `# ${line}`.trimEnd()).join('\n') + '\n'
@@ -121,7 +121,7 @@ function partOf({ twin, lab, demonstration, subnets }: Stand): Part {
         ...(needs.mounts ?? []),
         ...Object.entries(needs.volumes ?? {}).map(([volume, path]) => `${named(twin, volume)}:${path}`),
         `${credentials}:${credentialsFolder}:ro`,
-        // Many lines, for each node.
+        // Mount this script, as it is too long to inline for each node.
         ...(files.includes(ownDiskFile) ? [`./containers/own-disk.sh:${ownDiskFile.path}:ro`] : []),
       ],
       // The gateway is on the first network, so its interface comes first.
@@ -168,7 +168,7 @@ function partOf({ twin, lab, demonstration, subnets }: Stand): Part {
   }
 }
 
-/** Keys and certificates, made once, before anything else starts. */
+/** The service that generates keys and certificates once, before anything else starts. */
 function makingCredentials(twin: Twin, lab: Lab): Record<string, unknown> {
   const words = twin.certified?.(lab)
   const script = [
@@ -181,7 +181,7 @@ function makingCredentials(twin: Twin, lab: Lab): Record<string, unknown> {
   return {
     build: {
       context: `./containers/${twin.system}`,
-      // apt reaches its archives over the host's network: containers of a private engine reach nothing else.
+      // Build on the host's network, as containers of Haywire's own engine cannot reach Debian's mirrors.
       network: 'host',
       args: { BASE: '${HAYWIRE_BASE:-debian:bookworm-slim}' },
     },
@@ -195,13 +195,13 @@ function makingCredentials(twin: Twin, lab: Lab): Record<string, unknown> {
   }
 }
 
-/** A machine's files as lines of its first command, and the texts among them as its environment. */
+/** A script that installs a machine's files at startup, with their contents passed in environment variables. */
 function filesFrom(files: readonly LabFile[], twin: Twin): { environment: Record<string, string>; script: string } {
   const environment: Record<string, string> = {}
   const lines = files.flatMap((file, index) => {
     const mode = file.mode.toString(8)
     if ('from' in file) return `install -D -m ${mode} ${credentialsFolder}/${file.from} ${file.path}`
-    // A password that a machine is told as it is may be another one.
+    // Let the user override the password with an environment variable.
     environment[`FILE_${index}`] = String(file.content).replaceAll(
       password,
       `\${${variable(twin, 'admin-password')}:-${password}}`,
@@ -227,7 +227,7 @@ function described(needs: ContainerNeeds): Record<string, unknown> {
   )
 }
 
-/** The one of its image, which a service that has a command of its own loses. */
+/** The image's CMD, which a service loses when it sets its own command. */
 function commandOf({ folder }: Twin): string[] {
   const [, command = '[]'] = /^CMD (\[.*\])$/m.exec(readFileSync(join(folder, 'Dockerfile'), 'utf8')) ?? []
   return JSON.parse(command) as string[]

@@ -1,9 +1,9 @@
-// A folder of this host as files for a container.
+// Reads a folder on this host as files to copy into a container.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import type { InjectedFile } from '../harness/engine/engine.ts'
 
-/** All that is below it, at the same places below `to`. Whoever may run a file here may do so there, and all may read it. */
+/** All files below `folder`, at the same paths below `to`. They are world-readable, and keep their executable bit. */
 export function filesOf(folder: string, to: string): InjectedFile[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())

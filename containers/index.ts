@@ -1,4 +1,4 @@
-// Every system that has a twin. A new one is a folder here, and a line.
+// Lists the twins. To add one, create its folder here and add it to this list.
 import { expressway } from './expressway/twin.ts'
 import { ssm } from './ssm/twin.ts'
 import type { Twin } from './twin.ts'

@@ -1,25 +1,25 @@
-// A disk of a node's own under its data, for scenarios that fill or break it: the extra `database-disk` of a twin.
+// Gives a node a separate data disk that scenarios can fill or break. This is a twin's extra `database-disk`.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ContainerNeeds, InjectedFile } from '../harness/engine/engine.ts'
 import type { Target } from '../harness/target.ts'
 import type { Lab } from './twin.ts'
 
-/** A node's boot script runs it where it exists. */
+/** A node's boot script runs this file if it exists. */
 export const ownDiskFile: InjectedFile = {
   path: '/usr/lib/haywire/own-disk',
   content: readFileSync(join(import.meta.dirname, 'own-disk.sh')),
   mode: 0o755,
 }
 
-/** A mount of its own, and loop devices: any of them, and what hands them out (devices.txt of the kernel). */
+/** Permission to mount, and to use the loop devices and /dev/loop-control (the kernel's devices.txt). */
 export const ownDiskNeeds = {
   capabilities: ['SYS_ADMIN'],
   deviceRules: ['b 7:* rwm', 'c 10:237 rwm'],
   securityOptions: ['apparmor=unconfined', 'label=disable'],
 } as const satisfies ContainerNeeds
 
-/** Whether the nodes that were to have it do, as `lacking` of a twin says it. */
+/** Reports why the nodes lack the requested disk, in the format of `Twin.lacking`. */
 export async function lackingOwnDisk(
   lab: Lab,
   nodes: readonly string[],

@@ -2,14 +2,14 @@
 import type { ContainerNeeds } from '../harness/engine/engine.ts'
 
 export const systemdNeeds = {
-  // systemd: SYS_ADMIN; addresses, nft: NET_ADMIN; ping, ARP: NET_RAW; services with a priority of their own: SYS_NICE
+  // SYS_ADMIN: systemd. NET_ADMIN: addresses and nft. NET_RAW: ping and ARP. SYS_NICE: services that set a priority.
   capabilities: ['SYS_ADMIN', 'NET_ADMIN', 'NET_RAW', 'SYS_NICE'],
   tmpfs: ['/run', '/run/lock', '/tmp'],
-  // The last is for sudo, where an engine forbids all containers to gain privileges.
+  // The last option lets sudo work on an engine that forbids new privileges by default.
   securityOptions: ['seccomp=unconfined', 'apparmor=unconfined', 'label=disable', 'no-new-privileges=false'],
   mounts: ['/sys/fs/cgroup:/sys/fs/cgroup:ro'],
-  // systemd manages control groups of its own: under v1 those it is shown will do, under v2 it mounts those of its own
-  // namespace over them.
+  // systemd manages its own cgroups. With v1 the host's mount is enough. With v2 it needs its own namespace's hierarchy
+  // mounted over that.
   command: [
     '/bin/sh',
     '-c',

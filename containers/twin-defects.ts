@@ -1,5 +1,4 @@
-// Planted defects: folders that are put on a twin's nodes and applied there, before the cluster starts or once it has
-// formed.
+// Copies planted defects to a twin's nodes and applies them, before the cluster starts or after it has formed.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -16,10 +15,10 @@ export interface TwinDefect {
 
 const planted = '/var/lib/haywire/defects'
 const applyProgram = '/usr/lib/haywire/apply-defects'
-/** Each has 60 s, and the boot before it takes its time. In ms. */
+/** Each defect may take 60 s, plus time for the boot before it. */
 const applyLimitMs = 90_000
 
-/** What runs them: every node has it, and its boot calls it. */
+/** The script that applies defects. Every node has it, and runs it at boot. */
 export const applyFile: InjectedFile = {
   path: applyProgram,
   content: readFileSync(join(import.meta.dirname, 'apply-defects.sh')),
@@ -30,7 +29,7 @@ export function defectsOn(node: string, defects: TwinDefect[], when: TwinDefect[
   return defects.filter(defect => defect.when === when && (defect.nodes === 'all' || defect.nodes.includes(node)))
 }
 
-/** A defect's whole folder, in the place where the node looks for it. They are applied in the order of their numbers. */
+/** A defect's files, at the path where the node expects them. Defects are applied in the order of their numbers. */
 export function defectFiles({ dir, name }: TwinDefect, number: number): InjectedFile[] {
   return filesOf(dir, `${planted}/${String(number).padStart(2, '0')}-${name.replaceAll(/[^A-Za-z0-9._-]/g, '-')}`)
 }
@@ -39,7 +38,7 @@ export async function applyNow(lab: Lab, node: string): Promise<void> {
   await lab.execute(node, ['env', `HAYWIRE_NODE=${node}`, applyProgram])
 }
 
-/** Waits until that many have been applied on the node. Throws DidNotForm when one could not be. */
+/** Waits until `expected` defects are applied on the node. Throws `DidNotForm` if one fails. */
 export async function applied(lab: Lab, node: string, expected: number): Promise<void> {
   const limit = performance.now() + applyLimitMs
   while (expected > 0) {
@@ -54,7 +53,8 @@ export async function applied(lab: Lab, node: string, expected: number): Promise
     if (failed) {
       const { output: log } = await lab.execute(node, ['tail', '-n', '20', `${planted}/${failed[1]}/apply.log`])
       throw new DidNotForm(
-        `the planted defect ${failed[1]} could not be applied on ${node}: apply.sh ended with ${failed[2]}${log.trim() === '' ? '' : `:\n${log.trim()}`}`,
+        `the planted defect ${failed[1]} could not be applied on ${node}: apply.sh exited with ${failed[2]}` +
+          (log.trim() === '' ? '' : `:\n${log.trim()}`),
       )
     }
     if (done.length >= expected) return

@@ -1,4 +1,4 @@
-// Where a twin stands: networks that are free on this host, and keys and passwords of its own.
+// Creates what each running twin needs for itself: free subnets, keys and a password.
 import { execFile } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { randomBytes } from 'node:crypto'
@@ -10,10 +10,10 @@ import { freeSubnets, hostOf, hostSubnets } from '../harness/engine/subnets.ts'
 import { EngineUnfit } from '../harness/engine/unfit.ts'
 import type { Variant, Lab, LabFile, Twin, TwinNetwork } from './twin.ts'
 
-/** Of a twin's networks by name, each of the form a.b.c.0/24. */
+/** A twin's subnets by network name, each of the form a.b.c.0/24. */
 export type Subnets = Record<string, string>
 
-/** What is the same for a network that a twin names and one that docker-compose.yml does. */
+/** Returns a function that looks up a machine's address, for both running twins and docker-compose.yml. */
 export function addressIn({ networks }: Variant, subnets: Subnets): (of: string, network?: string) => string {
   const [first = ''] = Object.keys(networks)
   return (of, network = first) => {
@@ -25,11 +25,11 @@ export function addressIn({ networks }: Variant, subnets: Subnets): (of: string,
 
 export function variantOf(twin: Twin, name: string): Variant {
   const found = twin.demonstrations[name]
-  if (!found) throw new Error(`${twin.name} has no demonstration ${name}`)
+  if (!found) throw new Error(`${twin.name} has no variant ${name}`)
   return found
 }
 
-/** A lab before there is one, for plans, which reach nothing: addresses are chosen when it starts, and are names here. */
+/** A placeholder for planning, before the twin exists. Its addresses are only descriptive names. */
 export function unbuilt({ name, extras }: Twin, demonstration: string): Lab {
   const address = (of: string, network = 'public'): string => `${network}-address-of-${of}`
   return {
@@ -58,10 +58,7 @@ export async function makeNetworks(
   return subnets
 }
 
-/**
- * Somebody else may take a subnet between our look and our request; the engine then says so, and the next one is asked
- * for.
- */
+/** Another process may take the chosen subnet first. The engine then refuses it, and the next one is tried. */
 async function createFree(
   engine: Engine,
   name: string,
@@ -79,11 +76,10 @@ async function createFree(
 
 const knownHosts = 'known-hosts'
 
-/** Keys and a password of this lab alone, readable by their owner only. */
+/** Generates this twin's keys and password, readable only by their owner. */
 export function makeKeys(dir: string): { hostKey: string; password: string } {
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  // Not ed25519: ssh2 1.17 writes one in 230 of those so that nobody can read it (13 of 3000 seen; ecdsa: none of
-  // 3000).
+  // Use ECDSA, as ssh2 1.17 writes unreadable Ed25519 keys now and then (13 of 3000; ECDSA: 0 of 3000).
   const host = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
   const user = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
   secret(dir, 'host-key', host.private)
@@ -96,18 +92,18 @@ export function makeKeys(dir: string): { hostKey: string; password: string } {
   return { hostKey: host.public.split(' ').slice(0, 2).join(' '), password }
 }
 
-/** The SSH host key of the lab in that folder, as its target has it; undefined if there is no such lab. */
+/** The SSH host key of the twin in that folder, in a target's format. Undefined if there is no such twin. */
 export function hostKeyOf(dir: string): string | undefined {
   const file = join(dir, knownHosts)
   return existsSync(file) ? readFileSync(file, 'utf8').split(/\s+/).slice(1, 3).join(' ') : undefined
 }
 
-/** With it OpenSSH logs in to any machine of the lab: `ssh -F FILE ADDRESS`. */
+/** The OpenSSH configuration for logging in to any machine of the twin: `ssh -F FILE ADDRESS`. */
 export function loginFile({ dir }: Pick<Lab, 'dir'>): string {
   return join(dir, 'ssh-config')
 }
 
-/** Commands that follow each other share a connection, and each has its record's name in its environment. */
+/** Consecutive commands share a connection, and HAYWIRE_* variables such as the record's name are passed on. */
 function loginText(dir: string): string {
   const place = dir.replaceAll('%', '%%')
   return `IdentityFile "${place}/id"
@@ -129,7 +125,7 @@ function secret(dir: string, file: string, content: string): void {
   chmodSync(path, 0o600)
 }
 
-/** What a machine is given, as it is put into its container. */
+/** Resolves a machine's files to their contents, ready to copy into its container. */
 export function contentsOf({ dir }: Pick<Lab, 'dir'>, files: readonly LabFile[]): InjectedFile[] {
   return files.map(file =>
     'content' in file ? file : { path: file.path, content: readFileSync(join(dir, file.from)), mode: file.mode },
@@ -143,7 +139,7 @@ export async function certify({ folder, certified }: Twin, lab: Lab): Promise<vo
     await promisify(execFile)('sh', [join(folder, 'tls.sh'), lab.dir, ...words])
   } catch (cause) {
     if ((cause as { stderr?: string }).stderr?.includes('openssl: not found'))
-      throw new EngineUnfit('openssl is not on this machine; `npx haywire doctor --fix` installs it, named first', {
+      throw new EngineUnfit('openssl is not installed. Run `npx haywire doctor --fix` to install it', {
         cause,
       })
     throw cause

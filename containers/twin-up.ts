@@ -1,5 +1,5 @@
-// Starts a twin and waits until it is a cluster. A cluster that has formed once is kept as images of its nodes, from
-// which the next one starts.
+// Starts a twin and waits until its cluster has formed. A formed cluster is saved as images of its nodes, so that the
+// next start is faster.
 import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -17,44 +17,44 @@ import { addressIn, certify, contentsOf, variantOf, makeKeys, makeNetworks, unbu
 import { DidNotForm, shortName, type Forming, type Lab, type TwinNode, type SmallMachine, type Twin } from './twin.ts'
 
 interface TwinOptions {
-  /** of the lab: part of every container's, network's and volume's name */
+  /** the name of this instance, which prefixes its containers, networks and volumes */
   name: string
-  /** where its keys, certificates and passwords are kept; made, and removed with the twin */
+  /** the folder for its keys, certificates and passwords; created and removed with the twin */
   dir: string
   image: ImagePlan
   defects: TwinDefect[]
   demonstration: string
-  /** the extras that it is to have, as far as the twin has them, and what is to switch its nodes */
+  /** the requested extras and power driver, which it gets if the twin supports them */
   wanted: ReadonlySet<string>
-  /** the process that must not leave it behind; absent for a twin that stays */
+  /** the process whose exit ends the twin; absent for a persistent twin */
   owner?: ProcessIdentity
   say(line: string): void
   signal: AbortSignal
 }
 
-/** An extra of every twin: its nodes offer nothing but what the product's administrator has. */
+/** An extra of every twin: its nodes offer only the access that the product's administrator has. */
 export const asAppliance = 'as-appliance'
-/** sshd takes the first word on a matter, in the order of the files' names. */
+/** sshd uses the first value of a setting, and reads these files in the order of their names. */
 const noRootLogin: InjectedFile = {
   path: '/etc/ssh/sshd_config.d/0-appliance.conf',
   content: 'PermitRootLogin no\n',
   mode: 0o644,
 }
 
-/** An extra of every twin: each node has memory of its own, and so much, in MiB. */
+/** An extra of every twin: each node gets its own memory limit. */
 const ownMemory = 'own-memory'
 const memoryMiB = 1024
 
-/** Between two looks whether it has formed, in ms. */
+/** How often to check whether the cluster has formed. */
 const pollEveryMs = 250
-/** Between two words on what a cluster still lacks: most have formed by the first. */
+/** How often to print what the cluster still lacks. Most have formed before the first message. */
 const tellEveryMs = 30_000
-/** How long a twin with a planted defect, which serves, is given to become whole, in ms: it need never. */
+/** How long to wait for a serving twin with a planted defect to become healthy, which it may never do. */
 const defectiveLimitMs = 30_000
-/** Longest that a formed node may take to stop before it is kept, in s. */
+/** The timeout for stopping a node before it is saved as an image. */
 const stopLimitS = 30
 
-/** What its containers are started from, built as far as it is not there. */
+/** The image of a twin's containers, built if it does not exist yet. */
 export async function ensureTwinImage(engine: Engine, twin: Twin, say: (line: string) => void): Promise<ImagePlan> {
   const ensure = async (name: string, folder: string, base: BaseImage): Promise<ImagePlan> => {
     const image = imageOf(name, folder, base)
@@ -77,8 +77,8 @@ export function describedTarget(twin: Twin, variant: string): Target {
 }
 
 /**
- * Starts a twin and waits until it has formed. Throws DidNotForm; whatever was started is then removed again. `kept`
- * says whether it was started from kept images.
+ * Starts a twin and waits until it has formed. Otherwise it removes whatever it started and throws `DidNotForm`. `kept`
+ * says whether it started from saved images.
  */
 export async function upTwin(
   engine: Engine,
@@ -93,7 +93,7 @@ export async function upTwin(
   }
 }
 
-/** `asked`: by a person, and not after a run of ours. */
+/** Removes a twin. `asked` is true if a user requested that, and false after a run. */
 export async function downTwin(
   engine: Engine,
   { name, dir, say, asked = false }: Pick<TwinOptions, 'name' | 'dir' | 'say'> & { asked?: boolean },
@@ -111,7 +111,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   const kept = twin.rest !== undefined && (await hasAll(engine, [...keptAs.values()]))
   const toBeKept = twin.rest !== undefined && !kept
   if (toBeKept && defects.length > 0) {
-    // A cluster with a defect is never kept: without a clean one before it, each of many would form from nothing.
+    // A cluster with a defect is never saved. Save a clean one first, or every defect would start from scratch.
     await start(engine, twin, { ...options, defects: [], wanted: new Set() })
     await downTwin(engine, options)
     return start(engine, twin, options)
@@ -127,7 +127,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
     ...(of.wants(asAppliance) ? [noRootLogin] : []),
     ...plantedOn(node),
   ]
-  // Others are started from a kept cluster, too, who do not want the same extras.
+  // Save the cluster without extras, as later twins that start from it may want other ones.
   const first = toBeKept ? { ...lab, wants: () => false } : lab
   const members = nodes.map(node => twin.node(lab, node))
   const around = (twin.around?.(lab) ?? []).map(machine =>
@@ -139,7 +139,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
       create(engine, lab, (kept && keptAs.get(node.name)) || image.tag, node, filesOf(node.name, first), own),
     ),
   )
-  say(kept ? 'starting the kept cluster' : 'forming a cluster from nothing')
+  say(kept ? 'starting the saved cluster' : 'forming a cluster from scratch')
   await settled([
     ...nodes.map(node => engine.start(`${name}-${node}`)),
     ...around.map(machine => startAround(engine, lab, image.tag, machine, own)),
@@ -150,7 +150,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   await formed(lab, twin.forming(lab, { kept }), { defective: defects.length > 0, say })
 
   if (toBeKept) {
-    say('keeping the formed cluster for the next start')
+    say('saving the formed cluster for the next start')
     await twin.rest?.(lab)
     await keep(engine, options, keptAs)
     await Promise.all(nodes.map(node => engine.putFiles(`${name}-${node}`, filesOf(node, lab))))
@@ -233,7 +233,7 @@ async function startAround(
   { name, network, capabilities = [], files, switches = false, fedWith, ...machine }: SmallMachine,
   own: Record<string, string>,
 ): Promise<void> {
-  // Its library takes half a second to load, and most commands start no twin.
+  // Import on demand, as testcontainers takes half a second to load and most commands start no twin.
   const { startSmall } = await import('../harness/engine/small.ts')
   const plan = {
     ...machine,
@@ -258,7 +258,7 @@ async function makeVolumes(engine: Engine, lab: Lab, machines: TwinNode[], own: 
   for (const name of names) await engine.createVolume(name, own)
 }
 
-/** Waits until the cluster has formed; one with a planted defect may do with serving. */
+/** Waits until the cluster has formed. With a planted defect, it is enough that it serves. */
 async function formed(
   lab: Lab,
   { expected, limitMs, inspect }: Forming,
@@ -287,7 +287,7 @@ async function formed(
   }
 }
 
-/** Those for a formed cluster; each node's before-start ones have been applied already. */
+/** Applies the defects meant for a formed cluster. The `before-start` ones have been applied already. */
 async function plantNow(engine: Engine, lab: Lab, nodes: readonly string[], defects: TwinDefect[]): Promise<void> {
   for (const node of nodes) {
     const late = defectsOn(node, defects, 'formed')
@@ -299,7 +299,7 @@ async function plantNow(engine: Engine, lab: Lab, nodes: readonly string[], defe
   }
 }
 
-/** Stops the nodes, which are at rest, and makes an image of each. They are left stopped. */
+/** Stops the nodes and saves an image of each. They are left stopped. */
 async function keep(engine: Engine, { name, image }: TwinOptions, keptAs: Map<string, string>): Promise<void> {
   await Promise.all([...keptAs.keys()].map(node => engine.stop(`${name}-${node}`, stopLimitS)))
   await Promise.all(
@@ -307,7 +307,7 @@ async function keep(engine: Engine, { name, image }: TwinOptions, keptAs: Map<st
   )
 }
 
-/** Of the nodes together: one of two is another than one of three. */
+/** The tag includes the cluster's size, as a node of a pair differs from a node of three. */
 function keptTag(twin: Twin, { demonstration, image }: TwinOptions, node: string): string {
   const { nodes } = variantOf(twin, demonstration)
   return `haywire/${shortName(twin)}-kept:${image.content}-${node}-of-${nodes.length}`
@@ -318,11 +318,11 @@ async function hasAll(engine: Engine, tags: string[]): Promise<boolean> {
 }
 
 function ownLabels({ name, owner }: TwinOptions): Record<string, string> {
-  // Said even where there is none: a kept image has the label of the process that it was formed for, and hands it on.
+  // Always set the process label, or a container would inherit the stale one from its saved image.
   return { [labels.lab]: name, [labels.process]: owner ? `${owner.pid} ${owner.startTime}` : '' }
 }
 
-/** All of them, to their ends: what still runs when a failed twin is removed would make what nobody removes. */
+/** Waits for all before it throws, so that nothing is still being created when a failed twin is removed. */
 async function settled(work: Promise<void>[]): Promise<void> {
   const failed = (await Promise.allSettled(work)).find(result => result.status === 'rejected')
   if (failed) throw failed.reason

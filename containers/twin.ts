@@ -1,55 +1,55 @@
-// What a system says of its twin: data, and a few functions that are told where this one stands. `containers/index.ts`
-// lists them; how a twin is started, kept and thrown away is the same for all (twin-up.ts).
+// The interface of a twin, which is a product simulated in containers. `index.ts` lists the twins, and `twin-up.ts`
+// starts, saves and removes all of them in the same way.
 import type { ContainerNeeds, InjectedFile } from '../harness/engine/engine.ts'
 import type { PowerDriver, SshAccess, Target } from '../harness/target.ts'
 
 export interface Twin {
-  /** by which it is asked for: `ssm-twin` */
+  /** its name as a target: `ssm-twin` */
   name: string
-  /** by which scenarios, target files and planted defects know it */
+  /** the system that it simulates, as scenarios, target files and planted defects name it */
   system: string
-  /** where its Dockerfile is, and its planted defects are */
+  /** the folder with its Dockerfile and planted defects */
   folder: string
-  /** the folder of the image on which its own is built; absent where that is plain Debian */
+  /** the folder of its base image; absent for plain Debian */
   builtOn?: string
-  /** what it can be: the first by default */
+  /** its variants; the first is the default */
   demonstrations: Readonly<Record<string, Variant>>
-  /** capabilities that it has only where somebody wants them, because each takes its time */
+  /** capabilities that it provides only on request, because they slow down its start */
   extras: readonly string[]
-  /** of this host, while its scenarios run: with that, another one can stand beside it */
+  /** the host resources that it needs, which determine how many twins can run in parallel */
   uses: { processors: number; memoryMiB: number }
   /**
-   * By what its nodes can be switched besides the engine, as real machines are: driver → its settings, asked once the
-   * twin is up. Each is wanted by its name as an extra is; the first is that of a lab for which nobody chooses.
+   * Power drivers besides the container engine, as real machines have. Each returns its settings once the twin is up,
+   * and is requested by name like an extra. The first is the default for a persistent twin.
    */
   powers?: Readonly<Record<string, (lab: Lab) => PowerDriver>>
   /**
-   * The words after `sh SCRIPT FOLDER` that make what its machines are given beside the keys that every twin has, such as
-   * certificates, in the lab's folder. SCRIPT is `tls.sh` in the twin's own; absent where there is none.
+   * The arguments for `sh tls.sh FOLDER …`, the twin's script that generates certificates and similar files. Absent if
+   * it has no such script.
    */
   certified?(lab: Lab): string[] | undefined
   node(lab: Lab, name: string): TwinNode
-  /** What stands around the cluster: clients, name servers, whatever it works with. */
+  /** The machines outside the cluster, such as clients and DNS servers. */
   around?(lab: Lab): SmallMachine[]
-  /** How to see that the cluster has formed; `kept`: from images of one that had. */
+  /** How to tell that the cluster has formed. `kept` means that it started from saved images. */
   forming(lab: Lab, from: { kept: boolean }): Forming
   /**
-   * Brings the formed nodes to rest, so that containers that are started from images of them are that cluster, whatever
-   * their addresses. Volumes are not kept. Absent where a cluster forms as quickly from nothing.
+   * Stops the formed cluster's services, so that its nodes can be saved as images and restarted at any addresses.
+   * Volumes are not saved. Absent if the cluster forms just as quickly from scratch.
    */
   rest?(lab: Lab): Promise<void>
-  /** Of the extras that were wanted those that this host cannot give, with why. */
+  /** The requested extras that this host cannot provide, each with the reason. */
   lacking?(lab: Lab): Promise<Map<string, string>>
-  /** How the cluster is reached; power is added. Also asked before there is one, for plans. */
+  /** The twin as a target, without its power driver. Also called before the twin exists, for planning. */
   target(lab: Lab): Target
   /**
-   * What a person needs to work with it by hand, a line each: pages, consoles, credentials. `key` is the file of the
-   * lab's private key, `root` whether root may log in with it.
+   * Lines that tell a user how to reach it: URLs, consoles and credentials. `key` is the path of the twin's private
+   * key, and `root` says whether root may log in with it.
    */
   describe(target: Target, login: { key: string; password: string; root: boolean }): string[]
 }
 
-/** Which nodes and networks there are. */
+/** A variant of a twin: its nodes and networks. */
 export interface Variant {
   nodes: readonly string[]
   /** by name; each is a /24 that is free on this host */
@@ -57,92 +57,94 @@ export interface Variant {
 }
 
 export interface TwinNetwork {
-  /** it leads to its machines and to this host only */
+  /** only its machines and this host can reach it */
   internal?: boolean
-  /** bytes of a frame (default: 1500) */
+  /** default: 1500 */
   mtu?: number
-  /** the last number of this host's address there (default: 1) */
+  /** the last octet of this host's address on it; default: 1 */
   gateway?: number
-  /** of machines, and of whatever else has an address there, such as a VIP: the last numbers */
+  /** the last octet of each machine's address, and of other addresses such as a VIP */
   hosts: Readonly<Record<string, number>>
 }
 
-/** One twin, as the functions of its system see it. */
+/** One running instance of a twin. */
 export interface Lab {
   name: string
   demonstration: string
-  /** its folder: keys, certificates, the password; gone with the twin */
+  /** the folder with its keys, certificates and password, which is removed with the twin */
   dir: string
-  /** of the product's administrator */
+  /** the password of the product's administrator */
   password: string
   signal: AbortSignal
-  /** whether it is to have this extra */
+  /** Whether this extra was requested. */
   wants(extra: string): boolean
-  /** of a machine, or of whatever else its network names (default: on the first network) */
+  /** The address of a machine or VIP, by default on the first network. */
   address(of: string, network?: string): string
-  /** a login with the lab's own key */
+  /** A login with this instance's key. */
   ssh(machine: string, user: string): SshAccess
-  /** as root */
+  /** Runs a command as root. */
   execute(machine: string, command: string[]): Promise<{ code: number; output: string }>
 }
 
-/** A cluster's node: a container, as far as it differs from a bare one. Its host name is its name. */
+/** The container settings of one cluster node. Its name is also its host name. */
 export interface TwinNode {
   name: string
   /** in the order of its interfaces */
   networks: readonly string[]
   needs: ContainerNeeds
-  /** put into it before it starts */
+  /** copied into it before it starts */
   files: LabFile[]
 }
 
-/** Its content, or that of a file in the lab's folder. */
+/** A file for a container, with its content given directly or copied `from` the twin's folder. */
 export type LabFile = InjectedFile | { path: string; from: string; mode: number }
 
-/** A container with one service and without systemd, on one network, from the same image. Its host name is its name. */
+/**
+ * A single-service container without systemd, on one network, from the nodes' image. Its name is also its host name.
+ */
 export interface SmallMachine {
   name: string
   network: string
   command: readonly string[]
   capabilities?: readonly string[]
   files: readonly LabFile[]
-  /** whether it switches other containers: the engine's socket is at /engine.sock then */
+  /** mount the engine's socket at /engine.sock, so that it can control other containers */
   switches?: boolean
-  /** the node with which it loses its mains, in the same rack: see `haywire lab power` */
+  /** the node whose power supply it shares; see `haywire lab power` */
   fedWith?: string
-  /** whether defects for all nodes are planted on it, too: its command applies them before it serves */
+  /** also plant defects for all nodes on it; its command applies them before it starts serving */
   planted?: boolean
-  /** part of the line that it prints once it serves */
+  /** text that it prints when it is ready */
   ready: string
 }
 
 export interface Forming {
-  /** as a message names it that says that it was not seen */
+  /** the formed state in words, for the timeout message */
   expected: string
-  /** longest that it may take; generous, because a busy host is slow */
+  /** the timeout, which should allow for a busy host */
   limitMs: number
   inspect(): Promise<Progress>
 }
 
 export interface Progress {
-  /** `serves`: clients are served, but it is not whole; a twin with a planted defect need not become that */
+  /** `serves`: clients are served, but the cluster is not healthy, which is enough with a planted defect */
   state: 'forming' | 'serves' | 'formed'
-  /** for the message of a twin that did not form */
+  /** the current state in words, for the timeout message */
   seen: string
 }
 
 export function firstVariant({ name, demonstrations }: Twin): string {
   const [first] = Object.keys(demonstrations)
-  if (first === undefined) throw new Error(`${name} has no demonstration`)
+  if (first === undefined) throw new Error(`${name} has no variant`)
   return first
 }
 
-/** How the names of its labs and images begin: `ssm-0b1c2d3e`, `haywire/ssm-node`. */
+/** The prefix of its instances and images: `ssm-0b1c2d3e`, `haywire/ssm-node`. */
 export function shortName({ name }: Pick<Twin, 'name'>): string {
   return name.replace(/-twin$/, '')
 }
 
-/** The twin did not come up as a cluster; the message says how far it came. */
+/** The twin did not form a cluster. The message says how far it got. */
 export class DidNotForm extends Error {
   override name = 'DidNotForm'
 }

@@ -1,34 +1,33 @@
-// How nodes are reached, as real ones would be: SSH for console and shell, a power driver, packets of our own.
+// The interfaces through which Haywire reaches a cluster: shells and consoles over SSH, power control and switch ports.
 import type { SshAccess, Target } from './target.ts'
 
 export interface CommandResult {
-  /** null when the command was ended by a signal, or ran in a console that shows no exit codes */
+  /** null if a signal ended the command, or if the console shows no exit codes */
   code: number | null
   stdout: string
   stderr: string
-  /** ms */
   tookMs: number
 }
 
 export interface CommandOptions {
   stdin?: string
-  /** what is typed, as a line, when that is asked */
+  /** a line to type when the command prints this question */
   answer?: { question: string; text: string }
-  /** ms; the call rejects with an AccessError of kind `timeout` */
+  /** after this time, the call rejects with an AccessError of kind `timeout` */
   timeoutMs?: number
   signal?: AbortSignal
 }
 
-/** Where a command is run: a shell of root, or the product's own console, over SSH. */
+/** Runs commands on a machine, in a root shell or in the product's console. */
 export interface Shell {
   run(command: string, options?: CommandOptions): Promise<CommandResult>
-  /** A long-lived command: lines of stdout as they come, and a way to feed and end it. */
+  /** Starts a long-running command, and passes each line of its stdout to `onLine`. Abort `signal` to end it. */
   stream(command: string, options: { onLine: (line: string) => void; signal: AbortSignal }): Promise<StreamHandle>
 }
 
 export interface StreamHandle {
   write(text: string): void
-  /** settles when the command ended */
+  /** resolves when the command has ended */
   ended: Promise<{ code: number | null; error?: Error }>
 }
 
@@ -37,50 +36,47 @@ export type PowerState = 'on' | 'off'
 export interface Power {
   status(signal: AbortSignal): Promise<PowerState>
   /**
-   * Rejects where a machine that loses its power could not be switched on again, and says what to change. Absent where
-   * nobody can tell. `off` asks it as well.
+   * Rejects, with advice, if the machine could not be powered on again after a power loss. `off` checks this too.
+   * Absent if the driver cannot tell.
    */
   requireReturn?(signal: AbortSignal): Promise<void>
   on(signal: AbortSignal): Promise<void>
-  /** Silence on every link first, then everything at once; the disk stays. */
+  /** Cuts the power without a shutdown. No packet leaves the machine, and its disk is kept. */
   off(signal: AbortSignal): Promise<void>
-  /**
-   * Puts a newly installed machine in its place, with the same addresses and nothing of what was there. Absent where
-   * nobody can.
-   */
+  /** Replaces the machine with a fresh installation that has the same addresses. Absent if unsupported. */
   reinstall?(signal: AbortSignal): Promise<void>
-  /** Stops the machine as it is, and lets it go on. Absent where nobody can. */
+  /** Pauses and resumes the machine. Absent if unsupported. */
   freezer?: Freezer
-  /** Absent where nobody can take one away. */
+  /** Detaches and reattaches network cards. Absent if unsupported. */
   cards?: NetworkCards
 }
 
-/** A network card as it was in the machine. */
+/** The state of a network card, saved so that it can be restored. */
 export interface NetworkCard {
   /** the network's name at the container engine or hypervisor */
   network: string
   device: string
   mac: string
-  /** on that network, by which it is known there */
+  /** the IP address that identifies the card on that network */
   address: string
-  /** through it, that nobody puts back with the card: as `ip route` shows them */
+  /** the routes through it, in `ip route` format; reattaching the card does not restore them */
   routes: string[]
-  /** the machine's default routes, through whichever card: a container engine moves them to the cards that are left */
+  /** all default routes of the machine, because a container engine moves them to the remaining cards */
   defaults: string[]
-  /** what the machine's /etc/hosts said: a container engine writes there too */
+  /** the contents of /etc/hosts, which a container engine also changes */
   hosts: string
 }
 
-/** Takes network cards out of a machine, and puts them back; none of it passes through the machine's own networks. */
+/** Detaches and reattaches a machine's network cards, without using the machine's own networks. */
 export interface NetworkCards {
-  /** the card with that address; rejects where there is none */
+  /** The card with this address. Rejects if there is none. */
   find(address: string, signal: AbortSignal): Promise<NetworkCard>
-  /** why it is not as it was; undefined when it is */
+  /** How the card differs from its saved state, or undefined if it is fully restored. */
   lacking(card: NetworkCard, signal: AbortSignal): Promise<string | undefined>
-  /** whether there is neither the card nor anything with its address */
+  /** Whether both the card and its address are gone. */
   gone(card: NetworkCard, signal: AbortSignal): Promise<boolean>
   takeAway(card: NetworkCard, signal: AbortSignal): Promise<void>
-  /** also where it is there, or half there */
+  /** Also works if the card is already attached, or partly so. */
   putBack(card: NetworkCard, signal: AbortSignal): Promise<void>
 }
 
@@ -90,60 +86,55 @@ export interface Freezer {
   thaw(signal: AbortSignal): Promise<void>
 }
 
-/** What a node is plugged into, seen from there: a port of a switch, or a card at the hypervisor. */
+/** Controls a node's links from the outside: at a switch port, or at the hypervisor. */
 export interface Ports {
   isCut(network: string, signal: AbortSignal): Promise<boolean>
-  /** Resolves when it says that it is cut. */
+  /** Takes the link down, and resolves when its status confirms that. */
   cut(network: string, signal: AbortSignal): Promise<void>
-  /** Resolves when it says that it is up; also where it was. */
+  /** Brings the link up if it is down, and resolves when its status confirms that. */
   mend(network: string, signal: AbortSignal): Promise<void>
 }
 
 export type Knock = 'accepts' | 'refuses' | 'silent'
 
-/** A machine around the cluster that is no node of it: a service that it needs, a client, an endpoint. */
+/** A machine that is not a node of the cluster: a service that it depends on, a client or a SIP endpoint. */
 export interface Peripheral {
   ssh: SshAccess
-  /** what its login is: a shell of root, or the console of a product */
+  /** whether the login opens a root shell or a product's console */
   login: 'root' | 'console'
 }
 
-/** Everything by which one cluster is reached. Made from a target by `harness/access`. */
+/** Access to the machines of one cluster: shells, consoles, power control and switch ports. */
 export interface Access<T extends Target = Target> {
   readonly target: T
-  /** the product's console as its administrator */
+  /** The product's console, logged in as its administrator. */
   console(node: string): Shell
-  /**
-   * What the console offers when TAB is pressed after that text; `entry` is the command by which it is entered from a
-   * login.
-   */
+  /** The console's tab completions for `text`. `entry` is the command that opens the console from a login shell. */
   completions(node: string, text: string, options: { entry: string; signal: AbortSignal }): Promise<string[]>
-  /** a root shell; throws an AccessError of kind `missing` where the target has none */
+  /** A root shell. Throws an AccessError of kind `missing` if the target has none. */
   root(node: string): Shell
   power(node: string): Power
-  /** throws an AccessError of kind `missing` where the target has none */
+  /** The node's switch ports. Throws an AccessError of kind `missing` if the target has none. */
   ports(node: string): Ports
-  /** a machine around the cluster; throws an AccessError of kind `missing` where the target has none of that name */
+  /** A shell on a machine outside the cluster. Throws an AccessError of kind `missing` for an unknown name. */
   machine(name: string): Shell
-  /** the client machine, if the target has one */
+  /** A shell on the client machine, if the target has one. */
   client(): Shell | undefined
-  /**
-   * one UDP datagram from the harness's host to that address, port 9 (discard): the packet of our own that a cut must
-   * count
-   */
+  /** Sends one UDP datagram from the test host to port 9 (discard). A partition is proven by counting it as dropped. */
   sendPacket(address: string): Promise<void>
-  /**
-   * how the node's SSH port answers a TCP connection, at the address by which it is reached or at another; `silent`: not
-   * at all within that time
-   */
+  /** Tries a TCP connection to the node's SSH port, optionally at another address. `silent` means that it timed out. */
   knock(node: string, options: { withinMs: number; signal: AbortSignal; address?: string }): Promise<Knock>
   close(): Promise<void>
 }
 
 /**
- * `unreachable`, `refused-login`, `changed-host-key`: the environment is unfit; `timeout`, `broken`: it hung or broke
- * in mid-run; `host-changed`: a network interface of this host came or went, and what was under way was dropped for
- * that; `missing`: the target has no such access; `question`: a console asks what only its owner can answer.
+ * A machine could not be reached or used. `kind` says why:
+ *
+ * - `unreachable`, `refused-login`, `changed-host-key`: a precondition failed
+ * - `timeout`, `broken`: the connection hung or broke during the run
+ * - `host-changed`: a request was dropped because a network interface of the test host appeared or disappeared
+ * - `missing`: the target has no such access
+ * - `question`: a console asked a question that only its owner can answer
  */
 export class AccessError extends Error {
   override name = 'AccessError'
@@ -163,7 +154,7 @@ export class AccessError extends Error {
   }
 }
 
-/** In single quotes for `sh`, whatever is in it. */
+/** Quotes any text as one word for `sh`. */
 export function quote(text: string): string {
   return `'${text.replaceAll(`'`, `'\\''`)}'`
 }

@@ -1,4 +1,4 @@
-// A check is a pure function of the history: pass, fail or unknown, and why. Unknown is never green.
+// Defines checks: pure functions from a history to pass, fail or unknown, with a reason. Unknown is never a pass.
 import type {
   LimitValues,
   History,
@@ -15,11 +15,11 @@ import type { Tolerance } from './tolerance.ts'
 /** The result of a check: pass, fail or unknown, with the reason and the times that it rests on. */
 export type Verdict = Pick<VerdictEvent, 'short' | 'undecided' | 'told' | 'tolerances'> & {
   verdict: Outcome
-  /** for a person at 3 a.m.: expected, observed, since which fault */
+  /** the reason: what was expected, what was observed, and since which fault */
   why: string
-  /** the times (ms since the run's start) that the verdict rests on; empty for a pass without a single moment */
+  /** the times of the evidence, in ms since the run began; may be empty */
   at: number[]
-  /** of a failure that is nothing but missed time limits, each of them; an overloaded host may explain these */
+  /** set if the check failed only by missing time limits, which an overloaded test host may explain */
   missedLimits?: MissedLimit[]
 }
 
@@ -27,46 +27,41 @@ export type Verdict = Pick<VerdictEvent, 'short' | 'undecided' | 'told' | 'toler
 export interface MissedLimit {
   /** how much later than the limit, in ms */
   byMs: number
-  /** the time that was measured */
+  /** the interval that was measured */
   from: number
   to: number
 }
 
 /** A guarantee that Haywire verifies after a scenario, as a pure function of the recorded history. */
 export interface Check {
-  /** a statement that ought to be true: `one-active-at-a-time` */
+  /** its id, worded as a statement that should be true: `one-active-at-a-time` */
   name: string
   /** a short name, such as `No split brain`; `checkTitle` supplies the default */
   title?: string
-  /** one sentence for people */
+  /** the guarantee, in one sentence */
   statement: string
-  /** the limits that it judges by, by their names in the history: reports and `haywire list` show them beside it */
+  /** the names of the limits that it applies, for reports and `haywire list` */
   bounds: string[]
-  /** what it does not count against a cluster */
+  /** the deviations that it deliberately accepts */
   tolerances?: readonly Tolerance[]
-  /**
-   * capabilities of the target without which nobody can see what it judges: there it is not promised, and the history
-   * says so
-   */
+  /** the capabilities that it requires; on a target without them, it is reported as not checked */
   needs?: Need[]
-  /**
-   * whether the history holds anything that this check is about; asked only where nobody said which checks to judge by
-   */
+  /** Whether the history has anything for this check to judge. Called only if the history does not list its checks. */
   applies(view: ScenarioView): boolean
-  /** why nobody could see what it judges, where that came out only as the scenario ran: it is no promise there */
+  /** Why it must be reported as not checked, if that became clear only while the scenario ran. */
   unwatched?(view: ScenarioView): string | undefined
   judge(view: ScenarioView): Verdict
-  /** What it measured on the way: the figures of a run. */
+  /** The figures that it measured, for the reports. */
   measure?(view: ScenarioView): Measures
 }
 
 export interface Measures {
-  /** for each fault the longest */
+  /** the longest outage for each fault */
   outages?: Outage[]
-  /** for each fault the longest as each place and protocol saw it */
+  /** the longest outage for each fault, observer and protocol */
   sightings?: Outage[]
   convergences?: Convergence[]
-  /** what clients made, and what became of it */
+  /** what clients wrote, and how much of it survived */
   made?: Tally[]
 }
 
@@ -81,29 +76,26 @@ export interface Outage {
   errorMs: number
   from: number
   to: number
-  /** the place and protocol that saw it so */
+  /** the observer and protocol that measured it */
   seenBy: string
   /** what clients could not do; absent if the observer does not stand for all clients, as at one node's endpoint */
   affects?: 'reads' | 'writes' | 'kept connections'
-  /** the name of the limit that it is held to, if that is not `outageMs` */
+  /** the name of the limit that applies, if not `outageMs` */
   limitName?: string
-  /** what it is counted from, where that is not the first attempt in vain: `a majority of the nodes was back` */
+  /** the event that it is counted from, if not the first failed request: `a majority of the nodes was back` */
   countedFrom?: string
 }
 
-/** From the heal of a fault to a whole cluster. */
+/** The time from the heal of a fault until the cluster was healthy. */
 export interface Convergence {
   fault: string
   node: string
-  /** null: it is not known that it was whole */
+  /** null if the cluster was not seen healthy */
   ms: number | null
   boundMs: number
 }
 
-/**
- * What a check gets to see: one scenario's part of the history, its bounds, and the run's description where there is
- * one.
- */
+/** The input of a check: one scenario's events and limits, and the run event if the history has one. */
 export interface ScenarioView {
   scenario: string | undefined
   run: RunEvent | undefined
@@ -134,7 +126,7 @@ export function customChecksIn({
     .map(({ name, title, statement }) => ({ name, ...(typeof title === 'string' && { title }), statement, bounds: [] }))
 }
 
-/** The worst of several: fail before unknown before pass; nothing at all is unknown. */
+/** The worst outcome: fail, then unknown, then pass. An empty list gives unknown. */
 export function worst(outcomes: Outcome[]): Outcome {
   if (outcomes.includes('fail')) return 'fail'
   if (outcomes.includes('unknown') || outcomes.length === 0) return 'unknown'
@@ -142,8 +134,8 @@ export function worst(outcomes: Outcome[]): Outcome {
 }
 
 /**
- * The history cut into its scenarios; a history without scenario events is one. A scenario that never ended runs to the
- * end of the file.
+ * Splits a history into its scenarios. A history without scenario events counts as one. A scenario with no end event
+ * extends to the next scenario or the end of the history.
  */
 export function scenariosOf(history: History): ScenarioView[] {
   const run = history.find(event => event.type === 'run')

@@ -1,4 +1,4 @@
-// The system under test, already up. The only object with a life, and the only door for faults.
+// The running cluster under test, through which a scenario finds nodes and injects faults.
 import type { Access } from './access.ts'
 import type { Fault } from './fault.ts'
 import type { InjectOptions, Lease, Leases } from './leases/lease.ts'
@@ -7,7 +7,7 @@ import type { Target, TargetNode } from './target.ts'
 /** One node of the cluster, with its name and addresses. In a template string it prints as its name. */
 export class ClusterNode {
   readonly name: string
-  /** by network: `public`, `heartbeat` */
+  /** IP addresses by network name, such as `public` or `heartbeat` */
   readonly addresses: Readonly<Record<string, string>>
 
   constructor({ name, addresses }: TargetNode) {
@@ -15,12 +15,13 @@ export class ClusterNode {
     this.addresses = addresses
   }
 
-  /** Its address on that network; throws where it has none, so that a typo cannot become an assertion about nothing. */
+  /** The node's address on `network`. Throws if it has none, so that a typo cannot make an assertion meaningless. */
   address(network: string): string {
     const address = this.addresses[network.toLowerCase()]
     if (!address)
       throw new Error(
-        `${this.name} has no address on the network ${network}; it has: ${Object.keys(this.addresses).join(', ')}`,
+        `${this.name} has no address on the network ${network}; its networks are: ` +
+          Object.keys(this.addresses).join(', '),
       )
     return address
   }
@@ -41,8 +42,11 @@ type JointLease = Pick<Lease, 'hold' | 'heal'> & AsyncDisposable
 
 /** The running cluster under test. A scenario finds its nodes here, and injects every fault through it. */
 export class Cluster<T extends Target = Target> {
+  /** the cluster's description, from the target file */
   readonly target: T
+  /** shells, consoles and power control of the nodes */
   readonly access: Access<T>
+  /** all nodes, in the order of the target file */
   readonly nodes: readonly ClusterNode[]
   readonly #leases: Pick<Leases, 'inject'>
 
@@ -53,27 +57,35 @@ export class Cluster<T extends Target = Target> {
     this.#leases = leases
   }
 
+  /** The node with this name. Throws if there is none. */
   node(name: string): ClusterNode {
     const found = this.nodes.find(node => node.name === name)
-    if (!found) throw new Error(`no node is called ${name}; there are: ${this.nodes.join(', ')}`)
+    if (!found) throw new Error(`unknown node ${name}; the nodes are: ${this.nodes.join(', ')}`)
     return found
   }
 
-  /** The other node of a cluster of two. */
+  /** The other node of a two-node cluster. Throws for any other size. */
   otherThan(node: ClusterNode): ClusterNode {
     const [other, ...more] = this.nodes.filter(candidate => candidate.name !== node.name)
-    if (!other || more.length > 0) throw new Error(`"the other" of ${this.nodes.length} nodes is not one node`)
+    if (!other || more.length > 0) throw new Error(`otherThan() needs 2 nodes, but there are ${this.nodes.length}`)
     return other
   }
 
-  /** Does the fault, proves it and gives the lease by which it is undone; rejects when it could not be proven. */
+  /**
+   * Injects a fault, proves that it took effect, and returns the lease that heals it. Rejects if the fault cannot be
+   * proven.
+   *
+   * ```ts
+   * await using lease = await t.cluster.inject(isolate(await t.primary()))
+   * ```
+   */
   inject(fault: Fault, options: InjectOptions = {}): Promise<Lease> {
     return this.#leases.inject(fault, options)
   }
 
-  /** Faults that are one event, as a cut that takes rules on several nodes: they are done, held and undone together. */
+  /** Injects several faults as one, such as a partition with rules on several nodes, and heals them together. */
   async injectAll(faults: readonly Fault[]): Promise<JointLease> {
-    // If this machine dies, the nodes undo all parts at the same time.
+    // Give all parts one deadline, so that the nodes undo them together if this host dies.
     const leases = await Promise.all(faults.map(fault => this.inject(fault, { for: '30min' })))
     const ofEach = async (act: (lease: Lease) => PromiseLike<void>): Promise<void> =>
       void (await Promise.all(leases.map(act)))

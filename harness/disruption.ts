@@ -1,4 +1,4 @@
-// What a scenario does to a cluster, in the few facts from which its checks and limits are chosen.
+// Describes what a scenario does to a cluster, in the few facts that select its checks and limits.
 
 /** The values that each key of a `Disruption` may have. */
 export const disruptionValues = {
@@ -11,18 +11,18 @@ export const disruptionValues = {
 
 type ValueOf<Key extends keyof typeof disruptionValues> = (typeof disruptionValues)[Key][number]
 
-/** What a scenario does to the cluster. With every key left out, it says that the primary loses power. */
+/** What a scenario does to the cluster. The defaults describe a primary that loses power. */
 export interface Disruption {
   /**
    * What goes wrong. Default: `node-loss`.
    *
    * - `node-loss`: a node loses power or freezes.
-   * - `partition`: a node keeps running, but is cut off from the others.
-   * - `blips`: a node is cut off for moments, too briefly for a failover.
+   * - `partition`: a node keeps running, but is partitioned from its peers.
+   * - `blips`: a node's links flap, too briefly for a failover.
    * - `graceful-stop`: a node is stopped cleanly, as for maintenance.
-   * - `upgrade`: the nodes are upgraded one at a time.
-   * - `disk-full`: the disk of the database fills up.
-   * - `degraded`: anything else, such as a killed process, latency or little memory. Requests may fail meanwhile.
+   * - `upgrade`: a rolling upgrade, one node at a time.
+   * - `disk-full`: the database's disk fills up.
+   * - `degraded`: anything else, such as a killed process, latency or memory pressure. Requests may fail meanwhile.
    * - `overlapping`: several faults, where one may begin before the cluster has recovered from the last.
    */
   failure?: ValueOf<'failure'>

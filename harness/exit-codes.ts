@@ -5,7 +5,7 @@ export const exitCodes = {
   failed: 1,
   /** wrong usage or configuration */
   usage: 2,
-  /** environment unfit before the first fault */
+  /** a precondition failed before the first fault */
   unfit: 3,
   inconclusive: 4,
   /** healing incomplete */
@@ -18,7 +18,7 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 
 const precedence: ExitCode[] = [5, 130, 1, 4, 3, 2, 0]
 
-/** Where several hold, the one that matters most. */
+/** The most important of several exit codes. */
 export function gravest(codes: ExitCode[]): ExitCode {
   return precedence.find(code => codes.includes(code)) ?? exitCodes.pass
 }

@@ -1,79 +1,78 @@
-// A fault is a value; injecting it gives a lease. A fault kind knows how to do, prove, undo and prove the undoing, from
-// its journal line alone.
+// Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
 import type { Access } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
 import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
 
-/** A fault that does nothing yet: what, where, and the plain data its kind needs to do and undo it. */
+/** A description of a fault, such as `powerOff(node)`. It does nothing until you pass it to `cluster.inject()`. */
 export interface Fault<P = unknown> {
+  /** the id of its fault kind, such as `power-off` */
   kind: string
+  /** the name of the node that it affects */
   node: string
+  /** what the fault kind needs to inject and heal it; stored as JSON in the journal */
   parameters: P
-  /** of a fault from `defineFault`: what histories and reports call it */
+  /** for a fault from `defineFault`: its name and description in histories and reports */
   custom?: { name: string; description: string }
-  /** one line for people: `isolate primary-node from every network, both directions` */
+  /** one line for the console and reports, such as `power off pg-1` */
   title: string
 }
 
-/** What a proof saw; `proven: false` says why the fault cannot be called effective (or healed). */
+/** Whether a fault took effect (or was healed), with the evidence or the reason why not. */
 export type Proof = { proven: true; evidence: string } | { proven: false; why: string }
 
 export interface FaultContext {
   access: Access
-  /** the lease's id: names our own nft table, marker file or timer on the node */
+  /** the lease's id, used to name Haywire's nft table, marker file or timer on the node */
   lease: string
-  /** ms after which whatever was armed on the node undoes the fault by itself */
+  /** the time after which a timer on the node should undo the fault */
   deadlineMs: number
   signal: AbortSignal
-  /** told when the node will undo the fault by itself, before it is done */
+  /** Call this before injecting, once the node is set up to undo the fault by itself. */
   armed(how: string): void
 }
 
 /**
- * One kind of fault, one file. Every function works from the parameters alone, so that another process can heal from
- * the journal; `heal` may be called for a fault that never took hold, or twice.
+ * The implementation of one kind of fault. Each method must work from the parameters only, so that another process can
+ * heal the fault from the journal. `heal` may be called twice, or for a fault that never took effect.
  */
 export interface FaultKind<P = unknown> {
   name: string
   /** one sentence, for `haywire list` */
   what: string
-  /** how it is done and undone, and what it cannot show, for the report */
+  /** for the report: how it is injected and healed, and what it cannot test */
   details?: string
   /** What it does to its node. */
   effect(parameters: P): Effect
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
-  /**
-   * what the target must have (`root-shell`, `nft`, `power`, `console`), for `haywire list`; a scenario is skipped by
-   * its own `needs`
-   */
+  /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
   needs: (Need | 'console')[]
-  /** how much longer than usual doing or undoing it may take, in ms */
+  /** extra time allowed for injecting or healing it */
   lastsMs?: number
   /**
-   * Looks at the node and changes nothing: which processes, which links. What it returns is journalled as the
-   * parameters before the fault is done.
+   * Inspects the node without changing it, for example to find processes or links. The result replaces the parameters,
+   * and is journalled before the fault is injected.
    */
   prepare?(parameters: P, node: string, context: FaultContext): Promise<P>
-  /** Does it; what the node printed, where that is worth showing. */
+  /** Injects the fault. May return the node's output, for the report. */
   inject(parameters: P, node: string, context: FaultContext): Promise<string | void>
   prove(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**
-   * Looks, before it is undone, whether it is in force still: one that ended by itself leaves in doubt whatever was
-   * seen. Absent where nothing of it lasts.
+   * Checks, just before the heal, that the fault is still active. If it ended early, the run is inconclusive. Omit it
+   * for a fault with no lasting state.
    */
   inForce?(parameters: P, node: string, context: FaultContext): Promise<Proof>
   heal(parameters: P, node: string, context: FaultContext): Promise<string | void>
   proveHealed(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**
-   * What the undoing still needs to take effect, asked once everything is healed; undefined where it is in force. Absent
-   * where it always is.
+   * Called after all faults are healed. Returns a further action, such as a restart, if the heal needs one to take
+   * effect.
    */
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
-  /** for a plan: with what of the target file it is done, where its title does not say that */
+  /** For `--plan`: which setting of the target file it uses, if the title does not say. */
   by?(parameters: P, node: string): string
-  /** how a person undoes it by hand; with the target where it is only planned: how it is done may depend on that */
+  /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
   undo(parameters: P, node: string, lease: string, target?: Target): string
 }
 
@@ -82,7 +81,7 @@ export function recordedName({ kind, custom }: Fault): string {
   return custom?.name ?? kind
 }
 
-/** The nodes that these faults break, once each; what is done around a node breaks none. */
+/** The distinct nodes that these faults break. A fault whose effect is `unharmed` breaks none. */
 export function nodesBrokenBy(faults: readonly Fault[], kinds: Readonly<Record<string, FaultKind>>): string[] {
   return [
     ...new Set(

@@ -35,7 +35,7 @@ export function limitName(id: string): string {
   return limitNames.get(id) ?? id
 }
 
-/** An id ends with its unit. */
+/** The unit of a limit, which is the suffix of its id. */
 export function limitUnit(id: string): Unit {
   return id.endsWith('PerSecond') ? '/s' : id.endsWith('Mb') ? 'MiB' : 'ms'
 }

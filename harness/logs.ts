@@ -1,22 +1,22 @@
-// What a product writes down of itself: where it does, what of it is bad news whoever asks, and which lines of errors
-// are expected. A system gives the data, a history carries it, a check judges by it.
+// Describes a product's logs: where they are, which lines are fatal, and which errors are expected. A system supplies
+// these lists, and the history stores them for the check.
 
-/** Lines whose text matches: a regular expression; of any program, or of those whose whole name matches another. */
+/** Matches log lines. Both fields are regular expressions; `program`, if given, must match the entire name. */
 export interface LogPattern {
   program?: string
   pattern: string
   why: string
 }
 
-/** Bad news whatever is done to the product; `why` says what it means. */
+/** A line that fails the run whatever the fault was. `why` explains what it means. */
 export interface FatalLogPattern extends LogPattern {
-  /** the program's own code or documentation, where the line comes from */
+  /** where the line comes from in the program's code or documentation */
   source: string
 }
 
-/** A line that somebody has looked at: it is no failure, and `why` says so. */
+/** An error line that is known to be harmless. `why` explains the reason. */
 export interface ExpectedLine extends LogPattern {
-  /** It is bad news elsewhere, and here what the fault itself does; only a scenario may say that. */
+  /** The line is normally fatal, but this scenario's fault causes it. Only a scenario may set this. */
   excusesBadNews?: true
 }
 
@@ -25,12 +25,12 @@ export interface LogLists {
   expected: ExpectedLine[]
 }
 
-/** One line of a log as it was read: of the journal with what journald knows of it, of a file its text alone. */
+/** One unparsed log line. A journal line has journald's fields; a line from a file has only its text. */
 export interface RawLine {
   /** `journal`, or the file's path */
   log: string
   text: string
-  /** time of day, ms since 1970; null where only the text may tell it */
+  /** wall-clock time in ms since 1970; null if it has to be parsed from the text */
   wallMs: number | null
   identifier: string | null
   unit: string | null
@@ -47,38 +47,38 @@ export interface LogLine {
   text: string
 }
 
-/** The rest of the line before. */
+/** A line that continues the previous one. */
 export interface Continuation {
   goesOn: string
 }
 
 /** Where a product logs, and how its lines are read. */
 export interface ProductLog {
-  /** systemd units whose lines are read, and systemd's own about them */
+  /** the systemd units whose lines are read, including systemd's own lines about them */
   units: string[]
-  /** identifiers in the journal, beside those units */
+  /** further journal identifiers to read */
   identifiers: string[]
-  /** paths, also with `*`; what is not there at the end could not be read */
+  /** paths, which may contain `*`; one that is still missing at the end counts as unreadable */
   files: string[]
   understand(line: RawLine): LogLine | Continuation
   lists: LogLists
 }
 
-/** Priority of `err`: from here on (and below) a line wants an explanation. */
+/** The syslog priority `err`. A line with this or a lower number counts as an error. */
 export const errorPriority = 3
 
-/** Of the kernel, on whatever node: the machine is in trouble, or the file system under the product. */
+/** Kernel lines that are fatal on any node, because the machine or its file system is failing. */
 const fatalKernelLines: FatalLogPattern[] = [
   {
     program: 'kernel',
     pattern:
       'Out of memory: Kill|Kernel panic|soft lockup|general protection fault|I/O error, dev (?!fd|sr)|EXT4-fs error|XFS .*[Cc]orruption',
-    why: 'the node was in trouble itself',
+    why: 'the kernel reported a serious error',
     source: 'Linux: mm/oom_kill.c, kernel/panic.c, kernel/watchdog.c, arch/x86/kernel/traps.c, block/blk-core.c, fs',
   },
 ]
 
-/** What makes that line bad news, if it is. */
+/** The fatal pattern that the line matches, if any. */
 export function fatalPatternIn(
   { badNews }: LogLists,
   line: { program: string; text: string },
@@ -88,7 +88,7 @@ export function fatalPatternIn(
 
 const compiled = new Map<string, RegExp>()
 
-/** Throws a SyntaxError for a pattern that is no regular expression. */
+/** Throws a SyntaxError if a pattern is not a valid regular expression. */
 export function matches({ program, pattern }: LogPattern, line: { program: string; text: string }): boolean {
   return (
     (program === undefined || expressionOf(`^(?:${program})$`).test(line.program)) &&

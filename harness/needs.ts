@@ -1,12 +1,12 @@
-// Everything that a scenario, a fault or a check can need from a target. What a target lacks is skipped.
+// Lists the capabilities that a scenario, fault or check can require. A target without one skips what requires it.
 
 const general = [
   'client', // a machine from which clients connect
   'clocks', // a way to set the clock of the services
-  'database-disk', // a disk of the database's own, which may be filled
+  'database-disk', // a separate disk for the database, which may be filled
   'firewall', // a way to cut a node off from a network
   'freezer', // a way to freeze a machine
-  'full-load', // permission to load the cluster as much as it can take
+  'full-load', // permission to put the cluster under maximum load
   'impaired-links', // a way to add latency and packet loss
   'machine', // the nodes' host names, users and kernel settings can be read
   'network-cards', // a way to remove a network card

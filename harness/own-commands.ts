@@ -1,15 +1,14 @@
-// Commands of the user's own that do something to a node, or tell of it: on the node, by root where there is a root shell,
-// or here.
+// Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
 import { quote, type Access, type Shell } from './access.ts'
 import { runHere, sayEnded } from './host/commands.ts'
 import { addressOf, type OwnCommand, type Target, type TargetNode } from './target.ts'
 
-/** Stopping a database in good order, or starting one that recovers, takes its time. In ms. */
+/** Long enough to stop a database gracefully, or to start one that has to recover. */
 const usualLimitMs = 180_000
 
 /**
- * Gives the end of what it prints; rejects with that where it does not end with 0. What it leaves running holds nobody up.
- * `called` is its key in the target file.
+ * Returns the end of the command's output, or rejects with it unless the command exits 0. It does not wait for
+ * background processes. `called` is the command's key in the target file.
  */
 export async function runFor(
   node: string,
@@ -32,15 +31,15 @@ tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, timeoutMs: limitMs },
   )
   if (code === 0) return stdout.trim()
-  throw new Error(`\`${called}\` on ${node} ended with ${code}: ${stdout.trim() || command}`)
+  throw new Error(`\`${called}\` on ${node} exited with ${code}: ${stdout.trim() || command}`)
 }
 
-/** Root's where there is that. */
+/** The node's root shell if it has one, otherwise its console. */
 export function shellOn(access: Access, name: string): Shell {
   return nodeOf(access.target, name)?.root ? access.root(name) : access.console(name)
 }
 
-/** A command of the user's own may want to know where it runs. */
+/** A shell line that exports HAYWIRE_NODE and HAYWIRE_ADDRESS for a user's command. */
 export function introduced(node: Pick<TargetNode, 'name' | 'addresses'> | undefined): string {
   if (!node) return ''
   const words = Object.entries(introduction(node)).map(([name, value]) => `${name}=${quote(value)}`)

@@ -1,33 +1,29 @@
-// How a system speaks of itself in the reports and in the live view. Both draw lanes and count things; neither knows a
-// product.
+// Defines how a system presents its samples, so that the reports and the live view need no knowledge of any product.
 import { isServed, type HttpAnswer, type Reply } from './endpoints/endpoint.ts'
 import type { RunEvent, SampleEvent } from './history/history.ts'
 import { message } from './message.ts'
 
 /**
- * What one reading of a probe says, for people. In the report's timeline each witness has a row, in which neighbouring
- * readings that say the same are one stretch; the live view has one line for each thing.
+ * How one sample is displayed. The report's timeline has a row for each `name` and `by`, and merges equal neighbouring
+ * samples. The live view has one line for each `name`.
  */
 export interface Lane {
-  /** Rows of doors stand first, then those of the nodes, then those that speak of the cluster as a whole. */
+  /** the row's group: endpoints (`door`) come first, then nodes, then the cluster */
   about: 'door' | 'node' | 'cluster'
-  /** the thing: `VIP`, `primary-node`, `alarms` */
+  /** what was sampled: `VIP`, `primary-node`, `alarms` */
   name: string
-  /** who says so: `by TCP from the client`, `by SQL`; empty where there is no other witness */
+  /** how it was sampled: `by TCP from the client`, `by SQL`; empty if there is only one way */
   by: string
   style: Style
   /** a few words: `answers`, `standby`, `Degraded` */
   text: string
-  /** what only the timeline has room for */
+  /** detail that only the timeline shows */
   more?: string
-  /**
-   * Of a door, or of the cluster: the node that serves, by this reading. It is drawn in that node's colour, and a report
-   * begins with who served.
-   */
+  /** for an endpoint or the cluster: the primary according to this sample, whose colour the row gets */
   holder?: string
-  /** underlined: it has what only one may have, such as the VIP */
+  /** underlined, because the node has an exclusive resource such as the VIP */
   marked?: boolean
-  /** Every reading is drawn, with how long it took. For doors: they are asked every few milliseconds. */
+  /** draw every sample with its latency; for endpoints, which are probed every few milliseconds */
   every?: true
 }
 
@@ -38,28 +34,28 @@ export interface Writes {
   /** the operations, by their names in a history */
   create: string
   read: string
-  /** one of what they create, for people; more of them have an s */
+  /** the singular noun for what they create; the plural adds an s */
   thing: string
-  /** who they are, by their names in a history */
+  /** the clients' name in a history */
   clients: string
 }
 
 export interface Presentation {
-  /** the product's name, for people; absent where a target file describes the cluster */
+  /** the product's display name; absent for a generic cluster */
   product?: string
-  /** How a reading shows; undefined where it does not. A value that is not understood may throw. */
+  /** How a sample is displayed, or undefined to hide it. May throw on an unknown value. */
   present(sample: SampleEvent): Lane | undefined
-  /** what a style means here, where that says more than its name */
+  /** what a style means for this product, if its name does not say enough */
   legend: Partial<Record<Style | 'marked', string>>
   /** the most important first */
   allWrites: readonly Writes[]
-  /** where clients come in */
+  /** The addresses that clients connect to. */
   addresses(target: RunEvent['target']): { name: string; address: string }[]
 }
 
 /**
- * How a door's probes show, `vip-tcp` and `vip-https`, where `called` is `{ vip: 'VIP' }`; undefined for any other
- * probe. A door of one node is called by the node as well.
+ * Presents a sample of an endpoint probe such as `vip-tcp`, and returns undefined for other probes. `called` maps
+ * endpoints to display names: `{ vip: 'VIP' }`. A per-node endpoint also shows the node's name.
  */
 export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<string, string>>): Lane | undefined {
   const { probe, node, from, value, error } = sample
@@ -83,7 +79,7 @@ export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<str
   }
 }
 
-/** `status` is that of an answer that is no service. */
+/** `status` is given only for a bad answer. */
 function sayAnswer(status: string | undefined, node: string | null): string {
   if (status === undefined)
     return node === null ? answers.text : message('state.answers-from-node', 'answers from {node}', { node })
@@ -92,7 +88,7 @@ function sayAnswer(status: string | undefined, node: string | null): string {
     : message('state.answers-status-from', 'answers {status} from {node}', { status, node })
 }
 
-/** The name of an endpoint's probe: the endpoint, and how it is asked. */
+/** Splits the name of an endpoint's probe into the endpoint and the protocol. */
 export const endpointProbe = /^(.+)-(tcp|https?|reply|udp|command|kept)$/
 
 const askedBy: Record<string, string> = { reply: 'by request', command: 'by command', kept: 'on a kept connection' }
@@ -100,15 +96,15 @@ const answers = { style: 'good', text: message('state.answers', 'answers') } as 
 const silent = (error: string) =>
   ({ style: 'bad', text: message('state.no-answer', 'no answer'), more: error }) as const
 
-/** What became of everything that clients tried to make. */
+/** The outcome of all writes that clients attempted. */
 export interface Tally {
-  /** one of them, as in `Writes` */
+  /** the noun for one record, as in `Writes` */
   thing: string
   acknowledged: number
-  /** provably never made */
+  /** provably never written */
   refused: number
-  /** no answer after sending: it may be there or not */
+  /** sent but not answered, so they may or may not be stored */
   unknown: number
-  /** acknowledged but missing when read back; null: nobody read back */
+  /** acknowledged but missing when read back; null if nothing was read back */
   lost: string[] | null
 }

@@ -1,19 +1,19 @@
-// The Python of a node: whichever it has, and what the older ones lack.
+// Finds a usable Python on a node, and adds the functions that old versions lack.
 
 /**
- * For a shell: the first that there is. RHEL 8 always has one of its own, under another name; EL 7, on which SSM
- * On-Prem 8 and ZStack 3 run, has 2.7 alone.
+ * A shell expression for the first Python found. RHEL 8 always has platform-python. EL 7, on which SSM On-Prem 8 and
+ * ZStack 3 run, has only 2.7.
  */
 export const python =
   '"$(command -v python3 || command -v /usr/libexec/platform-python || command -v python2.7 || echo python3)"'
 
-/** A shell command that fails where there is none that runs them. */
+/** A shell command that fails unless Python 2.7 or newer is available. */
 export const hasPython = `${python} -c 'import sys; sys.exit(sys.version_info < (2, 7))' 2>/dev/null`
 
-/** The same, which says why and ends the shell. */
+/** Like `hasPython`, but prints the reason and exits the shell. */
 export const requirePython = `${hasPython} || { echo 'there is no Python 2.7 or newer' >&2; exit 1; }`
 
-/** Python code that gives `time` the clocks in ns which it has from 3.7 on. */
+/** Python code that adds `time.monotonic_ns` and `time.time_ns` to versions before 3.7. */
 export const clocksInNs = `import time
 if not hasattr(time, 'monotonic_ns'):
     import ctypes

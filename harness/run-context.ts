@@ -1,5 +1,5 @@
-// What every process of one run (runner, probes, guardian) is started with: a JSON file in the run's folder, without
-// secrets.
+// The settings that all processes of a run (runner, probes, guardian) share, as a JSON file in the run's folder. It
+// contains no secrets.
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { RunClock } from './time/clock.ts'
 import type { Target } from './target.ts'
@@ -16,23 +16,23 @@ export interface RunContext {
   target: Target
   seed: number
   scenarios: string[]
-  /** checks taken out on purpose, to show that a defect is missed without them */
+  /** checks left out on purpose, to show that a defect is missed without them */
   without: string[]
-  /** checks whose first failure ends a scenario: it has shown then what it was run for */
+  /** checks whose first failure ends the scenario early */
   until: string[]
-  /** number of the hold under which it may break the cluster, where several machines share that */
+  /** the number of this run's lock on the cluster, if several test hosts share it */
   epoch?: number
-  /** it waits for the people who follow it */
+  /** the run pauses for a presenter */
   paced?: boolean
   /** names of the planted defects; empty for a clean twin and for every real cluster */
   defects: string[]
 }
 
-/** The channels on which the thread that runs the scenarios is told to begin, and to stop. */
+/** The channels that tell the scenario thread to begin and to stop. */
 export const beginChannel = 'haywire-begin'
 export const interruptChannel = 'haywire-interrupt'
 
-/** The channel on which it hears who went on after a pause. */
+/** The channel that tells the scenario thread what ended a pause. */
 export const paceChannel = 'haywire-pace'
 
 export function clockOf(context: Pick<RunContext, 'startNs' | 'startUtc'>): RunClock {

@@ -1,4 +1,4 @@
-// A scenario as a run gets it: its checks and limits, the requirements it covers, and the body that injects faults.
+// Defines a scenario as a run sees it: its checks, limits and requirements, and the body that injects faults.
 import type { Check } from './check.ts'
 import type { Disruption } from './disruption.ts'
 import { milliseconds, type Duration } from './time/duration.ts'
@@ -8,13 +8,15 @@ import type { ExpectedLine } from './logs.ts'
 import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
 
+/** A limit with its source. */
 export interface Limit {
-  /** ms, or per second where the name says so */
+  /** in ms, or per second if the limit's name ends in `PerSecond` */
   limit: number
-  /** where it comes from */
+  /** where the value comes from, for the report */
   source: string
 }
 
+/** A scenario's limit on twins, and optionally on real clusters. */
 export interface ScenarioLimit extends Limit {
   /**
    * The limit on a real cluster, from a document or the vendor's tests. Without one, the time is only measured there,
@@ -23,53 +25,56 @@ export interface ScenarioLimit extends Limit {
   real?: Limit
 }
 
-/** The same limit for twins and real clusters, as its source is about the product. */
+/** Applies a limit to both twins and real clusters. Use it if the source is about the real product. */
 export function stated(limit: Limit): ScenarioLimit {
   return { ...limit, real: limit }
 }
 
 /** How long Haywire waits for a real cluster if no limit is stated, in ms. */
 export const defaultTimeoutMs = 600_000
+/**
+ * The source of a limit that is only a timeout. Checks and reports recognize it in stored histories: do not reword it.
+ */
 export const nobodyStates = 'no document and no target file states a limit; this is how long Haywire waits'
 
-/** For what must not interrupt clients at all. It needs no stated limit, and a target file may set another. */
+/** The limit for a fault that must not interrupt clients at all. It applies unless the target file sets another. */
 export const noOutage: Limit = {
   limit: 3500,
-  source: 'no outage is allowed; a client sends a lost packet again after 1 s, and once more 2 s later (RFC 6298)',
+  source: 'no outage is allowed; a client retransmits a lost packet after 1 s, and again 2 s later (RFC 6298)',
 }
 
-/** For limits that prevent split brain: the usual wait of ten minutes would let a lasting one pass. */
+/** The default for limits that detect split brain, where the usual ten minutes would be far too lenient. */
 export const noMoment: Limit = {
   limit: 60_000,
-  source: 'no document and no target file states a limit; two that hold for a minute are split, whatever their timers',
+  source: 'no document and no target file states a limit; two primaries for a minute always count as split brain',
 }
 
 /** How long 50 ms of work may wait for a CPU of this host. Beyond that, the cluster is not blamed for delays. */
 export const hostCrowded: ScenarioLimit = {
   limit: 150,
-  source: 'a twin crowds the host by itself, and its limits allow for that',
-  real: { limit: 50, source: 'a cluster elsewhere leaves this host its processors, so our own looks are late' },
+  source: 'a twin puts load on the test host, and its limits allow for that',
+  real: { limit: 50, source: 'a remote cluster uses no CPU on the test host, so a wait means that probes run late' },
 }
 
 export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
-  /** `system/file-name-without-ending` */
+  /** its path without the extension: `system/file-name` */
   id: string
   system: string
-  /** what it shows, as a sentence */
+  /** the guarantee that it tests, as a sentence */
   title: string
-  /** the option of `haywire run` without which it does not run */
+  /** the option of `haywire run` that enables it */
   onlyWith?: string
   /**
-   * It takes the cluster apart, on a real one only with `--destroy`: `for a while` puts it together again; after `for
-   * good` nothing can be run or removed, so it is the last.
+   * It dismantles the cluster, which on a real one requires `--destroy`. With `for a while` it rebuilds the cluster.
+   * With `for good` it does not, so it runs last.
    */
   destroys?: 'for a while' | 'for good'
   /**
-   * among those that every change is tested with (`run --short`, `npm test`): as few as stop HA, cut networks, power a
-   * node off, and look after accounts and licences
+   * part of the smoke suite (`run --short`, `npm test`): a minimal set that covers stopping HA, a partition, a power
+   * loss, accounts and licences
    */
   smoke?: true
-  /** a variation of another: a plain `test-checks` leaves it out */
+  /** a variation of another scenario, which `test-checks` skips by default */
   long?: true
   /** the next fault may come before the cluster has recovered from the last one */
   faultsMayOverlap?: true
@@ -77,7 +82,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   covers: string[]
   /** names of the checks that judge it */
   promises: string[]
-  /** those of them that a user defined */
+  /** the checks among `promises` that a user defined */
   customChecks?: Check[]
   /** checks that do not apply here according to the product's documents, each with the reason for the report */
   waived?: Record<string, string>
@@ -89,19 +94,19 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   needs: Need[]
   /** as `scenario()` was given it, without defaults */
   disruption?: Disruption
-  /** lines of the product's logs that only it expects, beside those that the system's list has */
+  /** log lines that are expected in this scenario, in addition to the system's list */
   expectedLines?: ExpectedLine[]
-  /** what it changes on purpose and does not change back */
+  /** state that it changes on purpose and does not restore */
   changes?: MayDiffer[]
-  /** capabilities that it makes use of where the target has them */
+  /** optional capabilities, which it uses if the target has them */
   uses?: Need[]
   body: Body
 }
 
-/** What a target says of limits. */
+/** The fields of a target that determine its limits. */
 export type TargetLimits = Pick<Target, 'twin' | 'bounds' | 'workload'>
 
-/** A scenario's own limits with the target's in their place where it has them. */
+/** A scenario's limits on a target, with their sources. The target file's limits take precedence. */
 export function limitsFor(
   { bounds: own }: Pick<Scenario, 'bounds'>,
   { twin, bounds: overrides, workload }: TargetLimits,
@@ -119,16 +124,16 @@ export function limitsFor(
 function realLimit(name: string, { real, limit, source }: ScenarioLimit, workload: Target['workload']): Limit {
   if (name.endsWith('PerSecond') && workload) {
     const share = workload.perSecond / 3
-    return share < limit ? { limit: share, source: 'a third of what the workload asks for' } : { limit, source }
+    return share < limit ? { limit: share, source: 'a third of the configured workload rate' } : { limit, source }
   }
   if (real) return real
   if (name === 'readGapMs' || name === 'recoveryGapMs') return noOutage
-  // How late this host may be says the harness, not the product.
+  // `hostLateMs` limits the test host, not the product, so it is the same for every cluster.
   if (!name.endsWith('Ms') || name === 'hostLateMs') return { limit, source }
   return { limit: Math.max(limit, defaultTimeoutMs), source: nobodyStates }
 }
 
-/** How long its body may take on that target, in ms: stretched by as much as the target's own bounds are longer. */
+/** A scenario's timeout on a target, in ms. It grows in proportion if the target's limits are longer. */
 export function limitFor(
   { limit, bounds: limits, needs = [] }: Pick<Scenario, 'limit' | 'bounds'> & Partial<Pick<Scenario, 'needs'>>,
   target: TargetLimits & Pick<Target, 'power'>,

@@ -1,4 +1,4 @@
-// What a check deliberately does not count against a cluster. Each has a name, so that verdicts can list it.
+// Defines tolerances: deviations that a check deliberately accepts. Each has a name, so that verdicts can list it.
 
 /**
  * A check lists the tolerances that it may apply in `Check.tolerances`, and its verdict names those that it applied.

@@ -1,4 +1,4 @@
-// What every machine of a cluster in containers is given so that it becomes the one that it is to be.
+// The files that every machine of a generic cluster in containers needs at boot.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { InjectedFile } from '../../harness/engine/engine.ts'
@@ -11,7 +11,7 @@ export const bootFile: InjectedFile = {
   mode: 0o755,
 }
 
-/** They know each other by name. */
+/** The hosts entries with which the machines resolve each other's names. */
 export function hostsFile(machines: readonly string[], { address }: Lab): InjectedFile {
   const lines = machines.map(machine => `${address(machine)} ${machine}\n`)
   return { path: '/usr/lib/haywire/hosts', content: lines.join(''), mode: 0o644 }

@@ -1,10 +1,10 @@
-// How one sees that any cluster has formed: every door answers, and its nodes find nothing missing.
+// Decides when a generic cluster has formed: every endpoint answers, and the health check passes on all nodes.
 import type { Access, Shell } from '../../harness/access.ts'
 import { closedEndpoints, health } from '../../harness/systems/described/health.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
 
-/** Between two looks at what has failed while doors are closed, in ms. */
+/** How often to check for failed systemd units while an endpoint is down. */
 const pollEveryMs = 10_000
 
 export function forming(lab: Lab, target: DescribedTarget): Forming {
@@ -12,11 +12,11 @@ export function forming(lab: Lab, target: DescribedTarget): Forming {
   let failed = ''
   let polledAt = performance.now()
   return {
-    expected: 'a node that holds the service, none that finds anything missing, and an answer at every door',
+    expected: 'a primary, a passing health check on every node, and an answer at every endpoint',
     limitMs: 240_000,
     async inspect(): Promise<Progress> {
       const [closed] = await closedEndpoints(target)
-      // Nodes that boot have no processor time to spare for questions.
+      // Skip the health check for now, as booting nodes have no CPU time to spare.
       if (closed !== undefined) {
         if (performance.now() - polledAt > pollEveryMs) {
           failed = await failedUnits(lab, target)
@@ -34,7 +34,7 @@ export function forming(lab: Lab, target: DescribedTarget): Forming {
   }
 }
 
-/** As far as the nodes are asked; each has to let in by SSH, too, before it is asked by that. */
+/** Runs the health check's commands through the engine. They fail until sshd is up, which the run will need. */
 function fromInside(lab: Lab, target: DescribedTarget): Access<DescribedTarget> {
   const root = (node: string): Pick<Shell, 'run'> => ({
     async run(command) {
@@ -45,7 +45,7 @@ function fromInside(lab: Lab, target: DescribedTarget): Access<DescribedTarget> 
   return { target, root } as Access<DescribedTarget>
 }
 
-/** What systemd could not start, with the last that it logged. */
+/** The systemd units that failed, each with its last log lines. */
 async function failedUnits(lab: Lab, { nodes }: DescribedTarget): Promise<string> {
   const sample = `systemctl --failed --plain --no-legend | while read -r unit _; do
   echo "$unit has failed:"; journalctl -q -o cat -n 5 -u "$unit"; done`

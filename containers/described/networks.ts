@@ -1,4 +1,4 @@
-// The addresses of a cluster in containers: as its files have them, but in networks that are free on this host.
+// Maps the addresses in a cluster folder's files to subnets that are free on this host.
 import type { TargetNode } from '../../harness/target.ts'
 import type { Lab, TwinNetwork } from '../twin.ts'
 
@@ -10,7 +10,7 @@ interface Placed {
 export const clients = 'clients'
 const clientsHost = 254
 
-/** By name; each is a /24, and what has an address there keeps its last number. */
+/** The cluster's networks by name. Each is a /24 in which every node keeps the last octet of its address. */
 export function networksOf({ nodes }: Placed): Record<string, TwinNetwork> {
   const names = [...new Set(nodes.flatMap(({ addresses }) => Object.keys(addresses)))]
   return Object.fromEntries(
@@ -31,7 +31,7 @@ export function networksOf({ nodes }: Placed): Record<string, TwinNetwork> {
   )
 }
 
-/** The text with the addresses that the lab has in place of the file's own. */
+/** Replaces the folder's addresses in `text` with those of the running twin. */
 export function readdressed(text: string, { nodes }: Placed, { address }: Lab): string {
   const beginnings = new Map(
     nodes.flatMap(node =>
@@ -44,7 +44,7 @@ export function readdressed(text: string, { nodes }: Placed, { address }: Lab): 
   return text.replaceAll(/(?<![\d.])\d+\.\d+\.\d+\.(?=\d)/g, beginning => beginnings.get(beginning) ?? beginning)
 }
 
-/** Undefined for a lab that is not up: it has no addresses yet. */
+/** The first three octets. Undefined for a twin that is not up, whose addresses are placeholders. */
 export function beginningOf(address: string): string | undefined {
   return /^\d+\.\d+\.\d+\./.exec(address)?.[0]
 }

@@ -1,5 +1,4 @@
-// Any cluster in containers, from a folder that its owner would recognize: what is installed, its configuration files, and
-// the target file that describes it.
+// Runs a generic cluster in containers, from a folder with a Dockerfile, configuration files and a target file.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../../harness/access.ts'
@@ -18,14 +17,14 @@ const [shell, option, systemd] = systemdNeeds.command
 
 const nodeNeeds = {
   ...systemdNeeds,
-  // systemd hides other processes from services (ProtectProc=), and then needs it to see their own
+  // systemd hides other processes from a service (ProtectProc=), and then needs this to see the service's own.
   capabilities: [...systemdNeeds.capabilities, 'SYS_PTRACE'],
-  // PostgreSQL and others keep theirs there
+  // PostgreSQL and others need more shared memory than the default.
   shmMiB: 256,
   command: [shell, option, `${bootFile.path}; ${systemd}`],
 } as const satisfies ContainerNeeds
 
-/** `target`: as its file has it, with the addresses that the configuration files have, too. */
+/** `target` is as written in its file, with the same addresses as the configuration files. */
 export function clusterTwin(name: string, folder: string, target: DescribedTarget): Twin {
   const networks = networksOf(target)
   const files = (machine: string, lab: Lab): LabFile[] => [
@@ -55,14 +54,14 @@ export function clusterTwin(name: string, folder: string, target: DescribedTarge
     describe: (up, { key }) => [
       ...probedEndpointsOf(up as DescribedTarget).map(
         ({ name, host, port, node }) =>
-          `door     ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
+          `endpoint ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
       ),
       ...up.nodes.map(({ name, ssh }) => `shell    ssh -i ${key} ${ssh.user}@${ssh.host}   # ${name}`),
     ],
   }
 }
 
-/** The files for all machines, and those for this one, which take the place of others. */
+/** The files in `all/`, followed by this machine's own, which override them. */
 function configuration(folder: string, machine: string, readdress: (text: string) => string): InjectedFile[] {
   return ['all', machine]
     .map(part => join(folder, part))
@@ -71,12 +70,12 @@ function configuration(folder: string, machine: string, readdress: (text: string
     .map(file => ({ ...file, content: asText(file.content, readdress) }))
 }
 
-/** Whatever the file is: no byte of it changes but those of addresses. */
+/** Replaces addresses in any file, even a binary one. Latin-1 leaves all other bytes unchanged. */
 function asText(content: InjectedFile['content'], readdress: (text: string) => string): Uint8Array {
   return Buffer.from(readdress(Buffer.from(content).toString('latin1')), 'latin1')
 }
 
-/** It has the cluster's programs, so that clients' commands need none of this host's. */
+/** The client machine has the cluster's programs, so that client commands need nothing installed on this host. */
 function clientsMachine(files: LabFile[]): SmallMachine {
   return {
     name: clients,
@@ -88,7 +87,7 @@ function clientsMachine(files: LabFile[]): SmallMachine {
   }
 }
 
-/** The target where this lab has its cluster. */
+/** The target with the addresses and logins of this running twin. */
 function placed(target: DescribedTarget, lab: Lab): DescribedTarget {
   const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as DescribedTarget
   const byClients = (command: string): string =>

@@ -1,9 +1,9 @@
-// What makes a container the peer that it is; see node/usr/lib/expressway/boot.
+// Generates the configuration that a peer reads at boot; see node/usr/lib/expressway/boot.
 import type { UnfitReason } from '../../harness/systems/expressway/target.ts'
 import type { Lab } from '../twin.ts'
 import { addressesOf, variantOf, domain, fullName } from './peers.ts'
 
-/** In what a machine differs that does not fit. */
+/** The settings that make a machine fail each precondition. */
 const unfitBy: Record<UnfitReason, Record<string, string>> = {
   version: { VERSION: 'X14.0.6', RELEASE_DATE: '2022-03-09' },
   platform: { PLATFORM: 'Small' },
@@ -30,7 +30,7 @@ export function machineConf(lab: Lab, name: string): string {
     LAN2: addressesOf(name, lab).lan2 ?? '',
     PLATFORM: platform,
     ADMIN_PASSWORD: password,
-    // The peers' secret: they have to know the same one.
+    // All peers must share the same secret.
     CLUSTER_KEY: password,
     CYCLE_S: cycleS,
     VERSION: version,

@@ -1,12 +1,12 @@
-// How one sees that the peers have formed a cluster: each says that its database is whole, and has no alarm but that which
-// every cluster has that permits invalid certificates.
+// Decides when the peers have formed a cluster: each has an active database and no alarm, except the one that every
+// cluster raises if it permits invalid certificates.
 import { readFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { join } from 'node:path'
 import type { Forming, Lab } from '../twin.ts'
 import { fullName, isScattered, peersOf } from './peers.ts'
 
-/** They join one after the other: six took more than a minute on two processors. */
+/** Peers join one at a time. Six took more than a minute on two CPUs. */
 const forEachPeerMs = 25_000
 
 export function forming(lab: Lab): Forming {
@@ -28,7 +28,7 @@ export function forming(lab: Lab): Forming {
   }
 }
 
-/** Its status as XML, or why there was none. */
+/** The peer's status XML, or the error if it did not answer. */
 function statusOf(lab: Lab, peer: string): Promise<string> {
   return new Promise(resolve => {
     const call = request(

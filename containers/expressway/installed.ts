@@ -1,4 +1,4 @@
-// What tls.sh makes in the lab's folder: the peers' certificates, and what scenarios install on them.
+// The files that tls.sh generates in the twin's folder: the peers' certificates, and what scenarios install on them.
 import { join } from 'node:path'
 import type { NodeCertificates, ServerCertificate } from '../../harness/systems/expressway/target.ts'
 import type { SecretRef } from '../../harness/target.ts'
@@ -7,7 +7,7 @@ import { addressesOf, fullName, peersOf } from './peers.ts'
 
 const newerVersion = 'X14.3.0'
 
-/** The words for tls.sh. */
+/** The arguments for tls.sh. */
 export function certified(lab: Lab): string[] {
   const namesOf = (peer: string): string[] => [
     `DNS:${fullName(peer)}`,

@@ -1,4 +1,4 @@
-// DNS and NTP, which peers need before they can be a cluster: a small container each.
+// The DNS and NTP servers that peers need to form a cluster, each in a small container.
 import type { Lab, SmallMachine } from '../twin.ts'
 import { fullName, peersOf } from './peers.ts'
 
@@ -16,7 +16,7 @@ export function nameServer(lab: Lab): SmallMachine {
       '--no-resolv',
       '--no-hosts',
       `--addn-hosts=${names}`,
-      // There are no other names than these, and nobody outside of the lab is asked for one.
+      // Answer NXDOMAIN for all other names, instead of forwarding them.
       '--address=/#/',
     ],
     files: [
@@ -32,12 +32,12 @@ export function nameServer(lab: Lab): SmallMachine {
   }
 }
 
-/** It tells its host's time, which is also the peers': a container has no clock of its own. */
+/** Serves the host's time, which is also the peers' time, as containers have no clock of their own. */
 export function timeServer(): SmallMachine {
   return {
     name: 'ntp',
     network: 'public',
-    // -x: it must not set the host's clock. Its usual folder for the file of its process is not there.
+    // -x keeps chronyd from setting the host's clock. Its default folder for the PID file does not exist.
     command: [
       'chronyd',
       '-d',

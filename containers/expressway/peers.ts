@@ -1,27 +1,27 @@
-// Which peers the twin has, and where they are.
+// The variants of the Expressway twin: its peers and their addresses.
 import type { UnfitReason } from '../../harness/systems/expressway/target.ts'
 import type { Variant, Lab } from '../twin.ts'
 
-/** Of the product's document, as are the names of the first peers and their addresses. */
+/** The domain, like the first peers' names and addresses, comes from the product's documentation. */
 export const domain = 'apolo.local'
 const firstHost = 15
-/** What stands around them. */
+/** The last octets of the DNS and NTP servers. */
 const servers = { dns: 53, ntp: 123 }
 
 interface ExpresswayVariant extends Variant {
-  /** Expressway-C, within an organization, or Expressway-E, at its edge */
+  /** Expressway-C (inside an organization) or Expressway-E (at its edge) */
   role: 'C' | 'E'
   platform: 'Medium' | 'Small'
-  /** those that are a cluster from their first boot on; the others are machines that a scenario may add */
+  /** the peers that are clustered from the first boot; a scenario may add the others */
   clustered: readonly string[]
   /** how often a peer copies the primary's configuration */
   cycleS: number
   version: string
-  /** how endpoints reach them; TCP where it is not said */
+  /** the transport of SIP endpoints; default: TCP */
   endpointsBy?: 'udp'
-  /** what stands in their fields for peer addresses */
+  /** what the peer address fields contain */
   knownBy: 'name' | 'address'
-  /** by machine, what keeps it out of a cluster, or from being reset */
+  /** by machine, what prevents it from joining a cluster or being reset */
   unfit?: Readonly<Record<string, UnfitReason>>
 }
 
@@ -30,7 +30,7 @@ function expresswayC(count: number): ExpresswayVariant {
   return { ...usual, nodes, clustered: nodes, networks: { public: { hosts: { ...hostsOf(nodes), ...servers } } } }
 }
 
-/** Two network cards each: LAN 1 is internal and the peers' own, by LAN 2 the world comes in. */
+/** Each has two network cards: LAN 1 for the internal network and the peers, LAN 2 for external clients. */
 function expresswayE(count: number): ExpresswayVariant {
   const nodes = namesOf('expe', count)
   const networks = { public: { hosts: { ...hostsOf(nodes), ...servers } }, lan2: { hosts: hostsOf(nodes) } }
@@ -47,7 +47,7 @@ function hostsOf(names: string[]): Record<string, number> {
   return Object.fromEntries(names.map((name, index) => [name, firstHost + index]))
 }
 
-/** Peers beyond the fourth add no capacity: six show that, and the loss of several. */
+/** Peers beyond the fourth add no capacity. Six peers test that, and the loss of several at once. */
 export const variants = {
   'two-peers': expresswayC(2),
   'one-peer': expresswayC(1),
@@ -56,9 +56,9 @@ export const variants = {
   'six-peers': expresswayC(6),
   'expressway-e': expresswayE(2),
   'small-peers': { ...expresswayC(2), platform: 'Small' },
-  /** as often as the product */
+  /** the real product's replication interval */
   'two-minutes': { ...expresswayC(2), cycleS: 120 },
-  /** a factory reset leaves its certificates to such a peer */
+  /** on this version, a factory reset keeps the certificates */
   'before-x12-6': { ...expresswayC(2), version: 'X12.5.9' },
   'by-address': { ...expresswayC(3), knownBy: 'address' },
   fresh: { ...expresswayC(2), unfit: { expc01: 'never upgraded', expc02: 'never upgraded' } },
@@ -84,7 +84,7 @@ export function peersOf(lab: Pick<Lab, 'demonstration'>): readonly string[] {
   return variantOf(lab).nodes
 }
 
-/** Whether there are machines that are in no cluster with the others. */
+/** Whether some machines are not members of the cluster. */
 export function isScattered(lab: Pick<Lab, 'demonstration'>): boolean {
   const { nodes, clustered } = variantOf(lab)
   return clustered.length < nodes.length
@@ -96,12 +96,12 @@ export function addressesOf(peer: string, lab: Pick<Lab, 'demonstration' | 'addr
   return Object.fromEntries(networks.map(network => [network, lab.address(peer, network)]))
 }
 
-/** The network by which endpoints come in. */
+/** The network on which SIP endpoints connect. */
 export function clientsOf(lab: Pick<Lab, 'demonstration'>): string {
   return variantOf(lab).role === 'E' ? 'lan2' : 'public'
 }
 
-/** By which the other peers know it, and its certificate is made out. */
+/** The FQDN by which the other peers know it, and which its certificate names. */
 export function fullName(peer: string): string {
   return `${peer}.${domain}`
 }

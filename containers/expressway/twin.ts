@@ -1,4 +1,4 @@
-// The Expressway twin: one to six peers that are a cluster, and what they need around them.
+// The Expressway twin: a cluster of one to six peers, with DNS and NTP servers.
 import { join } from 'node:path'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
@@ -11,18 +11,18 @@ import { forming } from './forming.ts'
 import { nameServer, timeServer } from './name-and-time.ts'
 import { addressesOf, clientsOf, variantOf, variants, domain, isScattered, peersOf } from './peers.ts'
 
-/** All that a peer keeps is there. */
+/** A peer stores all its data here. */
 const databaseDisk = { path: '/mnt/harddisk', user: 'root', largestGiB: 1 }
 
 const usualNeeds = {
   // nft, and ping
   capabilities: ['NET_ADMIN', 'NET_RAW'],
   tmpfs: ['/run', '/tmp'],
-  // From where peers talk to each other, by the product's table of ports.
+  // The source ports for traffic between peers, from the product's port reference.
   sysctls: { 'net.ipv4.ip_local_port_range': '30000 35999' },
 } as const satisfies ContainerNeeds
 
-/** The product's limits are minutes; a twin boots in seconds, and notices a silent peer after 4 to 7 s. */
+/** The real product's limits are minutes. A twin boots in seconds, and detects a lost peer after 4 to 7 s. */
 function limitsWith(cycleS: number): LimitValues {
   const cycleMs = 1000 * cycleS
   return {
@@ -92,7 +92,7 @@ function target(lab: Lab): ExpresswayTarget {
     certificates: Object.fromEntries(peersOf(lab).map(peer => [peer, certificatesFor(peer, lab)])),
     upgrade: newerSoftware(lab),
     capabilities: { nft: true, iptables: false, recorder: true, sql: false },
-    // The machine's first program is its own.
+    // A peer has its own init instead of systemd.
     quotas: false,
     bounds: limitsWith(cycleS),
     ...(lab.wants('database-disk') ? { databaseDisk } : {}),

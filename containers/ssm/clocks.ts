@@ -1,9 +1,9 @@
-// The clocks of the twin's own services: each reads how far its time of day is to be off from a file
-// (node/usr/lib/haywire/clock).
+// Commands that skew the clocks of the twin's services. Each service reads its offset from a file; see
+// node/usr/lib/haywire/clock.
 import type { ServiceClock, Target } from '../../harness/target.ts'
 
 export const clocks: NonNullable<Target['clocks']> = {
-  // To whole seconds: the date of its answers.
+  // Read from the Date header, so accurate only to the second.
   'ssm-web': clockOf(
     'ssm-web',
     `curl -sk --max-time 2 -o /dev/null -D - https://127.0.0.1:8443/health | sed -n 's/^Date: //p' | tr -d '\\r' | date -f - +%s`,
@@ -16,7 +16,7 @@ export const clocks: NonNullable<Target['clocks']> = {
 
 function clockOf(service: string, show: string): ServiceClock {
   const file = `/run/ssm/clock-of-${service}`
-  // Renamed into its place: whoever reads it meanwhile must not read half of it.
+  // Write and rename, so that the service never reads a partial file.
   return {
     set: `echo "$HAYWIRE_OFFSET_S" > ${file}.new && mv ${file}.new ${file}`,
     unset: `rm -f ${file}.new ${file}`,

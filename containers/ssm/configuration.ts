@@ -1,9 +1,9 @@
-// What each machine of the twin is told when it boots: /etc/ssm/cluster.conf, and the names in its certificates.
+// Generates what each machine of the twin reads at boot: /etc/ssm/cluster.conf, and the names for its certificates.
 import type { Lab } from '../twin.ts'
 import { nodeNames, variants, type VariantName } from './variants.ts'
 import { fqdn, products, type Product } from './surroundings.ts'
 
-/** What it says to the boot of a server. */
+/** The cluster.conf of a server. */
 export function clusterConf(name: string, { demonstration, address, password }: Lab): string {
   const peer = nodeNames.find(node => node !== name) ?? nodeNames[0]
   return confText({
@@ -38,7 +38,9 @@ export function nodeConf(name: string): string {
   return confText({ NODE: name })
 }
 
-/** For tls.sh: Central's own name, then those of the certificate that all pages have. */
+/**
+ * The arguments for tls.sh: Software Central's name, then the names in the certificate that all other machines share.
+ */
 export function certifiedNames({ address }: Lab): string[] {
   return [
     `IP:${address('software-central')}`,

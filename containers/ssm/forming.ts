@@ -1,14 +1,14 @@
-// How one sees that a pair has formed: it is quorate, the standby streams, and the page loads at the VIP.
+// Decides when the pair has formed: it has quorum, the standby is streaming, and the page loads at the VIP.
 import { readFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { join } from 'node:path'
 import type { Forming, Lab } from '../twin.ts'
 import { nodeNames } from './variants.ts'
 
-/** Pages and REST; products talk to 443. */
+/** The port of the GUI and the REST API. Licensed products connect to 443. */
 export const guiPort = 8443
 
-/** Between two looks into a server that serves no page yet, in ms. */
+/** How often to inspect the servers while the page does not load yet. */
 const pollEveryMs = 3_000
 
 interface GuardView {
@@ -27,8 +27,7 @@ export function forming(lab: Lab, { kept }: { kept: boolean }): Forming {
     limitMs: kept ? 120_000 : 240_000,
     async inspect() {
       const loads = await pageLoads(lab)
-      // A look into a container costs more than a page, and while servers boot there is no processor time to spare; but
-      // one that has ended says so at once.
+      // Inspect rarely, as it costs CPU time that booting servers need. It is still needed to notice a dead container.
       if (loads || performance.now() - polledAt > pollEveryMs) {
         polledAt = performance.now()
         views = await Promise.all(nodeNames.map(node => guardView(lab, node)))
@@ -48,8 +47,8 @@ export function forming(lab: Lab, { kept }: { kept: boolean }): Forming {
 }
 
 /**
- * The second server of a fresh pair waits for a first one to copy from; the cluster would look after it up to 20 s
- * later.
+ * Makes the second server copy the database now. In a fresh pair it waits for the first one, and Pacemaker would retry
+ * it only up to 20 s later.
  */
 async function copyNow(lab: Lab): Promise<void> {
   await lab.execute('secondary-node', ['crm_resource', '--fail', '--resource', 'db', '--node', 'secondary-node'])

@@ -1,14 +1,13 @@
-// What stands around the cluster: Cisco Software Central, and the four products of the document, with the licences that
-// they take there.
+// The machines around the SSM cluster: Cisco Software Central, and the document's four products with their licences.
 
 export interface Product {
   name: string
   /** Prime Infrastructure, or Cisco Unified CM */
   kind: 'prime' | 'cucm'
   udi: string
-  /** by name, how many it uses (SSM-38, SSM-42) */
+  /** how many of each licence it uses (SSM-38, SSM-42) */
   licences: Record<string, number>
-  /** last number of its address on the public network */
+  /** the last octet of its address on the public network */
   public: number
 }
 

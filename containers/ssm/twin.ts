@@ -1,5 +1,5 @@
-// The twin of SSM On-Prem 8 HA: two servers, a client, and Cisco Software Central and products where scenarios want
-// them.
+// The twin (simulated cluster) of SSM On-Prem 8 HA: two servers and a client. Scenarios that need them also get Cisco
+// Software Central and licensed products.
 import { join } from 'node:path'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { SsmTarget } from '../../harness/systems/ssm/target.ts'
@@ -13,12 +13,12 @@ import { forming, guiPort } from './forming.ts'
 import { fqdn, products } from './surroundings.ts'
 import { upgradeOf } from './upgrade.ts'
 
-/** Where a server's database is: its own disk is mounted there, and the database's user may write to it. */
+/** The database's directory on a server. It has its own disk, which the database user can write to. */
 const databaseDisk = { path: '/var/lib/postgresql/15', user: 'postgres', largestGiB: 1 }
 
 const serverNeeds = {
   ...systemdNeeds,
-  // corosync keeps its IPC rings there
+  // Corosync keeps its IPC ring buffers in shared memory.
   shmMiB: 256,
 } as const satisfies ContainerNeeds
 
@@ -44,12 +44,12 @@ export const ssm: Twin = {
     client(),
     ...(lab.wants('surroundings') ? [central(), ...products.map(product => productMachine(lab, product))] : []),
   ],
-  /** Both in good order and at the same moment, so that neither takes over from the other. */
+  /** Stops both servers gracefully and at the same time, so that neither triggers a failover. */
   async rest(lab) {
     const onBoth = (...command: string[]) => Promise.all(nodeNames.map(node => lab.execute(node, command)))
     await onBoth('systemctl', 'stop', 'pacemaker.service')
     await onBoth('systemctl', 'stop', 'corosync.service')
-    // What they logged while they formed is not part of any run.
+    // Delete the logs of the cluster's setup, which belong to no run.
     await onBoth('sh', '-c', 'rm -rf /var/log/journal/* /var/log/pacemaker/*')
   },
   lacking: lab => lackingOwnDisk(lab, nodeNames, databaseDisk),
@@ -57,7 +57,7 @@ export const ssm: Twin = {
   describe,
 }
 
-/** The files that make a container the server that it is; see node/usr/lib/ssm/boot. */
+/** The files that configure a container as this server; node/usr/lib/ssm/boot reads them. */
 function serverFiles(lab: Lab, name: string): LabFile[] {
   return [
     { path: '/etc/ssm/cluster.conf', content: clusterConf(name, lab), mode: 0o644 },
@@ -74,7 +74,10 @@ const loginFiles: LabFile[] = [
   { path: '/etc/ssm/ssh_host_key', from: 'host-key', mode: 0o600 },
 ]
 
-/** Without systemd: each runs what it is for, and a door for the harness. See around/usr/lib/haywire/around. */
+/**
+ * A machine outside the cluster. It has no systemd, and runs only its service and sshd; see
+ * around/usr/lib/haywire/around.
+ */
 function around(name: string, role: 'client' | 'central' | 'product', conf: string, files: LabFile[]): SmallMachine {
   return {
     name,
@@ -85,7 +88,7 @@ function around(name: string, role: 'client' | 'central' | 'product', conf: stri
   }
 }
 
-/** It watches from where clients are: ARP, and every packet. */
+/** The client machine. It needs raw sockets to probe ARP and capture packets on the clients' network. */
 function client(): SmallMachine {
   const machine = around('client', 'client', nodeConf('client'), loginFiles)
   return { ...machine, capabilities: ['NET_ADMIN', 'NET_RAW'], ready: 'Server listening' }
@@ -165,7 +168,8 @@ function describe(
     `GUI      ${gui.url}   user ${gui.username}, password ${password}`,
     ...nodes.map(
       ({ name, addresses }) =>
-        `console  ssh -i ${key} admin@${addresses.public}   # ${name}; heartbeat ${addresses.heartbeat}${root ? '; root@… is a shell' : ''}`,
+        `console  ssh -i ${key} admin@${addresses.public}   # ${name}; heartbeat ${addresses.heartbeat}` +
+        (root ? '; root@… is a shell' : ''),
     ),
     ...(surroundings
       ? [

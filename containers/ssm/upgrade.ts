@@ -1,4 +1,4 @@
-// How a server of the twin gets another version: by commands such as a user would write, while HA is stopped on it.
+// The upgrade commands of the SSM twin, written as a user would. HA is stopped on a server while it is upgraded.
 import type { OwnUpgrade } from '../../harness/target.ts'
 import type { Lab } from '../twin.ts'
 import { variants, nextVersions, type VariantName } from './variants.ts'

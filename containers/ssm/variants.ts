@@ -1,11 +1,11 @@
-// The document shows the product twice. What differs between those two is the version, and where servers, heartbeat and VIP are: the last
-// numbers of their addresses.
+// The variants of the SSM twin. The product's document shows two deployments, which differ in their version and in the
+// last octets of the server, heartbeat and VIP addresses.
 import type { Variant } from '../twin.ts'
 import { centralHost, products } from './surroundings.ts'
 
 export const nodeNames = ['primary-node', 'secondary-node'] as const
 
-/** The release to which each is upgraded. */
+/** The release that each version is upgraded to. */
 export const nextVersions = { '8-202006': '8-202008', '8-202105': '8-202108', '9-202406': '9-202407' } as const
 
 interface SsmVariant extends Variant {
@@ -15,7 +15,7 @@ interface SsmVariant extends Variant {
 
 type NodeName = (typeof nodeNames)[number]
 
-/** On the public network, the same in both. */
+/** The other machines on the public network, which are the same in all variants. */
 const around = {
   client: 100,
   'software-central': centralHost,
@@ -31,9 +31,9 @@ function variant(
     version,
     nodes: nodeNames,
     networks: {
-      // The host is the gateway that servers ask whether it is they who are cut off.
+      // The servers ping the gateway, which is the host, to find out whether they are isolated.
       public: { hosts: { gateway: 1, ...publicHosts, ...around } },
-      // The first address is a server's.
+      // A server may have the address .1, so the gateway gets .254.
       heartbeat: { internal: true, gateway: 254, hosts: heartbeatHosts },
     },
   }
@@ -50,8 +50,8 @@ export const variants = {
     { 'primary-node': 11, 'secondary-node': 9, VIP: 14 },
     { 'primary-node': 1, 'secondary-node': 2 },
   ),
-  // No document shows it. It says the same in the words of newer parts, and its pages have another markup: who reads it
-  // can read what we did not build.
+  // Not from any document. It shows the same facts with newer wording and different markup, to test that Haywire can
+  // read an installation that differs from the twin.
   'release-9': variant(
     '9-202406',
     { 'primary-node': 31, 'secondary-node': 32, VIP: 33 },

@@ -1,5 +1,5 @@
-// A BMC for each node, as a server has one: a small container that answers by IPMI and by Redfish, and switches the
-// node's container through the engine.
+// Simulates each node's BMC: a small container that answers IPMI and Redfish, and controls the node's container through
+// the engine.
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ export const bmcPowers: Readonly<Record<'redfish' | 'ipmi', (lab: Lab) => PowerD
   ipmi: lab => ({ driver: 'ipmi', ...login(lab), bmcs: ofEachNode(lab, node => ({ host: bmcAddress(lab, node) })) }),
 }
 
-/** The words for tls.sh; none where nobody wants BMCs. */
+/** The arguments for tls.sh, or undefined if no BMCs were requested. */
 export function certifiedBmcs(lab: Lab): string[] | undefined {
   return hasBmcs(lab) ? ['bmc'] : undefined
 }
@@ -27,7 +27,7 @@ export function bmcsOf(lab: Lab): SmallMachine[] {
   return hasBmcs(lab) ? nodesOf(lab).map(node => bmcOf(lab, node)) : []
 }
 
-/** Where the container that has the engine's socket does not reach the engine by it. */
+/** Reports the BMC drivers as unavailable if a BMC container cannot use the engine's socket. */
 export async function lackingBmcs(lab: Lab): Promise<Map<string, string>> {
   if (!hasBmcs(lab)) return new Map()
   const [node = ''] = nodesOf(lab)
@@ -37,7 +37,7 @@ export async function lackingBmcs(lab: Lab): Promise<Map<string, string>> {
   return new Map(Object.keys(bmcPowers).map(driver => [driver, `its BMCs cannot switch the nodes: ${why}`]))
 }
 
-/** One line each: every BMC answers by both, whichever of them the target file names. */
+/** One line per BMC. Each answers both IPMI and Redfish, whichever the target uses. */
 export function describeBmcs({ power }: Target): string[] {
   if (!power || !(power.driver in bmcPowers)) return []
   const { username, password, bmcs } = power as unknown as {
@@ -48,9 +48,10 @@ export function describeBmcs({ power }: Target): string[] {
   return [
     ...Object.entries(bmcs).map(([node, bmc]) => {
       const address = 'host' in bmc ? bmc.host : new URL(bmc.url).host
-      return `BMC      https://${address}   user ${username}, password in ${password.replace('file:', '')}   # ${node}; also by IPMI`
+      const login = `user ${username}, password in ${password.replace('file:', '')}`
+      return `BMC      https://${address}   ${login}   # ${node}; also by IPMI`
     }),
-    'power    by these; only with --power engine can nodes be frozen or installed anew, too',
+    'power    through these BMCs; use --power engine to also freeze or reinstall nodes',
   ]
 }
 
@@ -62,7 +63,7 @@ function bmcOf(lab: Lab, node: string): SmallMachine {
     name: bmcName(node),
     network: 'management',
     command: ['python3', '/usr/lib/bmc/bmc.py'],
-    // It falls silent as a machine does that has no mains any more.
+    // Lets it take its link down to simulate losing its own power supply.
     capabilities: ['NET_ADMIN'],
     files: [
       { path: '/etc/bmc/bmc.json', content: JSON.stringify(settings), mode: 0o600 },

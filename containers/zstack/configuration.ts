@@ -1,4 +1,4 @@
-// What each node of the twin is told when it boots: the product's own configuration file, and which node it is.
+// Generates what each node of the twin reads at boot: the product's configuration file, and the node's own settings.
 import { createHash } from 'node:crypto'
 import type { Lab } from '../twin.ts'
 import { managementVm, nodesOf, storageServer } from './nodes.ts'
@@ -6,7 +6,7 @@ import { managementVm, nodesOf, storageServer } from './nodes.ts'
 /** The disks of business VMs, on every node. */
 export const primaryStorage = '/opt/smp/ps/'
 
-/** As the manual has it, with the product's least sizes. */
+/** The configuration from the manual, with the product's minimum sizes. */
 export function clusterConfiguration(lab: Lab): string {
   const { address } = lab
   const nodes = nodesOf(lab).map(name => ({ name, address: address(name, 'storage') }))
@@ -45,11 +45,11 @@ export function nodeConf(name: string, lab: Lab): string {
     `ADDRESS=${address(name, 'storage')}`,
     `STORAGE=${address(storageServer, 'storage')}`,
     `MANAGEMENT=${address(name, 'management')}`,
-    // As whoever installed the platform has added them to it.
+    // The hosts that the administrator has added to the platform.
     `HOSTS=${nodesOf(lab)
       .map(node => address(node, 'management'))
       .join(' ')}`,
-    // Names are known before there is any cluster.
+    // Names must resolve before the cluster exists.
     `MACHINES=${nodesOf(lab)
       .map(node => `${node}@${address(node, 'storage')}`)
       .join(' ')}`,
@@ -57,9 +57,9 @@ export function nodeConf(name: string, lab: Lab): string {
     'PREFIX=24',
     `GATEWAY=${address('gateway')}`,
     `STORAGE_GATEWAY=${address('gateway', 'storage')}`,
-    // The same on all of them, as the HA suite's installation needs it.
+    // The HA suite's installer needs the same password on all nodes.
     `ROOT_PASSWORD=${password}`,
-    // In this form the API takes passwords, and the platform keeps them.
+    // The API accepts passwords in this form, and the platform stores them so.
     `ADMIN_PASSWORD_SHA512=${createHash('sha512').update(password).digest('hex')}`,
     '',
   ].join('\n')

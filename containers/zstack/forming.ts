@@ -1,4 +1,4 @@
-// How one sees that the nodes have formed a cluster: its API answers, and all of them are in it and run `z`.
+// Decides when the nodes have formed a cluster: the API answers, and every node is a member and runs `z`.
 import { isReady } from '../../harness/systems/zstack/endpoints.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import type { Forming, Lab } from '../twin.ts'
@@ -39,7 +39,7 @@ function inServices(status: string, name: string): boolean {
   return new RegExp(`^\\S+ ${name}\\r?$`, 'm').test(status)
 }
 
-/** By consul's own list. */
+/** Whether Consul lists the member as alive. */
 function isAlive(status: string, address: string): boolean {
   return status.split('\n').some(line => line.startsWith(`${address} `) && line.includes(' alive '))
 }

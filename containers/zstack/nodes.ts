@@ -1,14 +1,13 @@
-// Which nodes the twin has, where they are, and what has an address besides: the management VM, whichever node it runs
-// on.
+// The variants of the ZStack twin: its nodes and networks, and the management VM, which may run on any node.
 import type { Variant, Lab } from '../twin.ts'
 
 export const managementVm = 'management-vm'
-/** It has the shared volume. */
+/** The server of the shared volume. */
 export const storageServer = 'storage'
 
 /**
- * `management`: logins, the hosts' agents, the management VM, BMCs. `storage`: what the nodes say to each other, and the
- * shared volume; by their addresses there the product's configuration knows them. `data`: business VMs alone.
+ * `management` carries logins, host agents, the management VM and BMCs. `storage` carries cluster traffic and the
+ * shared volume, and the product's configuration names nodes by their addresses on it. `data` is only for business VMs.
  */
 function nodes(count: number) {
   const names = Array.from({ length: count }, (_, index) => `nfs-${index + 1}`)

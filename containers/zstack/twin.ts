@@ -1,5 +1,4 @@
-// The twin of ZStack's management-node HA: nodes with consul, one shared volume, and a management VM on one of
-// them.
+// The twin of ZStack's management-node HA: nodes with Consul, a shared volume, and a management VM on one node.
 import { join } from 'node:path'
 import { weights } from '../../harness/engine/share.ts'
 import type { ZstackTarget } from '../../harness/systems/zstack/target.ts'
@@ -12,7 +11,7 @@ import { variants, managementVm, nodesOf, storageServer } from './nodes.ts'
 import { suiteFile, upgradeOf } from './upgrade.ts'
 
 const uiPort = 5000
-/** The VM's network card is one: /dev/net/tun, devices.txt of the kernel. */
+/** /dev/net/tun, for the VM's network card (the kernel's devices.txt). */
 const tunDevice = 'c 10:200 rwm'
 /** The shared volume is mounted through /dev/fuse. */
 const fuseDevice = 'c 10:229 rwm'
@@ -60,7 +59,7 @@ function filesOf(lab: Lab, name: string): TwinNode['files'] {
     { path: '/etc/zstack/node.conf', content: nodeConf(name, lab), mode: 0o600 },
     { path: '/etc/zstack/authorized_keys', from: 'id.pub', mode: 0o644 },
     { path: '/etc/zstack/host_key', from: 'host-key', mode: 0o600 },
-    // Root on one node is root on all of them: `zsha start` and `zsha stop` need that.
+    // `zsha start` and `zsha stop` need root on each node to log in to all the others.
     { path: '/etc/zstack/cluster_key', from: 'id', mode: 0o600 },
   ]
 }

@@ -1,5 +1,5 @@
-// How one node of the twin gets another release of the HA suite: by commands such as a user would write.
-// The management VM leaves the node first, if it can.
+// The upgrade commands of the ZStack twin, written as a user would. They migrate the management VM away first, if
+// possible, and then install another release of the HA suite.
 import type { OwnUpgrade } from '../../harness/target.ts'
 import type { Lab } from '../twin.ts'
 import { nodesOf } from './nodes.ts'

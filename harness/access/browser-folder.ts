@@ -1,25 +1,25 @@
-// Where a browser keeps its files while it runs: a folder that bears the name of the process that launched it, so that
-// what a killed one left is known, and removed.
+// Manages the browser's temporary folders. Each is named after its process, so that those of killed processes can be
+// found and removed.
 import { mkdtempSync, readdirSync, readlinkSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { identityOf, isAlive } from '../host/process-identity.ts'
 
 /**
- * haywire-browser-inNAMESPACE-PID-STARTTIME-XXXXXX in the temporary folder. Containers may share that folder, and do not
- * see each other's processes.
+ * Matches haywire-browser-inNAMESPACE-PID-STARTTIME-XXXXXX. The PID namespace is needed because containers may share
+ * the temporary folder without seeing each other's processes.
  */
 const named = /^haywire-browser-in(\d+)-(\d+)-(\d+)-/
 const ownNamespace = (): string => /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0] ?? '0'
 
-/** A new one, of this process; what others left is removed. */
+/** Creates a folder for this process, after removing abandoned ones. */
 export function makeBrowserFolder(): string {
   removeAbandonedBrowserFolders()
   const own = identityOf(process.pid)
   return mkdtempSync(join(tmpdir(), `haywire-browser-in${ownNamespace()}-${process.pid}-${own?.startTime ?? 0}-`))
 }
 
-/** Removes those whose process is gone, but no other user's. Returns their paths. */
+/** Removes this user's folders whose process has exited, and returns their paths. */
 export function removeAbandonedBrowserFolders(): string[] {
   const namespace = ownNamespace()
   const abandoned = readdirSync(tmpdir())
@@ -34,7 +34,7 @@ export function removeAbandonedBrowserFolders(): string[] {
       rmSync(folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 })
       return true
     } catch {
-      // A browser outlives its process by the moment that it takes to notice, and writes: the next one removes it.
+      // A browser may still write just after its owner has died. The next cleanup removes the folder.
       return false
     }
   })

@@ -1,4 +1,4 @@
-// A Chromium of whatever make is there, without a window.
+// Finds and launches a headless Chromium or Chrome.
 import { accessSync, constants, existsSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, isAbsolute, join } from 'node:path'
@@ -9,11 +9,11 @@ import { membersOfGroup } from '../host/process-group.ts'
 import { makeBrowserFolder } from './browser-folder.ts'
 
 /**
- * A headless shell starts in half the time of a whole browser, and needs half the processor for a page. Debian's command
- * of that name is a shell script that stays its parent: a kill would hit the script alone.
+ * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
+ * is a wrapper script, which a kill would hit instead of the browser, so the binary's path is used.
  */
 const windowless = ['/usr/lib/chromium/chromium-headless-shell', 'chrome-headless-shell']
-/** As Debian, Ubuntu, Google and Chromium's own builds call it. */
+/** The command names used by Debian, Ubuntu, Google and Chromium's own builds. */
 const names = [...windowless, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
 
 /** The path of a browser: the one that CHROMIUM names, one on the PATH, or the one that Playwright downloaded. */
@@ -25,21 +25,23 @@ export function findBrowser(): string | undefined {
   return candidates.find(isProgram) ?? [chromium().executablePath()].find(isProgram)
 }
 
-/** Loaded when a browser is asked for: that takes half a second, and most processes of a run need none. */
+/** Loads Playwright on demand, as that takes half a second and most processes of a run need no browser. */
 function chromium(): BrowserType {
   return (createRequire(import.meta.url)('playwright-core') as { chromium: BrowserType }).chromium
 }
 
-/** One browser for all pages of this process: it takes a second to start. */
+/** One browser shared by all pages of this process, because it takes a second to start. */
 export class KeptBrowser {
   #launching: Promise<Browser> | undefined
   #folder: string | undefined
-  /** Done before it is closed, each with a limit of its own: a product may have few sessions, and keep them for hours. */
+  /**
+   * Logouts to run before closing, each with its own timeout. A product may allow few sessions and keep them for hours.
+   */
   readonly farewells = new Set<() => Promise<void>>()
 
   /**
-   * Launched when it is first asked for, and again when it has died. Rejects with an AccessError of kind `missing`
-   * where there is none.
+   * Launches the browser on first use, and again if it has died. Rejects with an AccessError of kind `missing` if none
+   * is installed.
    */
   async launched(): Promise<Browser> {
     const launching = (this.#launching ??= this.#launch())
@@ -50,7 +52,7 @@ export class KeptBrowser {
       if (this.#launching === launching) this.#launching = undefined
       throw error
     }
-    // Of all who find it dead the first one launches.
+    // Only the first caller that finds it dead launches a new one.
     if (this.#launching === launching) this.#launching = this.#launch()
     return this.#launching ?? this.launched()
   }
@@ -61,7 +63,7 @@ export class KeptBrowser {
     try {
       await browser?.close()
     } finally {
-      // Its last process may still write.
+      // Retry, as the browser's last process may still be writing.
       if (this.#folder !== undefined)
         rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 })
     }
@@ -93,7 +95,7 @@ async function processesOf(browser: Browser): Promise<number[]> {
   }
 }
 
-/** Playwright makes its folders where temporary files go, and so does Chromium. */
+/** Playwright and Chromium both create their folders in TMPDIR. */
 async function launchIn(folder: string, options: LaunchOptions): Promise<Browser> {
   const usual = process.env.TMPDIR
   process.env.TMPDIR = folder
@@ -108,7 +110,7 @@ async function launchIn(folder: string, options: LaunchOptions): Promise<Browser
 function optionsFor(executablePath: string): LaunchOptions {
   return {
     executablePath,
-    // Ctrl-C is for the harness: it still has pages to look at while it heals.
+    // Keep the browser alive on Ctrl-C, as Haywire still reads pages while it heals.
     handleSIGINT: false,
     handleSIGTERM: false,
     handleSIGHUP: false,

@@ -1,4 +1,4 @@
-// Who vouches for a web page whose certificate this machine does not believe, for a person to decide on.
+// Fetches the issuer of an untrusted TLS certificate, so that the user can decide whether to trust it.
 import { connect, type DetailedPeerCertificate } from 'node:tls'
 import { AccessError } from '../access.ts'
 
@@ -9,10 +9,10 @@ export interface Issuer {
   pem: string
 }
 
-/** Longest that a server may take to show it, in ms. */
+/** The timeout for the TLS handshake. */
 const limitMs = 10_000
 
-/** Undefined where the certificate is believed already. Rejects with an AccessError where none is shown. */
+/** Undefined if the certificate is already trusted. Rejects with an AccessError if the server presents none. */
 export function strangeIssuerOf(url: string): Promise<Issuer | undefined> {
   const { hostname, port } = new URL(url)
   const host = hostname.replace(/^\[|\]$/g, '')
@@ -21,7 +21,7 @@ export function strangeIssuerOf(url: string): Promise<Issuer | undefined> {
       socket.destroy()
       reject(new AccessError('unreachable', `${url} shows no certificate: ${why}`))
     }
-    // Nothing is sent over it.
+    // Skipping verification is safe, as no data is sent.
     const socket = connect({ host, port: Number(port || 443), rejectUnauthorized: false }, () => {
       resolve(socket.authorized ? undefined : issuerOf(socket.getPeerCertificate(true)))
       socket.destroy()
@@ -31,7 +31,7 @@ export function strangeIssuerOf(url: string): Promise<Issuer | undefined> {
   })
 }
 
-/** The last of the chain, as far as the server shows it. */
+/** The last certificate of the chain that the server presents. */
 function issuerOf(certificate: DetailedPeerCertificate): Issuer {
   const next = certificate.issuerCertificate as DetailedPeerCertificate | undefined
   if (next && next.fingerprint256 !== certificate.fingerprint256) return issuerOf(next)

@@ -1,4 +1,5 @@
-// One HTTP request on a connection of its own, and how far it got: that decides what it may have done.
+// Sends one HTTP request on a new connection, and reports how far it got, which decides whether it may have had an
+// effect.
 import { request, type IncomingHttpHeaders } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContext } from 'node:tls'
@@ -9,12 +10,9 @@ import { asEvidence } from './secrets-in-text.ts'
 export interface HttpPlace {
   host: string
   port: number
-  /**
-   * For HTTPS: whose certificates are believed; made once, because reading certificates costs more than a handshake.
-   * Absent for plain HTTP.
-   */
+  /** for HTTPS, the trusted certificates; create it once, as parsing them costs more than a handshake */
   secureContext?: SecureContext
-  /** the name to which its certificate is made out, where that is not the host */
+  /** the name in the server's certificate, if it differs from the host */
   certifiedAs?: string
 }
 
@@ -31,25 +29,24 @@ export interface HttpResponse {
   body: string
 }
 
-/** `sent`: some of the request may have reached the product. Without it, certainly nothing has. */
+/** A response or an error. If `sent` is false, no part of the request can have reached the product. */
 export type HttpExchange = { answer: HttpResponse } | { error: string; sent: boolean }
 
-/** How long a client waits for a connection, with TLS where there is that, and then for the answer, in ms. */
+/** The timeouts for connecting (including TLS) and for the response. */
 export interface HttpTimeouts {
   connectMs: number
   answerMs: number
 }
 
 /**
- * TCP and TLS on a LAN take some 10 ms: a client that waited longer for them would learn late that it is served again,
- * and nothing was sent yet. For an answer it waits as long as people's scripts do, and longer than a planned handover
- * takes.
+ * For the workload. Connecting on a LAN takes about 10 ms, and a long connect timeout would notice a recovery late. The
+ * response timeout is typical of users' scripts, and longer than a switchover.
  */
 export const brisk: HttpTimeouts = { connectMs: 1000, answerMs: 10_000 }
-/** For what has to come, however busy the machine is. */
+/** For requests that must succeed even on a busy machine. */
 export const longTimeouts: HttpTimeouts = { connectMs: 10_000, answerMs: 30_000 }
 
-/** Never rejects for what network or product do. */
+/** Network and product errors are results, not rejections. */
 export async function exchangeHttp(
   place: HttpPlace,
   wanted: HttpRequest,
@@ -63,7 +60,7 @@ export async function exchangeHttp(
 
 const toldToStop = 'told to stop'
 
-/** An answer is evidence of the step that asks. Not for a log-in: it answers with a session that nobody else may use. */
+/** Keeps a response as evidence of the current step. Do not use it for a login, whose response contains the session. */
 export function noteAnswer({ method, path }: Pick<HttpRequest, 'method' | 'path'>, outcome: HttpExchange): void {
   if ('error' in outcome && outcome.error === toldToStop) return
   const title = `${method} ${path}`
@@ -106,7 +103,7 @@ function connected(
     signal?.addEventListener('abort', stop, { once: true })
     socket.once('error', error => failed(wireWord(error)))
     socket.once('close', () => failed('reset'))
-    // Before this nothing of the request has been written.
+    // No part of the request has been written before this event.
     socket.once(secureContext ? 'secureConnect' : 'connect', () => {
       settle()
       resolve(socket)

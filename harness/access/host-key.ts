@@ -1,12 +1,12 @@
-// The host key that an SSH server shows, for a person to compare before it is trusted.
+// Fetches an SSH server's host key, so that the user can verify it before trusting it.
 import { createHash } from 'node:crypto'
 import ssh2 from 'ssh2'
 import { AccessError } from '../access.ts'
 
-/** Longest that a server may take to show it, in ms. */
+/** The timeout for the SSH handshake. */
 const limitMs = 10_000
 
-/** As known_hosts has it. Nobody logs in. Rejects with an AccessError where none is shown. */
+/** The key in known_hosts format. Does not log in. Rejects with an AccessError if the server presents no key. */
 export function shownHostKey({ host, port }: { host: string; port: number }): Promise<string> {
   return new Promise((resolve, reject) => {
     const client = new ssh2.Client()
@@ -27,7 +27,7 @@ export function shownHostKey({ host, port }: { host: string; port: number }): Pr
   })
 }
 
-/** As `ssh` and `ssh-keygen -l` show it. */
+/** The fingerprint as `ssh` and `ssh-keygen -l` print it. */
 export function fingerprintOf(hostKey: string): string {
   const [type = '', key = ''] = hostKey.split(/\s+/)
   const digest = createHash('sha256').update(Buffer.from(key, 'base64')).digest('base64')

@@ -1,4 +1,4 @@
-// Opens everything by which a target's cluster is reached; nothing is dialled before it is used.
+// Builds the `Access` to a target's cluster. Connections are opened on first use.
 import { createSocket } from 'node:dgram'
 import { connect, isIPv6 } from 'node:net'
 import {
@@ -19,7 +19,7 @@ import { completionsAtPrompt, plainShell, promptShell, rootShell } from './shell
 import { SshConnection } from './ssh.ts'
 import { terminalShell } from './terminal.ts'
 
-/** The service that throws away what it is sent. */
+/** The port of the discard protocol (RFC 863). */
 const discardPort = 9
 
 export function openAccess<T extends Target>(
@@ -28,9 +28,9 @@ export function openAccess<T extends Target>(
     machines = {},
     answersEnd,
   }: {
-    /** around the cluster, by name */
+    /** machines outside the cluster, by name */
     machines?: Record<string, Peripheral>
-    /** where the product's console is a session at a terminal: the last line of each answer */
+    /** if the product's console needs a terminal session: matches the last line of each answer */
     answersEnd?: RegExp | undefined
   } = {},
 ): Access<T> {
@@ -43,7 +43,8 @@ export function openAccess<T extends Target>(
     if (!found)
       throw new AccessError(
         'missing',
-        `the target ${target.name} has no node ${name}; it has: ${target.nodes.map(({ name }) => name).join(', ')}`,
+        `the target ${target.name} has no node ${name}; its nodes are: ` +
+          target.nodes.map(({ name }) => name).join(', '),
       )
     return found
   }
@@ -108,7 +109,7 @@ export function openAccess<T extends Target>(
       if (!driver)
         throw new AccessError('missing', `the target ${target.name} has no commands that cut networks (\`network\`)`)
       const ports = commandPorts(driver, name)
-      // What is cut off never says goodbye.
+      // A partitioned node cannot close its connections, so close them here.
       return { ...ports, cut: (network, signal) => ports.cut(network, signal).finally(() => hangUp(name)) }
     },
     client() {
@@ -117,7 +118,7 @@ export function openAccess<T extends Target>(
     },
     machine(name) {
       const found = machines[name]
-      if (!found) throw new AccessError('missing', `no machine ${name} stands around the target ${target.name}`)
+      if (!found) throw new AccessError('missing', `the target ${target.name} has no machine named ${name}`)
       return shell('machine', name, () =>
         found.login === 'root' ? rootShell(connection(name, found.ssh)) : plainShell(connection(name, found.ssh)),
       )
@@ -135,8 +136,8 @@ export function openAccess<T extends Target>(
 }
 
 /**
- * A node without power, or without its network cards, never says goodbye: its connections are let go of, or the next
- * command would wait for an answer from them.
+ * Closes a node's SSH connections when it loses power or a network card. The node cannot close them, and the next
+ * command would hang.
  */
 function hangingUp(power: Power, hangUp: () => void): Power {
   const { reinstall, freezer, cards, requireReturn } = power

@@ -1,13 +1,14 @@
-// Tells what an SSH login prints by itself from what our command prints: a talkative .bashrc, an expired password.
+// Separates the output of Haywire's command from what an SSH login prints, such as a noisy .bashrc or a password
+// notice.
 import { randomBytes } from 'node:crypto'
 import { AccessError, type CommandResult } from '../access.ts'
 
 const mark = `haywire-begin-${randomBytes(4).toString('hex')}`
 
-/** A shell command that precedes ours. Whatever came before its output is the login's. */
+/** A shell command to run before Haywire's own. Everything printed before its marker comes from the login. */
 export const endOfLoginNoise = `echo ${mark}; echo ${mark} >&2`
 
-/** Output without the mark is returned unchanged: the login ran no shell, and its own words say why. */
+/** Strips the login's output. Without the marker, the login ran no shell, so its output is kept to explain why. */
 export function afterLoginNoise({ stdout, stderr, ...result }: CommandResult): CommandResult {
   return { ...result, stdout: afterMark(stdout), stderr: afterMark(stderr) }
 }

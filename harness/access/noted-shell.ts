@@ -1,4 +1,4 @@
-// A shell whose answers are evidence of the step that asks.
+// Wraps a shell so that each command's output becomes evidence of the current step.
 import type { Shell } from '../access.ts'
 import { textOf } from '../text/error-text.ts'
 import { note } from '../steps/notes.ts'
@@ -13,10 +13,10 @@ export function notedShell(shell: Shell, place: string): Shell {
       const keep = (text: () => string): void => note(title, { title, text })
       try {
         const result = await shell.run(command, options)
-        keep(() => asEvidence(result.stdout + result.stderr) || `(it printed nothing, and ended with ${result.code})`)
+        keep(() => asEvidence(result.stdout + result.stderr) || `(no output; exit code ${result.code})`)
         return result
       } catch (error) {
-        // Who stopped asking has learned nothing.
+        // An aborted command is no evidence.
         if (!options?.signal?.aborted) keep(() => `(${withoutSecrets(textOf(error))})`)
         throw error
       }

@@ -1,5 +1,4 @@
-// What a person does on a page: waits for something to be seen, fills fields in by their labels, presses what has a word
-// on it.
+// Operates a web page as a person does: waits for visible text, fills in fields by label, and presses buttons by text.
 import type { ElementHandle, Page, Request } from 'playwright-core'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
@@ -12,20 +11,20 @@ export class PageReader {
   readonly #page: Page
   readonly #within: Duration
 
-  /** Everything on the page is waited for, for so long. */
+  /** `within` is the timeout of every wait and action. */
   constructor(page: Page, { within }: { within: Duration }) {
     this.#page = page
     this.#within = within
   }
 
-  /** The page as it is now. */
+  /** Reads the page as it is now. */
   async look(signal: AbortSignal): Promise<Seen> {
     const seen = await readPage(this.#page, { signal, timeout: milliseconds(this.#within) })
     notePage(this.#page, () => wordsOf(seen))
     return seen
   }
 
-  /** Waits until something is found on the page, and returns it. Rejects with NotObserved, which says what was seen. */
+  /** Waits until `find` returns a value. Rejects with `NotObserved`, which describes what the page showed. */
   async until<T>(
     what: string,
     find: (seen: Seen) => T | undefined | Promise<T | undefined>,
@@ -43,7 +42,7 @@ export class PageReader {
     return value as T
   }
 
-  /** Types into the field, or chooses from the list, that stands beside or below this label; then perhaps Enter. */
+  /** Fills in the field, or selects from the list, that is beside or below this label. Optionally presses Enter. */
   async fill(label: TextPattern, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
     await this.#act(
       `a field ${String(label)}`,
@@ -60,7 +59,7 @@ export class PageReader {
     )
   }
 
-  /** Clicks on the button, the link or the entry of a menu that bears these words; of several, on that line. */
+  /** Clicks the button, link or menu entry with this text. If there are several, `beside` selects the line. */
   async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
     await this.#act(
       `${String(words)} to press`,
@@ -74,7 +73,7 @@ export class PageReader {
     )
   }
 
-  /** Chooses the line that these words stand on, among several on the page. */
+  /** Checks the checkbox or radio button on the line that has this text. */
   async tick(beside: TextPattern, signal: AbortSignal): Promise<void> {
     await this.#act(
       `something to tick beside ${String(beside)}`,
@@ -85,8 +84,8 @@ export class PageReader {
   }
 
   /**
-   * What is asked for from now on: the function that it returns waits until all of it has been answered, and shown. Who
-   * went on before that would do the next thing on the page of before.
+   * Starts tracking the page's requests. The returned function waits until all are answered and rendered, so that the
+   * next action does not hit the old page.
    */
   #answersTo(): (signal: AbortSignal) => Promise<void> {
     const underWay = new Set<Request>()
@@ -98,7 +97,7 @@ export class PageReader {
     this.#page.on('request', begins).on('requestfinished', ends).on('requestfailed', ends)
     return async signal => {
       const drawn = (): Promise<void> =>
-        // A page that is being replaced draws nothing more.
+        // This fails if the page is being replaced, which needs no wait.
         this.#page.evaluate(() => new Promise<void>(done => requestAnimationFrame(() => done()))).catch(() => undefined)
       try {
         await drawn()
@@ -109,7 +108,7 @@ export class PageReader {
         )
         await drawn()
       } catch (error) {
-        // Some applications always have a question open.
+        // Some applications always keep a request open.
         if (!(error instanceof NotObserved)) throw error
       } finally {
         for (const [event, listener] of Object.entries(events)) this.#page.off(event as 'request', listener)
@@ -118,8 +117,8 @@ export class PageReader {
   }
 
   /**
-   * Presses what sends something, and waits for the server's answer, and for the page to show that it has come. What it
-   * shows then. A form that the browser dropped is not sent again, for it might do twice what it does.
+   * Presses a submit button, waits for the server's response and for the page to change, and returns the page. A
+   * request that the browser dropped is not retried, as it might take effect twice.
    */
   async send(
     words: TextPattern,
@@ -133,11 +132,11 @@ export class PageReader {
       ...options,
     })
     const lost = this.#page.waitForEvent('requestfailed', { predicate: changes, ...options })
-    // The one that comes second ends with its limit, and nobody waits for it.
+    // The loser of the race times out later, and must not be an unhandled rejection.
     for (const wait of [answered, lost]) wait.catch(() => undefined)
     await this.press(words, signal, where)
     const first = await Promise.race([answered, lost])
-    if ('failure' in first) throw new Error(first.failure()?.errorText ?? 'what was sent was not answered')
+    if ('failure' in first) throw new Error(first.failure()?.errorText ?? 'the request got no response')
     let seen = before
     await eventually(
       'the page shows an answer',
@@ -147,13 +146,13 @@ export class PageReader {
       },
       { within: drawnWithin, signal },
     ).catch((error: unknown) => {
-      // It may have nothing to say.
+      // The page may legitimately stay the same.
       if (!(error instanceof NotObserved)) throw error
     })
     return seen
   }
 
-  /** Once: what was begun is not tried again, for it might do twice what it does. */
+  /** Finds an element and acts on it. A failed action is not retried, as it might take effect twice. */
   async #act(
     what: string,
     find: (seen: Seen) => Phrase | undefined,
@@ -165,7 +164,7 @@ export class PageReader {
       what,
       async seen => {
         const ref = find(seen)?.ref
-        // Playwright finds what it has referred to by this selector of its own; the test shows that it still does.
+        // `aria-ref` is an internal selector of Playwright; a test verifies that it still works.
         const element = ref === undefined ? null : await this.#page.$(`aria-ref=${ref}`)
         return element ? act(element, options).then(() => ({}), unlessTakenAway) : undefined
       },
@@ -175,18 +174,18 @@ export class PageReader {
   }
 }
 
-/** RFC 9110, 15.4: those that a browser follows by itself. */
+/** The redirects that a browser follows automatically (RFC 9110, 15.4). */
 const redirects = [301, 302, 303, 307, 308]
-/** A page that has its answer needs some 50 ms to show it. */
+/** Rendering a response normally takes about 50 ms. */
 const drawnWithin: Duration = '2s'
 
-/** What a form or a program of the page sends to change something, or what its answer led to. */
+/** Whether this is a state-changing request, or a redirect from one. */
 function changes(request: Request): boolean {
   const from = request.redirectedFrom()
   return from ? changes(from) : !['GET', 'HEAD', 'OPTIONS'].includes(request.method())
 }
 
-/** A page that draws itself anew takes an element away before anything was done with it: the new one is as good. */
+/** If a re-render detached the element before the action, returns undefined so that it is looked up again. */
 function unlessTakenAway(error: unknown): { error: unknown } | undefined {
   return /Element is not attached to the DOM/.test((error as Error).message) ? undefined : { error }
 }

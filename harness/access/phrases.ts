@@ -1,22 +1,22 @@
-// What a page says, phrase by phrase, with the place of each: of all that the browser knows, what a person sees.
+// Extracts the visible text of a page as phrases, each with its role and position.
 import type { Page } from 'playwright-core'
 
-/** What stands together: a line of text, a button, a field with its value. */
+/** One unit of visible content: a line of text, a button, or a field with its value. */
 export interface Phrase {
   text: string
-  /** as a screen reader is told it: `text`, `heading`, `button`, `textbox`, `cell` */
+  /** its ARIA role, such as `text`, `heading`, `button`, `textbox` or `cell` */
   role: string
-  /** what a field or a box to tick is called, also where that is not to be seen */
+  /** the accessible name of a field or checkbox, even if it is not visible */
   name?: string
-  /** where it is; in a table that of its cell */
+  /** its position; in a table, that of its cell */
   box: Box
-  /** the numbers of all that it is in, each among its siblings */
+  /** its position in the tree: the sibling index at each level */
   path: number[]
-  /** by which the browser finds what a click on it reaches; undefined where that is nothing */
+  /** Playwright's reference to the element that a click would hit, if it is interactive */
   ref?: string
   /** where a link leads */
   url?: string
-  /** it is part of what the page tells by itself: a complaint, or that something is done */
+  /** it is inside an alert or a status message */
   told?: Told
 }
 
@@ -30,14 +30,14 @@ export interface Box {
   height: number
 }
 
-/** In the order of the page. */
+/** The page's phrases in document order. */
 export async function phrasesOn(page: Page, options: { signal: AbortSignal; timeout: number }): Promise<Phrase[]> {
-  // The tree for screen readers has what is visible, with its values. Its form for programs has boxes and references.
+  // The accessibility tree has the visible content and its values. Mode `ai` adds boxes and references.
   const nodes = (await page.ariaSnapshotJSON({ ...options, mode: 'ai', boxes: true })) as Node[]
   return [...phrasesIn(nodes, { path: [] })]
 }
 
-/** What the browser says of an element. */
+/** An element of Playwright's ARIA snapshot. */
 interface Node {
   role: string
   name?: string
@@ -49,24 +49,24 @@ interface Node {
   placeholder?: string
   selected?: boolean
   disabled?: boolean
-  /** `pointer` for a hand */
+  /** `pointer` if the mouse cursor becomes a hand */
   cursor?: string
 }
 
 export const fields = ['textbox', 'searchbox', 'spinbutton', 'combobox']
-/** They show no words of their own. */
+/** Roles that have no visible text of their own. */
 export const ticked = ['switch', 'checkbox', 'radio']
 export const pressed = ['button', 'link', 'tab', 'menuitem', ...ticked]
 const cells = ['cell', 'gridcell', 'columnheader', 'rowheader', 'definition']
-/** Their name is what they hold. */
+/** Roles whose accessible name repeats their content. */
 const namedByContent = [...cells, 'row', 'heading']
 
 interface Around {
   path: number[]
   box?: Box
-  /** it is in a cell, whose place counts */
+  /** it is inside a cell, and takes the cell's position */
   cell?: boolean
-  /** of what shows a hand as the mouse comes over it */
+  /** the reference of the nearest clickable ancestor */
   hand?: string
   told?: Told
 }
@@ -77,7 +77,7 @@ function* phrasesIn(children: (Node | string)[], around: Around): Generator<Phra
     const { role, name = '', text = '', url } = node
     const path = [...around.path, index]
     const box = (around.cell ? around.box : (node.box ?? around.box)) ?? { x: 0, y: 0, width: 0, height: 0 }
-    // The browser says it of the outermost alone: an entry of a menu is in what opens that.
+    // Only the outermost element has `cursor`, so children such as menu entries inherit it.
     const hand = node.cursor === 'pointer' || around.hand ? (node.ref ?? around.hand) : undefined
     const ref = fields.includes(role) || pressed.includes(role) ? node.ref : hand
     const told = tellers.includes(role) ? (role as Told) : around.told
@@ -97,7 +97,7 @@ function* phrasesIn(children: (Node | string)[], around: Around): Generator<Phra
       const inside = [
         ...phrasesIn(node.children ?? [], { path, box, cell, ...(hand ? { hand } : {}), ...(told ? { told } : {}) }),
       ]
-      // A group's name stands above it. An empty cell is seen, too.
+      // A group's name is shown above its content. An empty cell counts as a phrase too.
       const own = joined([inside.length > 0 && namedByContent.includes(role) ? '' : name, text])
       if (own !== '' || (cells.includes(role) && inside.length === 0)) yield { ...place, text: own }
       yield* inside
@@ -109,7 +109,7 @@ function chosenIn({ children = [] }: Node): string {
   return children.flatMap(child => (typeof child !== 'string' && child.selected ? [child.name ?? ''] : [])).join(', ')
 }
 
-/** The words on a button or a link; an icon's only where there are no others. */
+/** The text of a button or link. An icon's name is used only if there is no other text. */
 function textOf({ name = '', text, children = [] }: Node): string {
   if (text !== undefined) return text
   const words = children.map(child => {

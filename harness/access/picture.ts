@@ -1,11 +1,11 @@
-// How a page looks, without what lets somebody in.
+// Takes screenshots of pages, with secrets masked.
 import type { Page } from 'playwright-core'
 import { note } from '../steps/notes.ts'
 import { secretsOn } from './secrets-on-page.ts'
 
 const pictureLimitMs = 4000
 
-/** Undefined where the page cannot be painted: that is no evidence, and the expectation tells what was seen. */
+/** Undefined if the screenshot fails. The assertion still records the page's text. */
 export async function pictureOf(page: Page): Promise<Uint8Array | undefined> {
   try {
     return await page.screenshot({
@@ -19,7 +19,7 @@ export async function pictureOf(page: Page): Promise<Uint8Array | undefined> {
   }
 }
 
-/** What a page says is evidence of the step that reads it, and how it looks in the end. */
+/** Keeps the page's text, and later a screenshot, as evidence of the current step. */
 export function notePage(page: Page, words: () => string): void {
   const { host, pathname } = URL.parse(page.url()) ?? { host: '', pathname: page.url() }
   note(page, { title: `page ${host}${pathname}`, text: words, picture: () => pictureOf(page) })

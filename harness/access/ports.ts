@@ -1,5 +1,5 @@
-// What a node is plugged into, by commands of the user's own: a switch that shuts a port, a hypervisor that unplugs a
-// card. The state that is read back is believed, not the answer.
+// Takes a node's links down and up with the user's commands, at a switch or a hypervisor. It trusts the status that it
+// reads back, not the command's exit code.
 import { z } from 'zod'
 import { AccessError, type Ports } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
@@ -7,7 +7,7 @@ import type { NetworkDriver } from '../target.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { folder, ordered, ownCommand } from './power/own-command.ts'
 
-/** Longest from the answer of a switch to the new state of its port. */
+/** How long a port may take to change state after the command has returned. */
 const settlesWithin: Duration = '30s'
 
 const command = z.string().min(1)
@@ -52,7 +52,8 @@ export function commandPorts(commands: NetworkDriver, node: string, within = set
         if (!(cause instanceof NotObserved)) throw cause
         throw new AccessError(
           'broken',
-          `${called(network)} ended well and printed ${JSON.stringify(printed?.trim() ?? '')} (${commands[what]}), but ${cause.message}`,
+          `${called(network)} succeeded and printed ${JSON.stringify(printed?.trim() ?? '')} (${commands[what]}), ` +
+            `but ${cause.message}`,
           { cause },
         )
       },

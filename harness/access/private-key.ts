@@ -1,11 +1,11 @@
-// A private key as people have it, in a form that ssh2 takes; or why not, and the way out.
+// Converts a private key in any common format to one that ssh2 reads, or explains why that fails and what to do.
 import { createPrivateKey, type KeyObject } from 'node:crypto'
 import ssh2, { type ParsedKey } from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SecretRef, SshAccess } from '../target.ts'
 import { readSecret } from './secrets.ts'
 
-/** Of a login with a key in a file; throws an AccessError of kind `missing` that says what is wrong with it. */
+/** The login's private key, if it has one. Throws an AccessError of kind `missing` if the key is unusable. */
 export function privateKeyOf(
   name: string,
   { privateKey: place, passphrase: its }: Pick<SshAccess, 'privateKey' | 'passphrase'>,
@@ -15,10 +15,11 @@ export function privateKeyOf(
   const passphrase = its === undefined ? undefined : readSecret(its)
   const key = parsed(text, passphrase)
   if (!(key instanceof Error) && key.isPrivateKey()) return key
-  throw new AccessError(
-    'missing',
-    `${name}: the private key at ${place} cannot be used: ${key instanceof Error ? reasonOf(key.message, text) : 'it is the public one; the private one has the same name without .pub'}`,
-  )
+  const reason =
+    key instanceof Error
+      ? reasonOf(key.message, text)
+      : 'it is the public key; the private key has the same name without .pub'
+  throw new AccessError('missing', `${name}: the private key at ${place} cannot be used: ${reason}`)
 }
 
 function parsed(text: string, passphrase: string | undefined): ParsedKey | Error {
@@ -34,19 +35,22 @@ function parsed(text: string, passphrase: string | undefined): ParsedKey | Error
 const unsaid = /no passphrase given/
 const wrongPassphrase = /bad passphrase|bad decrypt/i
 
-/** What ssh2 and OpenSSL say, in a person's words where there is a way out. */
+/** Turns an error of ssh2 or OpenSSL into advice. */
 function reasonOf(message: string, text: string): string {
   if (unsaid.test(message))
-    return 'it has a passphrase: say where that is, with `passphrase: env:NAME` beside it, or use an SSH agent that holds the key, with `agent: true` in its place'
-  if (wrongPassphrase.test(message)) return 'its passphrase is another'
+    return (
+      'it has a passphrase: add `passphrase: env:NAME`, ' +
+      'or load the key into an SSH agent and use `agent: true` instead'
+    )
+  if (wrongPassphrase.test(message)) return 'the passphrase is wrong'
   if (/\bsk-/.test(message))
-    return 'it lies on a security key, which has to be touched for each login: use a key without one'
+    return 'it is on a hardware security key, which must be touched for each login: use a key file instead'
   if (text.startsWith('PuTTY-User-Key-File-'))
-    return 'PuTTY writes it in a newer format: puttygen KEY -O private-openssh -o NEW-KEY'
-  return `${message}. OpenSSH's own format is read: ssh-keygen -p -f KEY writes a key anew in it`
+    return 'it is in a newer PuTTY format; convert it: puttygen KEY -O private-openssh -o NEW-KEY'
+  return `${message}. Convert the key to OpenSSH's format: ssh-keygen -p -f KEY`
 }
 
-/** ssh2 does not read PKCS#8, which OpenSSL writes, but the older formats of the same keys. */
+/** Converts PKCS#8, which OpenSSL writes and ssh2 cannot read, to an older format. */
 function withoutPkcs8(text: string, passphrase: string | undefined): string | Buffer {
   if (passphrase === undefined && text.includes('BEGIN ENCRYPTED')) throw new Error('no passphrase given')
   const key = passphrase === undefined ? createPrivateKey(text) : decrypted(text, passphrase)
@@ -58,13 +62,13 @@ function decrypted(text: string, passphrase: string): KeyObject {
   try {
     return createPrivateKey({ key: text, passphrase })
   } catch (error) {
-    // One wrong passphrase in some 256 makes bytes that end as they should, and are no key.
+    // About one wrong passphrase in 256 yields valid padding, and then fails as an unsupported key instead.
     const garbled = text.includes('BEGIN ENCRYPTED') && /DECODER routines::unsupported/.test((error as Error).message)
     throw garbled ? new Error('bad decrypt', { cause: error }) : error
   }
 }
 
-/** As PROTOCOL.key of OpenSSH has it: there is no other format for such a key that ssh2 reads. */
+/** Encodes the key as in OpenSSH's PROTOCOL.key, the only Ed25519 format that ssh2 reads. */
 function openSshEd25519(key: KeyObject): string {
   const { d = '', x = '' } = key.export({ format: 'jwk' })
   const [seed, point] = [Buffer.from(d, 'base64url'), Buffer.from(x, 'base64url')]
@@ -84,13 +88,13 @@ function openSshEd25519(key: KeyObject): string {
   return `-----BEGIN OPENSSH PRIVATE KEY-----\n${whole.toString('base64').replaceAll(/.{70}/g, '$&\n')}\n-----END OPENSSH PRIVATE KEY-----`
 }
 
-/** Whether it cannot be read without one. */
+/** Whether the key is encrypted. */
 export function needsPassphrase(place: SecretRef): boolean {
   const key = parsed(readSecret(place), undefined)
   return key instanceof Error && unsaid.test(key.message)
 }
 
-/** Whether the key has another passphrase than that. */
+/** Whether the passphrase is wrong for the key. */
 export function hasAnotherPassphrase({
   privateKey,
   passphrase,

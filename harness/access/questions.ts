@@ -1,8 +1,8 @@
-// A console may ask what nobody expects: for a new password, whether somebody is sure, to press a key. The next command
-// must not become the answer.
+// Detects a console's unexpected questions, such as a password change or a confirmation, so that the next command is
+// not taken as the answer.
 import { AccessError } from '../access.ts'
 
-/** A question that has stood there for that long waits for somebody, in ms: lines come in pieces. */
+/** A question counts only after it has stayed this long, as output arrives in pieces. */
 const standsMs = 4_000
 
 // `Are you sure? [y/N]`, `New password:`, `(current) UNIX password:`, `Enter 'yes' to continue:`, `Press RETURN`
@@ -16,21 +16,21 @@ const question = new RegExp(
   ].join('|'),
   'i',
 )
-// more(1), less(1), and those of network devices
+// The prompts of more(1), less(1) and the pagers of network devices.
 const pager = /^(?:<?-+ ?\(?more\)? ?-+>?.*|.*--more--.*|\(END\)|.* \(END\)|lines \d+-\d+.*|:)$/i
 
-/** The question in a terminal's last line; undefined where it is none. */
+/** The question in a terminal's last line, or undefined if it has none. */
 export function questionIn(line: string): string | undefined {
   const text = line.trim()
   return question.test(text) || pager.test(text) ? text : undefined
 }
 
-/** `console` is what messages call it: `admin@node-1: the console`. */
+/** `console` names it in the error: `admin@node-1: the console`. */
 export function unexpected(console: string, asked: string): AccessError {
   return new AccessError('question', `${console} asks ${JSON.stringify(asked)}, and nothing was typed there`)
 }
 
-/** Tells once a console has waited at a question for a while. */
+/** Calls back when a console has been waiting at a question for a few seconds. */
 export class QuestionWatch {
   readonly #tell: (asked: string) => void
   #timer: NodeJS.Timeout | undefined
@@ -39,7 +39,7 @@ export class QuestionWatch {
     this.#tell = tell
   }
 
-  /** The last line, whenever it has changed; none where that question is expected. */
+  /** Call it with the last line whenever that changes, or with undefined if the question is expected. */
   shows(line: string | undefined): void {
     clearTimeout(this.#timer)
     const asked = line === undefined ? undefined : questionIn(line)

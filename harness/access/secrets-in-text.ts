@@ -1,14 +1,14 @@
-// What lets somebody in, in a text that was printed or typed: consoles show passphrases and option keys, too.
+// Redacts secrets from commands and their output, as consoles also print passphrases and option keys.
 
 const word = '(?:passw(?:or)?d|passphrase|passcode|secret|token|community(?:name)?|credentials?|key)'
 const name = String.raw`[\w-]*${word}`
 const quoted = String.raw`\\"[^"\\\n]*\\"|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`
 const value = String.raw`(?:${quoted}|[^\s"'<>,;&|]+)`
 
-/** By the words before them. */
+/** Secrets that are recognized by the text before them. */
 const named: [RegExp, string][] = [
   [/(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^-]*/g, '$1…'],
-  // A fencing device's, as pacemaker has it: name="passwd" value="…"
+  // Pacemaker's fencing devices: name="passwd" value="…"
   [new RegExp(String.raw`(name="${name}"\s+value=)"[^"\n]*"?`, 'gi'), '$1…'],
   // <Password item="1">…
   [new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'), '$1…'],
@@ -28,20 +28,20 @@ export function withoutSecrets(text: string): string {
   )
 }
 
-/** A word that nobody chose: long, and letters and digits in no order. */
+/** Whether a word looks generated: long, with a random mix of letters and digits. */
 export function isSecret(word: string): boolean {
   if (!/^[\w+/=-]{24,}$/.test(word)) return false
   const turns = [...word.matchAll(/[a-z](?=[A-Z\d])|[A-Z](?=[a-z\d])|\d(?=[a-zA-Z])/g)].length
   return turns >= word.length / 4
 }
 
-/** As much as a person reads of an answer that may have megabytes, in characters. */
+/** How many characters of a long output are kept at its start and end. */
 const head = 24_000
 const tail = 12_000
-/** A secret on the edge is recognized by the words before it. */
+/** Extra context at each cut, so that a secret there is still recognized by the text before it. */
 const margin = 500
 
-/** An answer as evidence: without secrets, and without its middle where it is long. */
+/** Prepares output as evidence: redacts secrets, and omits the middle if it is long. */
 export function asEvidence(printed: string): string {
   const text = printed.replace(/^\s*\n/, '').trimEnd()
   if (text.length <= head + tail) return withoutSecrets(text)

@@ -1,4 +1,4 @@
-// What on a page lets somebody in, by what it is: pictures and words of pages are shown to others.
+// Finds the secrets on a web page, so that they can be masked in screenshots and page text.
 import type { Locator, Page } from 'playwright-core'
 import { limited } from '../time/deadline.ts'
 import { fields, phrasesOn, type Phrase } from './phrases.ts'
@@ -6,7 +6,7 @@ import { isSecret } from './secrets-in-text.ts'
 import { Seen } from './seen.ts'
 
 const scanTimeoutMs = 2000
-/** What stands beside such a label is one, whatever it looks like. */
+/** The value beside such a label is a secret, whatever it looks like. */
 const labels = { secret: /(?:\w+ )?secret/i, password: /pass ?word/i, token: /(?:\w+ )*token/i }
 
 export async function secretsOn(page: Page): Promise<Locator[]> {
@@ -20,7 +20,7 @@ export async function secretsOn(page: Page): Promise<Locator[]> {
   ]
 }
 
-/** Its words, line by line, as they stand beside each other. Of what is typed into fields, only addresses and numbers. */
+/** The page's text, line by line, without secrets. Input fields are masked unless they hold an address or a number. */
 export function wordsOf(seen: Seen): string {
   const hidden = secretWords(seen)
   const say = ({ role, name = '', text }: Phrase): string => {

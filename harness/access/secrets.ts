@@ -1,16 +1,16 @@
-// Secrets are kept where the user keeps them; a target only says where: `env:NAME` or `file:/path`.
+// Reads secrets from the references in a target: `env:NAME` or `file:/path`. A target never contains a secret itself.
 import { readFileSync } from 'node:fs'
 import { z } from 'zod'
 import { AccessError } from '../access.ts'
 import { decoded } from '../text/saved-text.ts'
 import type { SecretRef, Target } from '../target.ts'
 
-/** How a target file refers to one. */
+/** The schema of a reference in a target file. */
 export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string().min(1)], {
   error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
 })
 
-/** The secret itself, without the newline that editors put at the end of a file. */
+/** The secret's value, without the trailing newline that editors add to a file. */
 export function readSecret(ref: SecretRef): string {
   const [, kind, place = ''] = /^(env|file):(.+)$/.exec(ref) ?? []
   if (kind === 'env') {
@@ -31,16 +31,16 @@ export function readSecret(ref: SecretRef): string {
   }
 }
 
-/** What a target calls a secret, in whatever part of it. */
+/** The keys that hold secrets, at any depth of a target. */
 const secretKeys = new Set(['password', 'privateKey', 'passphrase', 'secret'])
 
-/** Every secret that a target refers to and that can be read, so that reports can keep them out. */
+/** Every readable secret of a target, so that reports can redact them. */
 export function secretsOf(target: Target): string[] {
   return [...new Set(refsIn(target))].flatMap(ref => {
     try {
       return [readSecret(ref)]
     } catch {
-      // What cannot be read cannot have been written either.
+      // An unreadable secret cannot have leaked into the run.
       return []
     }
   })

@@ -1,35 +1,34 @@
-// A page as a person sees it: its words, what stands beside a label, and tables by their heads, whatever they are made
-// of.
+// Queries a page by what is visible, whatever its markup: text, the value beside a label, and tables by their headers.
 import type { Page } from 'playwright-core'
 import { fields, joined, phrasesOn, pressed, ticked, type Box, type Phrase, type Told } from './phrases.ts'
 
 /**
- * Words on a page. Letter case and blanks do not matter, nor does a colon behind a label or a star beside it. An expression
- * stands for several ways to say it: `/停用|禁用|Disabled/`.
+ * Text to find on a page. Case, whitespace, a trailing colon and an asterisk are ignored. Use a RegExp for
+ * alternatives: `/停用|禁用|Disabled/`.
  */
 export type TextPattern = string | RegExp
 
-/** The page as it is now. */
+/** Reads the page as it is now. */
 export async function readPage(page: Page, options: { signal: AbortSignal; timeout: number }): Promise<Seen> {
   return new Seen(await phrasesOn(page, options))
 }
 
 export class Seen {
-  /** in the order of the page */
+  /** in document order */
   readonly phrases: readonly Phrase[]
 
   constructor(phrases: Phrase[]) {
     this.phrases = phrases
   }
 
-  /** Whether these words stand somewhere by themselves. */
+  /** Whether a phrase consists of exactly this text. */
   shows(words: TextPattern): boolean {
     return this.phrases.some(({ text }) => restAfter(words, text) === '')
   }
 
   /**
-   * What stands beside each label, or else right below it, up to the next of these labels. '' where nothing does,
-   * undefined where the label itself is not to be seen.
+   * The value beside or directly below each label, up to the next of these labels. It is '' if the label has no value,
+   * and undefined if the label is not visible.
    */
   values<Key extends string>(labels: Record<Key, TextPattern>): Record<Key, string | undefined> {
     const keys = Object.keys(labels) as Key[]
@@ -43,7 +42,7 @@ export class Seen {
     return Object.fromEntries(values) as Record<Key, string | undefined>
   }
 
-  /** The rows below two heads or more, by column. Undefined where no line of the page has all of these heads. */
+  /** The rows of the table with these headers (at least two). Undefined if no line of the page has all of them. */
   rows<Key extends string>(heads: Record<Key, TextPattern>): Record<Key, string>[] | undefined {
     const keys = Object.keys(heads) as Key[]
     const [first = [], ...others] = keys.map(key => this.#placesOf(heads[key]).map(place => this.phrases[place]))
@@ -59,7 +58,7 @@ export class Seen {
     )
   }
 
-  /** The field of this name, or else the one that stands beside or below these words. */
+  /** The field with this accessible name, or else the one beside or below this text. */
   field(label: TextPattern): Phrase | undefined {
     const all = this.phrases.filter(({ role }) => fields.includes(role))
     const beside = this.#placesOf(label).map(place => {
@@ -70,7 +69,7 @@ export class Seen {
     return all.find(({ name = '' }) => restAfter(label, name) === '') ?? beside.find(field => field !== undefined)
   }
 
-  /** Whether a star beside that field says that it has to be filled in. */
+  /** Whether an asterisk marks the field as required. */
   isStarred(label: TextPattern): boolean {
     const field = this.field(label)
     return (
@@ -79,7 +78,7 @@ export class Seen {
     )
   }
 
-  /** What stands beside each other, in the order of the page. */
+  /** The phrases grouped into visual lines, in document order. */
   lines(): Phrase[][] {
     const lines: Phrase[][] = []
     for (const phrase of this.phrases) {
@@ -90,18 +89,18 @@ export class Seen {
     return lines
   }
 
-  /** Whether it has the same words as that one, in the same order. */
+  /** Whether both pages have the same text in the same order. */
   says(other: Seen): boolean {
     const words = ({ phrases }: Seen): string => phrases.map(({ text }) => text).join('\n')
     return words(this) === words(other)
   }
 
-  /** What the page says by itself: its complaints, or what it says is done. */
+  /** The page's alerts or status messages. */
   told(how: Told): string[] {
     return this.phrases.flatMap(({ told, text }) => (told === how && text !== '' ? [text] : []))
   }
 
-  /** What stands below a word, down to the end of the page or of its column: up to half way to the word beside it. */
+  /** The text below `head`. With `beside`, only its column, which ends halfway between the two. */
   below(head: Phrase, beside?: Phrase): string {
     const middle = ({ box }: Phrase): number => box.x + box.width / 2
     const edge = beside && (middle(head) + middle(beside)) / 2
@@ -115,8 +114,8 @@ export class Seen {
   }
 
   /**
-   * What bears just these words and can be pressed; of several, the one on a line with `beside`. Throws where several
-   * things do that lead to different places.
+   * The clickable element with exactly this text; `beside` selects one by its line. Throws if several match and lead to
+   * different places.
    */
   button(words: TextPattern, { beside }: { beside?: TextPattern } = {}): Phrase | undefined {
     const lines = beside === undefined ? undefined : this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
@@ -129,11 +128,11 @@ export class Seen {
     const proper = all.filter(({ role }) => pressed.includes(role))
     const [first, ...others] = proper.length > 0 ? proper : all
     if (others.some(({ url, ref }) => (url ?? ref) !== (first?.url ?? first?.ref)))
-      throw new Error(`the page has ${others.length + 1} things to press that say ${String(words)}`)
+      throw new Error(`the page has ${others.length + 1} buttons or links labelled ${String(words)}`)
     return first
   }
 
-  /** What is ticked to choose the line that these words stand on. */
+  /** The checkbox or radio button on the line that has this text. */
   tick(beside: TextPattern): Phrase | undefined {
     const lines = this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
     return this.phrases.find(
@@ -141,14 +140,14 @@ export class Seen {
     )
   }
 
-  /** What the page is about, for messages. Never what stands in its fields and tables: that may be secret. */
+  /** A summary of the page for messages. It omits fields and tables, which may hold secrets. */
   headline(): string {
     const heads = this.phrases.filter(({ role }) => ['heading', 'button', 'tab', 'alert'].includes(role))
     const words = heads.map(({ text }) => text).filter(text => text !== '')
     return words.length > 0 ? `a page with ${words.slice(0, 8).join(' · ')}` : 'a page without headings'
   }
 
-  /** The places of these words by themselves; where there is none, those of lines that begin with them. */
+  /** The indexes of the phrases that equal this text, or if there are none, of those that start with it. */
   #placesOf(words: TextPattern): number[] {
     const rests = this.phrases.map(({ text }, place) => ({ place, rest: restAfter(words, text) }))
     const alone = rests.filter(({ rest }) => rest === '')
@@ -156,15 +155,15 @@ export class Seen {
   }
 }
 
-/** What follows the words at the beginning of a text; undefined where it does not begin with them. */
+/** The rest of `text` after `words`, or undefined if it does not start with them. */
 function restAfter(words: TextPattern, text: string): string | undefined {
   const { source, flags } = typeof words === 'string' ? literal(words) : words
   const [said] = new RegExp(`^[\\s*]*(?:${source})`, `${flags.replace(/[giy]/g, '')}i`).exec(text) ?? []
   if (said === undefined) return undefined
   const rest = text.slice(said.length)
-  // `Status` is no label in `Statuses`, nor `Peer 1` in `Peer 10`; it is one in `Status: Active` and in `StatusActive`.
+  // `Status` does not match `Statuses`, nor `Peer 1` `Peer 10`. It does match `Status: Active` and `StatusActive`.
   const goesOn = /^\p{Ll}/u.test(rest) || /\d\d/.test(said.slice(-1) + rest.slice(0, 1))
-  // A star marks what has to be filled in, an arrow what opens a menu.
+  // An asterisk marks a required field, and an arrow a menu.
   return goesOn ? undefined : rest.replace(/^[\s:：*▾▼⌄]+/, '')
 }
 
@@ -173,10 +172,7 @@ function literal(words: string): RegExp {
   return new RegExp(escaped.replace(/\s+/g, '\\s+'))
 }
 
-/**
- * One place for each label. A menu often has the same words as the page below it: those places count that stand closest
- * together.
- */
+/** Picks one occurrence of each label. A menu often repeats the page's words, so the closest group wins. */
 function together(places: number[][]): (number | undefined)[] {
   const [rarest = []] = places.filter(({ length }) => length > 0).toSorted((a, b) => a.length - b.length)
   const choices = rarest.map(center => {
@@ -195,7 +191,7 @@ function valueAfter(label: TextPattern, [own, ...following]: readonly Phrase[]):
   return joined([rest, ...following.slice(0, end < 0 ? undefined : end).map(({ text }) => text)])
 }
 
-/** By column, the text of each row below a line of heads. */
+/** The cells of each row below a line of headers. */
 function tableBelow(heads: Phrase[], page: readonly Phrase[]): string[][] {
   const [first] = heads
   if (!first) return []
@@ -218,7 +214,7 @@ interface Cell {
   phrase: Phrase
 }
 
-/** A column's texts may begin, end or be centred with its head. */
+/** The header of a phrase's column, which may be aligned left, right or centre. */
 function headAbove({ box }: Phrase, line: Phrase[]): Phrase | undefined {
   const distance = ({ box: head }: Phrase): number => {
     const [left, right] = [box.x - head.x, box.x + box.width - head.x - head.width]
@@ -228,8 +224,8 @@ function headAbove({ box }: Phrase, line: Phrase[]): Phrase | undefined {
 }
 
 /**
- * The rows of a table are built alike: only one number tells their places in the page apart. What stands above or below
- * them, as boxes for a search or another table, is placed otherwise.
+ * Keeps only real table rows, whose paths in the tree differ in just one index. Search boxes and other tables above or
+ * below have different paths.
  */
 function rowsAmong(lines: Cell[][]): Cell[][] {
   const alike = new Map<string, number>()
@@ -244,12 +240,12 @@ function rowsAmong(lines: Cell[][]): Cell[][] {
   )
 }
 
-/** `1.*.0` and the like: the place with each of its numbers left open. */
+/** The path with each index in turn replaced by a wildcard, such as `1.*.0`. */
 function patternsOf(place: number[]): string[] {
   return place.map((_, open) => place.map((number, index) => (index === open ? '*' : number)).join('.'))
 }
 
-/** Of what holds all of a line. */
+/** The path of the nearest element that contains the entire line. */
 function placeOf(line: Cell[]): number[] {
   const [first = [], ...others] = line.map(({ phrase }) => phrase.path)
   const end = first.findIndex((number, index) => others.some(path => path[index] !== number))
@@ -266,7 +262,7 @@ function isRightBelow({ box }: Phrase, { box: label }: Phrase): boolean {
   return isAbove(label, box) && gap > -label.height / 2 && gap <= label.height
 }
 
-/** They share a part of the page's width. */
+/** Whether `upper` starts no lower than `lower`, and they overlap horizontally. */
 function isAbove(upper: Box, lower: Box): boolean {
   return upper.x < lower.x + lower.width && lower.x < upper.x + upper.width && upper.y <= lower.y
 }

@@ -1,5 +1,4 @@
-// What a command is run in, over SSH: a plain command, a root shell that is kept open, or a console that only speaks to
-// a prompt.
+// The three ways to run a command over SSH: in its own session, in a persistent root shell, or at a console's prompt.
 import { randomBytes } from 'node:crypto'
 import type { ClientChannel } from 'ssh2'
 import {
@@ -17,10 +16,10 @@ import { either, limited } from '../time/deadline.ts'
 import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './login-output.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 
-/** Longest that a command may take unless its caller says so, in ms: nothing waits for ever on a node that hangs. */
+/** The default timeout of a command, so that nothing waits forever for a node that hangs. */
 const defaultLimitMs = 60_000
 
-/** Each command is a session of its own. */
+/** Runs each command in its own SSH session. */
 export function plainShell(connection: SshConnection): Shell {
   return {
     run: (command, options = {}) =>
@@ -33,7 +32,7 @@ export function plainShell(connection: SshConnection): Shell {
   }
 }
 
-/** At a terminal, without which many a program does not show what it asks. */
+/** Uses a terminal, as many programs do not prompt without one. */
 async function runAnswering(
   connection: SshConnection,
   command: string,
@@ -59,9 +58,9 @@ async function runAnswering(
 }
 
 /**
- * A root shell that answers within a millisecond: one shell per connection is kept and fed; each command runs in a
- * subshell of its own, so it can neither end nor change the kept one. While that is busy, further commands get sessions
- * of their own. With `sudo` the login is another user's, who may become root.
+ * A root shell that answers within a millisecond, because one shell per connection stays open. Each command runs in a
+ * subshell, so it cannot exit or change that shell. While the shell is busy, other commands get their own sessions.
+ * With `sudo`, it logs in as another user and becomes root.
  */
 export function rootShell(connection: SshConnection, { sudo }: Pick<RootAccess, 'sudo'> = {}): Shell {
   const become = sudo ? bySudo : (script: string): string => `exec sh -c ${quote(script)}`
@@ -89,27 +88,27 @@ export function rootShell(connection: SshConnection, { sudo }: Pick<RootAccess, 
   }
 }
 
-/** sudo takes the environment away, and with it by which way we came; its messages are to be in one language. */
+/** Passes on SSH_CONNECTION, which sudo would drop, and keeps sudo's messages in English. */
 function bySudo(script: string): string {
   return `exec env LC_ALL=C sudo -n sh -c ${quote(`SSH_CONNECTION=$1; export SSH_CONNECTION\n${script}`)} sh "$SSH_CONNECTION"`
 }
 
-/** Without this each command would fail in a way of its own. */
+/** Checks sudo once, so that a refusal gives one clear error instead of a different one for each command. */
 async function requireSudo(connection: SshConnection, signal: AbortSignal): Promise<void> {
   const { code, stderr } = await runOnce(connection, bySudo(':'), undefined, signal)
   if (code === 0) return
   const said = stderr.trim()
   throw new AccessError(
     'refused-login',
-    `${connection.name} may not become root by sudo: ${
+    `${connection.name} cannot become root with sudo: ${
       said.includes('password is required')
-        ? 'it asks for a password, and nobody is there to type it. Allow it without one: NOPASSWD in the sudoers file'
-        : said || `it ended with ${code}`
+        ? 'it asks for a password. Allow passwordless sudo with NOPASSWD in the sudoers file'
+        : said || `it exited with ${code}`
     }`,
   )
 }
 
-/** A console that has to be entered by a command of its own. It shows no exit codes: `code` is null. */
+/** A console that is opened by the command `entry`. It shows no exit codes, so `code` is null. */
 export function promptShell(connection: SshConnection, { entry, prompt }: { entry: string; prompt: string }): Shell {
   return {
     run: (command, options = {}) =>
@@ -122,15 +121,12 @@ export function promptShell(connection: SshConnection, { entry, prompt }: { entr
       ),
     stream: () =>
       Promise.reject(
-        new AccessError(
-          'missing',
-          `${connection.name}: the console runs one command after the other; it has no long-lived ones`,
-        ),
+        new AccessError('missing', `${connection.name}: the console does not support long-running commands`),
       ),
   }
 }
 
-// The administrator's tools, where a login without a profile leaves them out; and their messages in one language.
+// A login without a profile lacks the sbin folders. LC_ALL keeps messages in English.
 const rootEnvironment = 'PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"; LC_ALL=C; export PATH LC_ALL'
 
 export async function inTime<T>(
@@ -146,7 +142,7 @@ export async function inTime<T>(
     if (!limit.expired || error !== limit.signal.reason) throw error
     throw new AccessError(
       'timeout',
-      `${connection.name}: ${JSON.stringify(short(command))} did not end within ${sayMs(timeoutMs)}`,
+      `${connection.name}: ${JSON.stringify(short(command))} did not finish within ${sayMs(timeoutMs)}`,
     )
   }
 }
@@ -173,7 +169,7 @@ async function runOnce(
   return { code, ...output, tookMs: performance.now() - started }
 }
 
-/** How the command ended. A channel that closes without an exit status lost its connection. */
+/** Resolves when the command has ended. If the channel closes without an exit status, the connection broke. */
 function whenEnded(
   channel: ClientChannel,
   connection: SshConnection,
@@ -186,8 +182,7 @@ function whenEnded(
       channel.close()
     }
     channel.on('error', () => undefined)
-    // Not from `exit`: a quick command's may have come in one piece with the channel itself, before anybody could
-    // listen.
+    // Use `close`, not `exit`: a quick command's `exit` may arrive with the channel, before a listener is attached.
     channel.once('close', (code?: number | null) => {
       signal.removeEventListener('abort', stop)
       if (code !== undefined) resolve({ code })
@@ -250,7 +245,7 @@ class KeptShell {
 
   async #open(signal: AbortSignal): Promise<ClientChannel> {
     if (this.#channel) return this.#channel
-    // bash where there is one: it can send a packet by itself, which spares a process where each millisecond counts.
+    // Prefer bash, which can send a packet without starting a process when every millisecond counts.
     const channel = await this.#connection.channel(
       this.#become('command -v bash >/dev/null && exec bash --noprofile --norc; exec sh'),
       { signal },
@@ -302,7 +297,7 @@ class KeptShell {
       }
       const stop = () => {
         settle()
-        // What still runs there would answer into the next command: that shell is given up with it.
+        // Discard this shell, as the running command's output would mix into the next one's.
         this.#channel = undefined
         channel.close()
         reject(signal.reason as Error)
@@ -342,9 +337,7 @@ async function runAtPrompt(
   }
 }
 
-/**
- * What a console that completes as readline does offers after that text: all of it, in the order in which it is shown.
- */
+/** The completions that a readline-style console offers after `text`, in the order shown. */
 export async function completionsAtPrompt(
   connection: SshConnection,
   asked: { entry: string; prompt: string; text: string },
@@ -362,7 +355,7 @@ async function readCompletions(
   channel.setEncoding('utf8')
   try {
     const prompt = await promptOf(channel, { usual, connection, entry }, signal)
-    // The list comes on lines of its own, and then what was typed once more.
+    // The console prints the list on new lines, and then repeats the prompt and the text.
     const answer = untilPrompt(channel, { prompt: `${prompt} ${text}`, connection, command: text, fromLine: 2 }, signal)
     channel.write(`${text}\t\t`)
     const [, ...lines] = (await answer).split('\n')
@@ -375,16 +368,13 @@ async function readCompletions(
   }
 }
 
-/** What prompts end with, whoever has made them up. */
+/** The characters that prompts usually end with. */
 const promptSign = /[>#$%»›❯]$/
 
-/** A console that has said nothing more for that long waits for somebody, in ms. */
+/** A console that has been silent this long is waiting for input. */
 const quietMs = 300
 
-/**
- * The prompt by which the console asks for the first command: the usual one, or the line that it shows again after an
- * empty command.
- */
+/** Waits for the console's first prompt. This is the `usual` one, or a line that reappears after an empty command. */
 function promptOf(
   channel: ClientChannel,
   { usual, connection, entry }: { usual: string; connection: SshConnection; entry: string },
@@ -413,11 +403,11 @@ function promptOf(
       text += more
       clearTimeout(quiet)
       if (lastLine() === usual.trim()) return found(usual)
-      // The empty command has ended the line: what stands on the next one is the prompt anew.
+      // The same line has reappeared after the empty command, so it is the prompt.
       if (asked !== undefined && text.includes('\n') && lastLine() === asked) return found(asked)
       questions.shows(lastLine())
       quiet = setTimeout(() => {
-        // Anything else would take the empty line for an answer.
+        // Send an empty line only at a likely prompt, as a question would take it as the answer.
         if (asked !== undefined || !promptSign.test(lastLine()) || questionIn(lastLine()) !== undefined) return
         asked = lastLine()
         text = ''
@@ -430,7 +420,8 @@ function promptOf(
       reject(
         new AccessError(
           'broken',
-          `${connection.name}: the console ended before it showed a prompt after ${JSON.stringify(short(entry))}${shown === '' ? '' : `, and said: ${short(shown)}`}`,
+          `${connection.name}: the console exited before it showed a prompt after ${JSON.stringify(short(entry))}` +
+            (shown === '' ? '' : `, and printed: ${short(shown)}`),
         ),
       )
     }
@@ -442,7 +433,8 @@ function promptOf(
         name === 'TimeoutError' && waits !== ''
           ? new AccessError(
               'timeout',
-              `${connection.name}: the console waits after ${JSON.stringify(short(waits))}. Where that is its prompt, the target file has to say so: console: { prompt: … }`,
+              `${connection.name}: the console waits after ${JSON.stringify(short(waits))}. ` +
+                'If that is its prompt, set it in the target file: console: { prompt: … }',
             )
           : (signal.reason as Error),
       )
@@ -458,14 +450,14 @@ type Answer = NonNullable<CommandOptions['answer']>
 interface Awaited {
   prompt: string
   connection: SshConnection
-  /** what was entered, for people */
+  /** what was typed, for error messages */
   command: string
   answer?: Answer
-  /** of what is printed, the first in which the prompt may stand */
+  /** the first line of the output that may contain the prompt */
   fromLine?: number
 }
 
-/** What is printed up to the next prompt, without control sequences; a question that comes before is answered. */
+/** The output up to the next prompt, without control sequences. Expected questions are answered on the way. */
 function untilPrompt(
   channel: ClientChannel,
   { prompt, connection, command, answer, fromLine = 1 }: Awaited,
@@ -481,7 +473,7 @@ function untilPrompt(
       text += more
       const plain = withoutControls(text)
       const { line, answered } = reader.read(plain)
-      // An answer that the terminal did not show leaves the prompt on the line of the question.
+      // If the terminal does not echo an answer, the prompt appears on the question's line.
       if (
         (line !== prompt.trim() && !(answered && line.endsWith(prompt.trim()))) ||
         plain.split('\n').length < fromLine
@@ -495,7 +487,8 @@ function untilPrompt(
       reject(
         new AccessError(
           'broken',
-          `${connection.name}: the console ended before it showed its prompt ${JSON.stringify(prompt)} after ${JSON.stringify(short(command))}`,
+          `${connection.name}: the console exited before it showed its prompt ${JSON.stringify(prompt)} ` +
+            `after ${JSON.stringify(short(command))}`,
         ),
       )
     }
@@ -516,7 +509,7 @@ function untilPrompt(
   })
 }
 
-/** Reads what a terminal shows, and types each answer once, when it is asked for. Any other question is told. */
+/** Reads terminal output, and types each answer once when its question appears. Reports any other question. */
 function answering(
   channel: ClientChannel,
   answers: (Answer | undefined)[],
@@ -524,7 +517,7 @@ function answering(
 ): { read(plain: string): { line: string; answered: boolean }; stop(): void } {
   const questions = new QuestionWatch(unexpected)
   const left = new Set(answers.filter(answer => answer !== undefined))
-  /** the line on which one was asked for last */
+  /** the line of the last answered question */
   let answeredAt: number | undefined
   return {
     read(plain) {
@@ -544,7 +537,7 @@ function answering(
   }
 }
 
-/** CSI and OSC sequences and carriage returns: what a terminal acts on rather than shows. */
+/** Removes CSI and OSC sequences and carriage returns. */
 export function withoutControls(text: string): string {
   // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
   return text.replace(/\u001b\[[0-?]*[ -/]*[@-~]|\u001b\][^\u0007]*(?:\u0007|\u001b\\)|\r/g, '')

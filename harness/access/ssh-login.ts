@@ -1,17 +1,17 @@
-// How a target's user logs in to a node by SSH, and what a refusal means.
+// Chooses the SSH authentication methods for a login, and explains a refusal.
 import type { AnyAuthMethod } from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
 import { privateKeyOf } from './private-key.ts'
 import { readSecret } from './secrets.ts'
 
-/** In words of PAM: an expired password has to be changed, or a second factor is wanted. */
+/** PAM prompts for a password change or a second factor, which must not be answered with the password. */
 const notOurs =
   /\b(?:new|current|old|re-?type|re-?enter|again|confirm|code|token|otp|pin|response)\b|新|当前|重新|验证码/i
 
 /**
- * In the order in which they are tried. Throws an AccessError of kind `missing` for a secret that cannot be used.
- * `unexpected`: the node asks for something else than the password, and gets no answer.
+ * The authentication methods in the order to try them. Throws an AccessError of kind `missing` for an unusable secret.
+ * If the node asks for anything but the password, `unexpected` is called and no answer is sent.
  */
 export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) => void): AnyAuthMethod[] {
   const username = to.user
@@ -27,7 +27,7 @@ export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) 
       type: 'keyboard-interactive',
       username,
       prompt(_name, _instructions, _language, prompts, answer) {
-        // The first may be in any language.
+        // Assume that the first prompt asks for the password, as it may be in any language.
         const other = prompts.find(
           ({ prompt, echo }) => echo === true || notOurs.test(prompt) || !(first || /pass|密码/i.test(prompt)),
         )
@@ -45,11 +45,11 @@ function agentHere(name: string): string {
   if (socket) return socket
   throw new AccessError(
     'missing',
-    `${name}: the target wants a key of your SSH agent, but SSH_AUTH_SOCK names none: eval "$(ssh-agent)"; ssh-add KEY`,
+    `${name}: the target uses your SSH agent, but SSH_AUTH_SOCK is not set. Run: eval "$(ssh-agent)"; ssh-add KEY`,
   )
 }
 
-/** `taken`: the ways to log in that the node told of. */
+/** Explains a refused login. `taken` lists the authentication methods that the node offered. */
 export function whyRefused({ user, privateKey, agent, password }: SshAccess, taken: readonly string[]): string {
   const takes = (...methods: string[]): boolean => taken.length === 0 || methods.some(method => taken.includes(method))
   const keys = [privateKey && 'key', agent && 'key of the SSH agent'].filter(Boolean)
@@ -57,8 +57,8 @@ export function whyRefused({ user, privateKey, agent, password }: SshAccess, tak
     return `it takes no password, only ${taken.join(' or ')}: log in with a key`
   if (!password && !takes('publickey')) return `it takes no key, only ${taken.join(' or ')}: log in with a password`
   const wrong = `wrong ${[...keys, password && 'password'].filter(Boolean).join(' and ')}`
-  // OpenSSH's default, of which it tells no more than of a wrong password.
+  // This is OpenSSH's default, and its refusal looks the same as for a wrong password.
   return user === 'root' && password
-    ? `${wrong}, or root may not log in by password (PermitRootLogin prohibit-password, as is usual): log in with a key`
+    ? `${wrong}, or root may not log in by password (default: PermitRootLogin prohibit-password): log in with a key`
     : wrong
 }

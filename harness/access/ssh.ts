@@ -1,4 +1,4 @@
-// One kept SSH connection per node and user, with its host key checked: opened when needed, opened anew when it broke.
+// Keeps one SSH connection per node and user, with its host key verified. It opens on demand, and reopens if it broke.
 import { connect, type Socket } from 'node:net'
 import ssh2, { type AuthHandlerMiddleware, type Client, type ClientChannel, type ServerHostKeyAlgorithm } from 'ssh2'
 import { AccessError } from '../access.ts'
@@ -7,10 +7,10 @@ import { unexpected } from './questions.ts'
 import { readSecret } from './secrets.ts'
 import { waysIn, whyRefused } from './ssh-login.ts'
 
-/** Longest that the TCP handshake, and after it the SSH handshake with login, may take, in ms. */
+/** The timeouts for the TCP handshake, and then for the SSH handshake with login. */
 const connectLimitMs = 5000
 const loginLimitMs = 10_000
-/** A peer that answers none of four questions, one every 2 s, hangs: whatever waits for it is told after 8 to 10 s. */
+/** Four missed keepalives, one every 2 s, detect a peer that hangs after 8 to 10 s. */
 const keepAlive = { keepaliveInterval: 2000, keepaliveCountMax: 4 }
 
 export class SshConnection {
@@ -18,11 +18,11 @@ export class SshConnection {
   readonly #node: string
   readonly #to: SshAccess
   #client: Promise<Client> | undefined
-  /** channels that are open on it, or being opened */
+  /** the number of channels that are open or opening */
   #inUse = 0
-  /** beside it, once the node lets no more run over this one: MaxSessions in sshd_config */
+  /** an overflow connection, for when this one reaches MaxSessions in sshd_config */
   #further: SshConnection | undefined
-  /** ends whatever dials */
+  /** aborts a connection attempt in progress */
   #closed = new AbortController()
 
   constructor(name: string, to: SshAccess) {
@@ -31,16 +31,13 @@ export class SshConnection {
     this.#to = to
   }
 
-  /** What sudo asks of whoever has logged in by a password (sudoers(5), passprompt), and that password. */
+  /** For a password login: sudo's prompt (passprompt in sudoers(5)) and the password to answer it with. */
   get sudo(): { question: string; text: string } | undefined {
     const { user, password } = this.#to
     return password && { question: `[sudo] password for ${user}:`, text: readSecret(password) }
   }
 
-  /**
-   * A channel on which the command runs, or without one the login's own shell; rejects with the signal's reason when it
-   * is told to stop.
-   */
+  /** Opens a channel that runs `command`, or the login shell if it is undefined. Rejects if the signal aborts. */
   async channel(
     command: string | undefined,
     { pty = false, signal }: { pty?: boolean; signal: AbortSignal },
@@ -53,15 +50,14 @@ export class SshConnection {
       return this.#further.channel(command, { pty, signal })
     }
     if (!kept || !opened.nobodyThere) throw this.#noChannel(command, opened.error)
-    // The kept connection had broken while nobody used it: the node knows nothing of it, so the command has not
-    // started.
+    // The connection broke while idle, so the command has not started and can safely be retried.
     this.#forget(kept)
     const again = await this.#open(this.#client ?? this.#connect(), command, pty, signal)
     if ('channel' in again) return again.channel
     throw this.#noChannel(command, again.error)
   }
 
-  /** Lets go of the connection; whatever still runs over it ends as broken. The next channel dials anew. */
+  /** Closes the connection, so that running commands fail as `broken`. The next channel reconnects. */
   close(): void {
     const client = this.#client
     this.#client = undefined
@@ -96,11 +92,8 @@ export class SshConnection {
   }
 
   #noChannel(command: string | undefined, cause: Error): AccessError {
-    return new AccessError(
-      'broken',
-      `${this.name}: ${command === undefined ? 'the console' : JSON.stringify(short(command))} could not be started: ${cause.message}`,
-      { cause },
-    )
+    const what = command === undefined ? 'the console' : JSON.stringify(short(command))
+    return new AccessError('broken', `${this.name}: ${what} could not be started: ${cause.message}`, { cause })
   }
 
   #connect(): Promise<Client> {
@@ -129,11 +122,11 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
   const asks = (question: string): void => {
     client.emit('error', unexpected(`${name}: the login`, question))
   }
-  // Before anything is dialled: a secret that cannot be used says so by itself.
+  // Read the secrets before connecting, so that an unusable one gives its own error.
   const attempts = waysIn(name, to, asks)
   const socket = await tcp(name, to, closed)
   let shown: string | undefined
-  /** ways to log in that the node has told */
+  /** the authentication methods that the node offered */
   let taken: string[] = []
   return new Promise((resolve, reject) => {
     const stop = () => failed(closed.reason as Error)
@@ -141,7 +134,7 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     client.once('ready', () => {
       closed.removeEventListener('abort', stop)
       client.off('error', failed)
-      // What breaks later is told by `close` to everything that runs over the connection.
+      // Later failures reach each channel through its `close` event.
       client.on('error', () => undefined)
       resolve(client)
     })
@@ -179,12 +172,13 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     if (shown !== undefined && shown !== key) {
       return new AccessError(
         'changed-host-key',
-        `${where} shows another host key than the target has:\n  expected ${type} ${key}\n  shown    ${type} ${shown}`,
+        `${where} has a different host key than the target file:\n` +
+          `  expected ${type} ${key}\n  shown    ${type} ${shown}`,
         { cause },
       )
     }
     if (/no matching host key/i.test(cause.message))
-      return new AccessError('changed-host-key', `${where} has no host key of the type ${type} that the target has`, {
+      return new AccessError('changed-host-key', `${where} has no host key of the expected type ${type}`, {
         cause,
       })
     if (cause.level === 'client-authentication')
@@ -196,7 +190,7 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     if (cause.level === 'client-timeout')
       return new AccessError(
         'timeout',
-        `${where} accepts connections, but no SSH login came about within ${loginLimitMs} ms`,
+        `${where} accepts connections, but the SSH login did not finish within ${loginLimitMs} ms`,
         { cause },
       )
     return new AccessError('unreachable', `${where}: ${cause.message}`, { cause })
@@ -210,7 +204,7 @@ function hostKeyAlgorithms(type: string): ServerHostKeyAlgorithm[] {
 function tcp(name: string, { host, port }: SshAccess, closed: AbortSignal): Promise<Socket> {
   closed.throwIfAborted()
   return new Promise((resolve, reject) => {
-    // Without noDelay each question on a kept shell waits 40 ms for a delayed acknowledgement.
+    // Without noDelay, each command on a persistent shell waits 40 ms for a delayed ACK.
     const socket = connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: 2000 })
     const limit = setTimeout(() => failed(new Error(`no answer within ${connectLimitMs} ms`)), connectLimitMs)
     const stop = () => failed(closed.reason as Error)
@@ -238,8 +232,8 @@ function tcp(name: string, { host, port }: SshAccess, closed: AbortSignal): Prom
 type Opened =
   | { channel: ClientChannel }
   | {
-      /** with a `reason` where the node refused the channel */ error: Error
-      /** the other side said that it knows no such connection */ nobodyThere: boolean
+      /** has a `reason` if the node refused the channel */ error: Error
+      /** the peer no longer knows this connection */ nobodyThere: boolean
     }
 
 /** 500 columns: an interactive console must not wrap its tables. */
@@ -263,7 +257,7 @@ function exec(client: Client, command: string | undefined, pty: boolean): Promis
     }
     client.on('error', failed)
     client.on('close', lost)
-    // `close` comes before this for a connection that broke: an error here is a refusal.
+    // If the connection broke, `close` fires first, so an error here is a refusal.
     const opened = (error: Error | undefined, channel: ClientChannel) =>
       settle(error ? { error, nobodyThere: false } : { channel })
     try {
@@ -277,7 +271,7 @@ function exec(client: Client, command: string | undefined, pty: boolean): Promis
   })
 }
 
-/** Gives up waiting when told to; what still arrives is handed to `late`, so that nothing is left open. */
+/** Rejects when `signal` aborts. A value that arrives afterwards is passed to `late`, so that it can be closed. */
 function unlessAborted<T>(
   promise: Promise<T>,
   signal: AbortSignal,

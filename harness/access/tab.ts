@@ -1,22 +1,18 @@
-// One tab of a browser: pages that come or do not come in the time that a person waits, on connections that are given
-// up when one did not.
+// One browser tab that loads pages with a user's timeout, and drops its connections after a failed load.
 import type { BrowserContext, Page, Response } from 'playwright-core'
 import { AccessError } from '../access.ts'
 import { giveUpPage } from '../steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
 
-/** A person gives up on a page that takes longer, in ms. The pages themselves need some 50. */
+/** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
 
-/**
- * A page that did not come, or is not the one that was asked for. The message is short: `timeout`, `refused`, `http
- * 503`.
- */
+/** A page did not load, or the wrong one did. The message is short: `timeout`, `refused` or `http 503`. */
 export class NoPage extends Error {
   override name = 'NoPage'
 }
 
-/** For people: a page that did not come is told with its address. */
+/** Adds the URL to the error if the page does not load. */
 export async function shownAt<T>(url: string, shown: Promise<T>): Promise<T> {
   try {
     return await shown
@@ -33,34 +29,34 @@ export class Tab {
   readonly #browser: KeptBrowser
   #context: BrowserContext | undefined
   #page: Page | undefined
-  /** a session outlives the server that began it: it is kept when a connection is given up */
+  /** kept when the connections are dropped, as a session may survive a failover */
   #cookies: Cookies = []
 
-  /** Nothing is opened before the first page is asked for. */
+  /** Opens nothing until the first page is requested. */
   constructor(browser: KeptBrowser) {
     this.#browser = browser
   }
 
-  /** Opened when it is first asked for. */
+  /** The tab's page, opened on first use. */
   async page(): Promise<Page> {
     return this.#page ?? (await this.#newPage())
   }
 
-  /** Keeps the cookies of its page for when it has to be opened anew. */
+  /** Saves the page's cookies, which are restored if the tab is reopened. */
   async keepCookies(): Promise<Cookies> {
     this.#cookies = (await this.#page?.context().cookies()) ?? []
     return this.#cookies
   }
 
-  /** The next page is opened by somebody who has these cookies alone: whom the product does not know, unless said. */
+  /** Closes the page, so that the next one starts with only these cookies: by default, logged out. */
   async forget(cookies: Cookies = []): Promise<void> {
     await this.close()
     this.#cookies = cookies
   }
 
   /**
-   * Rejects with NoPage for whatever kept a page from coming; with an AccessError of kind `broken` when that was the
-   * browser's own death, `host-changed` when it was this host's doing.
+   * Runs `work`, and rejects with `NoPage` if a page did not load. Rejects with an AccessError instead if the browser
+   * died (`broken`) or the test host's interfaces changed (`host-changed`).
    */
   async attempt<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
     signal.throwIfAborted()
@@ -68,25 +64,25 @@ export class Tab {
       return await work()
     } catch (error) {
       const died = !(error instanceof NoPage) && this.#died(error as Error)
-      // The kept connections may lead to a server that has gone without a word: the next visit dials anew.
+      // The open connections may lead to a dead server, so reconnect for the next page.
       if (!(error instanceof NoPage)) await this.#giveUp()
       signal.throwIfAborted()
-      // Another witness was asked on the way, and could not be: that says nothing of the page.
+      // A failure of other access, such as SSH, says nothing about the page.
       if (error instanceof AccessError) throw error
-      if (died) throw new AccessError('broken', 'the browser died while it was to show a page', { cause: error })
+      if (died) throw new AccessError('broken', 'the browser died while loading a page', { cause: error })
       if (dropped(error))
         throw new AccessError(
           'host-changed',
-          'this host got or lost a network interface, and Chromium drops what is under way then: that says nothing of the page',
+          'Chromium dropped the request because a network interface of this host appeared or disappeared',
           { cause: error },
         )
       throw error instanceof NoPage ? error : new NoPage(wordOf(error as Error), { cause: error })
     }
   }
 
-  /** Rejects with NoPage for a page that says that it is none. */
+  /** Loads a URL. Rejects with `NoPage` if the status is 400 or higher. */
   async goTo(page: Page, url: string, signal: AbortSignal): Promise<void> {
-    // To go elsewhere in the same document loads nothing.
+    // Changing only the fragment would not reload the page.
     if (url.includes('#')) await page.goto('about:blank', { signal })
     const response: Response | null = await asLongAsItTakes(limitMs =>
       page.goto(url, { timeout: limitMs, waitUntil: 'domcontentloaded', signal }),
@@ -95,7 +91,7 @@ export class Tab {
     if (status >= 400) throw new NoPage(`http ${status}`)
   }
 
-  /** Whether the browser, or the part of it that has the page, is gone, and not by our doing. */
+  /** Whether the browser or the page's process has died unexpectedly. */
   #died({ message }: Error): boolean {
     return (
       this.#page?.isClosed() === true ||
@@ -116,8 +112,7 @@ export class Tab {
 
   async #openPage(): Promise<Page> {
     const browser = await this.#browser.launched()
-    // Who the server is, is proven elsewhere (probes/http.ts checks its certificate): the browser does not know
-    // the twin's CA.
+    // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
     this.#context = await browser.newContext({
       ignoreHTTPSErrors: true,
       viewport: { width: 1280, height: 900 },
@@ -146,8 +141,8 @@ export class Tab {
 }
 
 /**
- * Chromium drops its requests whenever this host gets or loses an interface, as with each start of a container, and
- * loads by itself what it had to drop. That is no answer of the server's, so it is asked again while there is time.
+ * Retries a request within the page timeout if Chromium dropped it. That happens whenever the test host gains or loses
+ * an interface, as when a container starts. Chromium's own reload may then interrupt the retry.
  */
 export async function asLongAsItTakes<T>(ask: (limitMs: number) => Promise<T>): Promise<T> {
   const limit = performance.now() + pageLimitMs
@@ -165,18 +160,17 @@ export async function asLongAsItTakes<T>(ask: (limitMs: number) => Promise<T>): 
 }
 
 /**
- * In the browser, before each document: one that loads itself anew every few seconds, as High Availability Status does,
- * no longer does. Now and then it would do so while the next page is on its way, and take that one's place; whoever
- * wants it anew asks for it.
+ * Runs in the browser, and stops pages such as High Availability Status from refreshing themselves. A refresh during
+ * the next navigation would replace the requested page.
  */
 function stayAsItIs(): void {
-  // Not earlier: it would cut off the page's own images and styles as well.
+  // Wait for `load`, as stopping earlier would also cancel the page's images and styles.
   addEventListener('load', () => {
     if (document.querySelector('meta[http-equiv=refresh i]')) window.stop()
   })
 }
 
-/** Whether the browser says that this host's interfaces changed. */
+/** Whether the browser dropped a request because the test host's interfaces changed. */
 export function dropped(error: unknown): boolean {
   return /net::ERR_NETWORK_CHANGED/.test((error as Error).message)
 }

@@ -1,30 +1,27 @@
-// A console that is a session at a terminal: commands are typed one after the other, and each answer ends with a line of
-// its own. The session is kept: some products take seconds to greet.
+// Drives a console in a terminal session, where each answer ends with a known line. The session stays open, because
+// some products take seconds to show their banner.
 import type { ClientChannel } from 'ssh2'
 import { AccessError, type CommandResult, type Shell } from '../access.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 import { inTime, withoutControls } from './shell.ts'
 import { short, type SshConnection } from './ssh.ts'
 
-/** A console that greets without such a line listens once it has been silent for that long, in ms. */
+/** If the banner does not end with that line, the console is ready after this much silence. */
 const greetingMs = 2000
 
-/** `ends`: the last line of every answer. It shows no exit codes: `code` is null. */
+/** `ends` matches the last line of every answer. The console shows no exit codes, so `code` is null. */
 export function terminalShell(connection: SshConnection, ends: RegExp): Shell {
   const session = new Session(connection, ends)
   return {
     run: (command, options = {}) => inTime(connection, command, options, signal => session.type(command, signal)),
     stream: () =>
       Promise.reject(
-        new AccessError(
-          'missing',
-          `${connection.name}: the console runs one command after the other; it has no long-lived ones`,
-        ),
+        new AccessError('missing', `${connection.name}: the console does not support long-running commands`),
       ),
   }
 }
 
-/** No question is longer; in characters. */
+/** Enough characters for any question. */
 const longestLine = 4096
 
 function lastLineOf(text: string): string {
@@ -35,7 +32,7 @@ class Session {
   readonly #connection: SshConnection
   readonly #ends: RegExp
   #channel: ClientChannel | undefined
-  /** the end of what it has shown, also between two commands */
+  /** the latest output, including any between commands */
   #shown = ''
   #last: Promise<unknown> = Promise.resolve()
 
@@ -44,7 +41,7 @@ class Session {
     this.#ends = ends
   }
 
-  /** Waits until the command before it has been answered, or given up. */
+  /** Runs the command once the previous one has finished or failed. */
   type(command: string, signal: AbortSignal): Promise<CommandResult> {
     const turn = this.#last.then(() => this.#ask(command, signal))
     this.#last = turn.catch(() => undefined)
@@ -77,7 +74,7 @@ class Session {
       this.#shown = (this.#shown + more).slice(-longestLine)
     })
     const greeting = withoutControls(await this.#answer(channel, undefined, signal))
-    // One that says nothing of being ready may take the first line for a knock at its door.
+    // A console that does not signal readiness may discard the first line, so send an empty one.
     if (
       !this.#ends.test(greeting.trimEnd().split('\n').at(-1) ?? '') &&
       questionIn(lastLineOf(greeting)) === undefined
@@ -89,13 +86,13 @@ class Session {
     return channel
   }
 
-  /** What it still says would be taken for the next answer. */
+  /** Closes the session, as its remaining output would be mistaken for the next answer. */
   #hangUp(channel: ClientChannel): void {
     this.#channel = undefined
     channel.close()
   }
 
-  /** What comes after the command as the terminal shows it, up to the line that ends it; or the greeting. */
+  /** The output after the command's echo, up to the line that ends it. Without a command, the banner. */
   #answer(channel: ClientChannel, command: string | undefined, signal: AbortSignal): Promise<string> {
     return new Promise((resolve, reject) => {
       let text = ''
@@ -122,8 +119,8 @@ class Session {
       }
       const broken = (): void => {
         settle()
-        const what = command === undefined ? 'greeted' : `had answered ${JSON.stringify(short(command))}`
-        reject(new AccessError('broken', `${this.#connection.name}: the console ended before it ${what}`))
+        const what = command === undefined ? 'showed its banner' : `answered ${JSON.stringify(short(command))}`
+        reject(new AccessError('broken', `${this.#connection.name}: the console exited before it ${what}`))
       }
       const stop = (): void => {
         settle()

@@ -19,7 +19,7 @@ export function tlsContext({ ca, client }: TlsIdentity): SecureContext {
   return context
 }
 
-/** Node alone trusts only its bundled list and NODE_EXTRA_CA_CERTS, not what an administrator has installed. */
+/** By default Node trusts only its bundled list and NODE_EXTRA_CA_CERTS, not the CAs installed on the system. */
 function trustedByDefault(): string[] {
   return [...new Set([...getCACertificates('default'), ...getCACertificates('system')])]
 }

@@ -1,4 +1,4 @@
-// What a result does not prove about a cluster's endpoints, because of how little their probes ask.
+// Lists what a result does not prove about a cluster's endpoints, because their probes check too little.
 import type { ScenarioView } from '../check.ts'
 import type { EndpointEvidence, NotedEndpoint } from './endpoint.ts'
 
@@ -16,7 +16,7 @@ const wording = {
   'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
   'status-only': ['only the HTTP status is checked', 'add `expect`'],
   'any-reply': ['any reply counts as service', 'add `expect`'],
-  'new-connections-only': ['kept-alive connections are not watched', 'set `keepAlive: true`'],
+  'new-connections-only': ['keep-alive connections are not checked', 'set `keepAlive: true`'],
 } as const
 
 const weakEvidence: Partial<Record<EndpointEvidence, EndpointCaveat['name']>> = {
@@ -36,7 +36,7 @@ export function endpointCaveats({ run }: Pick<ScenarioView, 'run'>): EndpointCav
 
 export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] {
   return [...new Map(endpoints.map(one => [one.name, one]))].flatMap(([endpoint, noted]) => {
-    // Older runs do not note their evidence, and checked no content.
+    // Older runs do not record their evidence, and checked no content.
     const { http, request, kept, evidence = http ? 'status' : 'connection' } = noted
     const weak = weakEvidence[evidence]
     const couldKeep = http !== undefined || request === 'reply'

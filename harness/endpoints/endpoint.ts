@@ -1,84 +1,84 @@
-// Where clients come in: what an outage is measured at.
+// Describes endpoints, where clients connect and outages are measured, and classifies their answers.
 import { ownerOf } from '../host/neighbours.ts'
 
 /**
- * Where clients come in: a virtual address that moves, the GUI or the API of a virtual machine, a node's own address.
- * It is watched by TCP, and by HTTP where an answer tells more than a connection.
+ * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
+ * TCP, and optionally with HTTP or another request.
  */
 export interface Endpoint {
-  /** Its probes are called by it: `vip` is watched as `vip-tcp` and `vip-https`, from here and from the client. */
+  /** the prefix of its probes' names: `vip` gives `vip-tcp` and `vip-https` */
   name: string
   /**
-   * the node whose own it is; absent where it moves. The first door at an address that moves also names the looks for
-   * its owner on the wire: `vip-arp`
+   * the node that it belongs to; absent if the address moves between nodes. The first endpoint on a moving address also
+   * names the ARP probe: `vip-arp`
    */
   node?: string
   host: string
   port: number
-  /** how often a connection is tried, in ms: the error of a measured outage */
+  /** the interval between connection attempts, which is the margin of error of a measured outage */
   everyMs: number
   http?: EndpointHttp
-  /** a request in another protocol than HTTP */
+  /** a request in a protocol other than HTTP */
   exchange?: EndpointExchange
-  /** a connection that the server closes at once is no service; for endpoints at which nothing else is asked */
+  /** count a connection that the server closes immediately as a failure; for endpoints probed by TCP only */
   mustStayOpen?: true
-  /** its request is also sent on a kept-alive connection, as `NAME-kept`, by a client with this timeout */
+  /** also send the request on a keep-alive connection with this timeout, as the probe `NAME-kept` */
   kept?: { timeoutMs: number }
 }
 
 /** The error of a connection that was accepted, and closed before the server had sent anything. */
 export const closedAtOnce = 'closed at once'
 
-/** Samples of `NAME-reply` (over TCP) or `NAME-udp` have a Reply as their value. Over UDP there is no `NAME-tcp`. */
+/** A raw request. Samples of `NAME-reply` (TCP) or `NAME-udp` hold a `Reply`. A UDP endpoint has no `NAME-tcp`. */
 export interface EndpointExchange {
   over: 'tcp' | 'udp'
   everyMs: number
   sendHex?: string
-  /** what a good reply contains; absent: any reply is good */
+  /** what a good reply contains; if absent, any reply is good */
   expectHex?: string
-  /** a DNS lookup in place of those two, and the address that it has to find */
+  /** a DNS lookup to send instead, and the address that it must return */
   lookup?: { name: string; address?: string }
 }
 
 export interface Reply {
   replied: true
-  /** why it is no service; completes "answers …": `without the expected text` */
+  /** why the reply counts as a failure; completes "answers …": `without the expected text` */
   wrong?: string
 }
 
-/** Samples of `NAME-https` (or `NAME-http`) have an HttpAnswer as their value. */
+/** An HTTP request. Samples of `NAME-https` or `NAME-http` hold an `HttpAnswer`. */
 export interface EndpointHttp {
   secure: boolean
-  /** certificates in PEM that are believed; absent: those of the system */
+  /** trusted CA certificates in PEM; default: the system's */
   ca?: string
-  /** the name to which the door's certificate is made out, where that is not its host */
+  /** the name in the endpoint's certificate, if it differs from the host */
   certifiedAs?: string
   /** the client's certificate and its private key, in PEM */
   client?: { cert: string; key: string; passphrase?: string }
   path: string
   /**
-   * where other releases have it: as long as an answer neither serves nor is an error of the server (5xx), the next one
-   * is asked from then on
+   * alternative paths for other releases of the product; the probe moves to the next one after an answer that is
+   * neither good nor a server error (5xx)
    */
   orPaths?: string[]
   /** the request's body; in JSON unless `headers` say otherwise */
   post?: string
-  /** absent: POST if there is a body, else GET */
+  /** default: POST if there is a body, otherwise GET */
   method?: string
-  /** by their names in lower case */
+  /** names are in lower case */
   headers?: Record<string, string>
-  /** the request holds secrets, which must not leave this host for any machine but the endpoint */
+  /** the request contains secrets, so it is sent only from the test host */
   confidential?: true
-  /** a redirect within the endpoint counts as the answer that it leads to */
+  /** follow redirects within the endpoint, and judge the final answer */
   followRedirects?: true
   /** text that a good answer contains */
   expect?: string
   everyMs: number
-  /** an answer with one of these says as well that it serves: 403 where nobody has logged in. 2xx and 3xx always do */
+  /** statuses that count as good in addition to 2xx and 3xx, such as 403 for a request without a login */
   serves?: number[]
   /**
-   * tells who answered: the first group of the pattern in the answer's text, or the node whose network card has the
-   * door's address, by the address of each; else `server` is null. An answer that lacks a `required` pattern is wrong
+   * how to identify the server that answered: by the pattern's first group in the body, or by the node whose network
+   * card has the endpoint's address. An answer that does not match a `required` pattern is wrong
    */
   server?: { pattern: string; required?: true } | { cards: Record<string, string> }
 }
@@ -89,16 +89,16 @@ export interface EndpointHttp {
  */
 export type EndpointEvidence = 'connection' | 'status' | 'reply' | 'content' | 'command'
 
-/** An endpoint as the run event notes it, so that checks know which probes to expect. */
+/** An endpoint as recorded in the run event, so that checks know which probes to expect. */
 export interface NotedEndpoint {
   name: string
   /** HOST:PORT; absent for a command */
   address?: string
   node?: string
   http?: 'http' | 'https'
-  /** the probe that asks it in place of HTTP: `NAME-reply` over TCP, `NAME-udp` or `NAME-command` */
+  /** the probe used instead of HTTP: `NAME-reply` over TCP, `NAME-udp` or `NAME-command` */
   request?: 'reply' | 'udp' | 'command'
-  /** `NAME-kept` asks on a kept-alive connection */
+  /** it also has the keep-alive probe `NAME-kept` */
   kept?: true
   /** its requests are sent only from this host, never from the client machine */
   harnessOnly?: true
@@ -108,9 +108,9 @@ export interface NotedEndpoint {
 export interface HttpAnswer {
   status: number
   server: string | null
-  /** where that status does not say so by itself */
+  /** the status counts as good because the endpoint's `serves` lists it */
   serves?: true
-  /** why it is no service in spite of its status; completes "answers …": `200 without the expected text` */
+  /** why it is a failure despite its status; completes "answers …": `200 without the expected text` */
   wrong?: string
 }
 
@@ -120,12 +120,12 @@ export function isServed(answer: Pick<HttpAnswer, 'status' | 'serves' | 'wrong'>
   return 'replied' in answer || answer.serves === true || (answer.status >= 200 && answer.status < 400)
 }
 
-/** Whether a door answers that it has no such path: with 404, or with a page for whatever it does not know. */
+/** Whether the status suggests that the path does not exist: a 404, or a catch-all page for unknown paths. */
 export function isElsewhere({ serves = [] }: Pick<EndpointHttp, 'serves'>, status: number): boolean {
   return status < 500 && !serves.includes(status)
 }
 
-/** What an answer says, whoever gave it. */
+/** Classifies an HTTP response, and identifies the server that sent it. */
 export function answerIn(
   { serves = [], server, expect = '' }: Pick<EndpointHttp, 'serves' | 'server' | 'expect'>,
   { status, body, host }: { status: number; body: string; host: string },

@@ -1,4 +1,4 @@
-// What the network did to an attempt, in one word that every probe and the workload use alike.
+// Maps network errors to the single words that all probes and the workload record.
 
 const words: Record<string, string> = {
   ECONNREFUSED: 'refused',
@@ -12,15 +12,15 @@ const words: Record<string, string> = {
 }
 
 /**
- * `refused`, `reset`, `unreachable`, `timeout`; `certificate …` for a server that cannot prove who it is; the error's
- * own code for anything else.
+ * Returns `refused`, `reset`, `unreachable` or `timeout`, `certificate …` for a TLS verification error, and otherwise
+ * the error's own code.
  */
 export function wireWord(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException
-  // A time limit of ours, which `limited()` tells so. Its code is a number, as that of every DOMException.
+  // Haywire's own timeout, from `limited()`. Like every DOMException, it has a numeric code.
   if (error instanceof DOMException && error.name === 'TimeoutError') return 'timeout'
   if (typeof code !== 'string') return message === 'socket hang up' ? 'reset' : String(message ?? error)
-  // How Node's TLS calls it when the other side leaves in the middle of the handshake or the answer.
+  // Node reports these if the peer closes the connection during the TLS handshake or the response.
   if (code === 'ERR_STREAM_PREMATURE_CLOSE' || code === 'ERR_SSL_UNEXPECTED_EOF_WHILE_READING') return 'reset'
   if (/CERT|SELF_SIGNED|UNABLE_TO_|ALTNAME/.test(code)) return `certificate ${code}`
   return words[code] ?? code

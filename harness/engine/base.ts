@@ -1,4 +1,4 @@
-// The base image of every twin: Debian 12, pulled where a registry answers, else the same made of Debian's packages.
+// Provides the base image of every twin: Debian 12, pulled from a registry or else built from Debian's packages.
 import { spawn, type ChildProcess } from 'node:child_process'
 import { execFile } from 'node:child_process'
 import { createReadStream, mkdtempSync, rmSync } from 'node:fs'
@@ -18,7 +18,7 @@ export interface BaseImage {
 const suite = 'bookworm'
 const built = `haywire/base:${suite}`
 const pulled = `debian:${suite}-slim`
-/** A registry that is there answers at once; where there is none, names may take long to be not found. In ms. */
+/** A reachable registry answers quickly. Without one, the DNS lookup may take a long time to fail. */
 const registryLimitMs = 5_000
 
 export async function ensureBase(engine: Engine, say: (line: string) => void): Promise<BaseImage> {
@@ -28,7 +28,7 @@ export async function ensureBase(engine: Engine, say: (line: string) => void): P
   if ((await engine.registryOffers(pulled, registryLimitMs)) !== false) {
     say(`pulling the base image ${pulled}`)
     try {
-      await saying('the base image is pulled', say, () => engine.pull(pulled))
+      await saying('pulling the base image', say, () => engine.pull(pulled))
       return { tag: pulled, id: await engine.imageId(pulled) }
     } catch (error) {
       why = `${pulled} could not be pulled (${(error as Error).message.split('\n')[0]?.trim()})`
@@ -38,13 +38,13 @@ export async function ensureBase(engine: Engine, say: (line: string) => void): P
   return { tag: built, id: await engine.imageId(built) }
 }
 
-/** The one that is there already. */
+/** The base image, if the engine already has it. */
 export async function findBase(engine: Engine): Promise<BaseImage | undefined> {
   for (const tag of [built, pulled]) if (await engine.hasImage(tag)) return { tag, id: await engine.imageId(tag) }
   return undefined
 }
 
-/** Where the base image can be had from: `pull` where only a pull can tell whether a registry offers it. */
+/** Where the base image can come from. `pull` means that only a pull can tell whether a registry has it. */
 export async function baseSource(
   engine: Engine | undefined,
 ): Promise<'there' | 'registry' | 'packages' | 'pull' | undefined> {
@@ -59,9 +59,10 @@ async function buildBase(engine: Engine, why: string, say: (line: string) => voi
   const program = findProgram('mmdebstrap')
   if (!program)
     throw new EngineUnfit(
-      `${why}, and mmdebstrap, which makes the same of Debian's packages, is not here; \`npx haywire doctor --fix\` installs it, named first`,
+      `${why}, and mmdebstrap, which builds it from Debian's packages, is not installed. ` +
+        'Run `npx haywire doctor --fix` to install it',
     )
-  say(`making the base image ${built} of Debian's packages: ${why}`)
+  say(`building the base image ${built} from Debian's packages: ${why}`)
   const folder = mkdtempSync(join(tmpdir(), 'haywire-base-'))
   const tar = join(folder, 'base.tar')
   try {
@@ -70,27 +71,24 @@ async function buildBase(engine: Engine, why: string, say: (line: string) => voi
       ['--variant=minbase', '--include=ca-certificates', suite, tar, ...(await packageSources())],
       { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, PATH: searchPath() } },
     )
-    await saying('packages are unpacked', say, () => succeeded(child, 'mmdebstrap'))
-    await saying('the base image is imported', say, () => engine.importImage(built, createReadStream(tar), say))
+    await saying('unpacking packages', say, () => succeeded(child, 'mmdebstrap'))
+    await saying('importing the base image', say, () => engine.importImage(built, createReadStream(tar), say))
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-/**
- * The Debian archives that this host itself uses, as lines of a sources.list for our suite; none, and mmdebstrap takes
- * its default.
- */
+/** This host's Debian mirrors as sources.list lines for the suite. If there are none, mmdebstrap uses its default. */
 async function packageSources(): Promise<string[]> {
   return sourcesFrom(await indexTargets())
 }
 
-/** The addresses of the Debian archives that this host itself uses. */
+/** The URLs of this host's Debian mirrors. */
 export async function debianArchives(): Promise<string[]> {
   return [...new Set(debianRows(await indexTargets()).flatMap(([, address]) => address ?? []))]
 }
 
-/** Lines `origin|address|code name|component`; none where there is no apt. */
+/** Lines of `origin|URL|codename|component`; empty if apt is not installed. */
 async function indexTargets(): Promise<string> {
   const format = '$(ORIGIN)|$(REPO_URI)|$(CODENAME)|$(COMPONENT)'
   const { stdout } = await promisify(execFile)('apt-get', [
@@ -109,7 +107,7 @@ function debianRows(targets: string): string[][] {
     .filter(([origin, , , component]) => origin === 'Debian' && component === 'main')
 }
 
-/** The same archives, with our suite. */
+/** Converts apt's index targets to sources.list lines for the base image's suite. */
 export function sourcesFrom(targets: string): string[] {
   const rows = debianRows(targets)
   const archive = rows.find(([, , codename]) => codename && /^[a-z]+$/.test(codename))?.[1]
@@ -132,5 +130,5 @@ async function succeeded(child: ChildProcess, what: string): Promise<void> {
     child.once('error', reject)
     child.once('close', resolve)
   })
-  if (code !== 0) throw new EngineUnfit(`${what} ended with ${code}:\n${output.trim()}`)
+  if (code !== 0) throw new EngineUnfit(`${what} exited with ${code}:\n${output.trim()}`)
 }

@@ -1,5 +1,5 @@
-// Docker's own command builds where the engine's API does not any more: the classic builder will be removed one day
-// (docker/cli, deprecated.md). An image is found by its tag, whoever built it.
+// Builds an image with the docker command if the engine's API refuses, as the classic builder is due to be removed
+// (docker/cli, deprecated.md).
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
@@ -13,7 +13,7 @@ export interface Building {
   labels: Record<string, string>
 }
 
-/** So many of its last lines tell why it failed. */
+/** How many lines of output an error shows. */
 const lastLines = 20
 
 export function dockerBuild({ socket, tag, folder, args, labels }: Building): [program: 'docker', ...words: string[]] {
@@ -24,7 +24,7 @@ export function dockerBuild({ socket, tag, folder, args, labels }: Building): [p
   return ['docker', '--host', `unix://${socket}`, 'build', '--network', 'host', ...options, '--tag', tag, folder]
 }
 
-/** False where there is no such command here. Rejects with the end of its output. */
+/** Returns false if docker is not installed. Rejects with the end of its output if the build fails. */
 export async function buildByCommand(building: Building, say: (line: string) => void): Promise<boolean> {
   const program = findProgram('docker')
   if (!program) return false
@@ -37,6 +37,6 @@ export async function buildByCommand(building: Building, say: (line: string) => 
       if (line.trim() !== '') say(line)
     })
   const [code] = (await once(child, 'close')) as [number | null]
-  if (code !== 0) throw new Error(`docker build ended with ${code}: ${said.slice(-lastLines).join('\n').trim()}`)
+  if (code !== 0) throw new Error(`docker build exited with ${code}: ${said.slice(-lastLines).join('\n').trim()}`)
   return true
 }

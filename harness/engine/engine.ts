@@ -1,4 +1,4 @@
-// What twins need of a container engine: images by content, networks, containers, all labelled as ours.
+// The container engine operations that twins need: images, networks and containers, all labelled as Haywire's.
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, readlinkSync, lstatSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -11,20 +11,20 @@ import { saying } from './progress.ts'
 import { buildByCommand, dockerBuild, type Building } from './docker-build.ts'
 import { EngineUnfit } from './unfit.ts'
 
-/** Everything that Haywire makes in an engine carries these; only what carries them is ever removed. */
+/** The labels on everything that Haywire creates in an engine. It never removes anything without them. */
 export const labels = {
   ours: 'io.haywire',
   lab: 'io.haywire.lab',
   process: 'io.haywire.process',
   content: 'io.haywire.content',
-  /** the node whose mains it hangs on, too */
+  /** the node whose power supply the container shares */
   mains: 'io.haywire.mains',
 } as const
 
-/** A pull that shows no progress for that long has no registry any more. */
+/** Abort a pull that makes no progress for this long. */
 const registrySilenceMs = 30_000
 
-/** Characters of a build step that are shown: its beginning says which one it is. */
+/** How many characters of a build step are shown, which is enough to identify it. */
 const shownOfStep = 100
 
 export interface NetworkPlan {
@@ -34,45 +34,45 @@ export interface NetworkPlan {
   /** the engine's own address in it */
   gateway: string
   internal: boolean
-  /** bytes of a frame (default: 1500) */
+  /** default: 1500 */
   mtu?: number
 }
 
-/** Of a network that is a bridge. */
+/** The driver option that sets a bridge network's MTU. */
 export const mtuOption = 'com.docker.network.driver.mtu'
 
 export interface ContainerPlan {
   name: string
   hostname: string
   image: string
-  /** in the order of its interfaces: network name → fixed address */
+  /** the networks with its fixed addresses, in the order of its interfaces */
   networks: { name: string; address: string }[]
   needs: ContainerNeeds
 }
 
-/** What a container has besides its image and its networks; nothing by default. */
+/** Optional settings of a container, besides its image and networks. */
 export interface ContainerNeeds {
   capabilities?: readonly string[]
-  /** room for shared memory, where the engine's usual 64 MiB are not enough */
+  /** the size of /dev/shm, if the default 64 MiB is not enough */
   shmMiB?: number
   /** its share of busy CPUs, as a multiple of an ordinary container's */
   cpuWeight?: number
-  /** of memory, where it is not to share that of its host */
+  /** a memory limit; without one, it shares the host's memory */
   memoryMiB?: number
   tmpfs?: readonly string[]
-  /** of this host's folders: `/sys/fs/cgroup:/sys/fs/cgroup:ro` */
+  /** bind mounts from this host: `/sys/fs/cgroup:/sys/fs/cgroup:ro` */
   mounts?: readonly string[]
-  /** volume → where it is mounted; containers that name the same one share it */
+  /** mount points by volume name; containers that name the same volume share it */
   volumes?: Readonly<Record<string, string>>
-  /** of this host's devices: `/dev/net/tun` */
+  /** devices of this host to pass in: `/dev/net/tun` */
   devices?: readonly string[]
-  /** which devices it may make and use beside the usual ones: `b 7:* rwm` */
+  /** further devices that it may create and use: `b 7:* rwm` */
   deviceRules?: readonly string[]
-  /** of its own network namespace: `net.ipv4.ip_local_port_range` → `30000 35999` */
+  /** settings for its network namespace: `net.ipv4.ip_local_port_range` → `30000 35999` */
   sysctls?: Readonly<Record<string, string>>
-  /** whether the engine gives it a first process that reaps what others leave: where the command does not */
+  /** run the engine's init as PID 1 to reap orphans, if the command does not */
   init?: boolean
-  /** instead of the image's own */
+  /** overrides the image's command */
   command?: readonly string[]
   securityOptions?: readonly string[]
 }
@@ -101,8 +101,7 @@ export class Engine {
   }
 
   /**
-   * Builds the folder's Dockerfile as `tag`; `say` gets a line per step. Rejects with the end of the build's own
-   * output.
+   * Builds the folder's Dockerfile as `tag`, and passes one line per step to `say`. Rejects with the end of the output.
    */
   async buildImage(
     tag: string,
@@ -110,13 +109,13 @@ export class Engine {
     { args, content, say }: { args: Record<string, string>; content: string; say(line: string): void },
   ): Promise<void> {
     const own = { [labels.ours]: 'image', [labels.content]: content }
-    let step = 'the image is built'
+    let step = 'starting'
     const follow = (line: string): void => {
       step = line.replaceAll(/\s+/g, ' ').slice(0, shownOfStep)
       say(step)
     }
     await saying(
-      () => `the image is built (${step.split(' : ')[0]})`,
+      () => `building the image (${step.split(' : ')[0]})`,
       say,
       async () => {
         const stream = await this.#docker
@@ -135,19 +134,19 @@ export class Engine {
     )
   }
 
-  /** The engine's API builds nothing: the docker command may. */
+  /** Falls back to the docker command if the engine's API refuses to build. */
   async #buildWithout(refusal: Error, building: Building, say: (line: string) => void): Promise<void> {
-    const refused = `the container engine at ${this.socket} does not build ${building.tag}: ${refusal.message.trim()}`
+    const refused = `the container engine at ${this.socket} cannot build ${building.tag}: ${refusal.message.trim()}`
     const built = await buildByCommand(building, say).catch((cause: Error) => {
-      throw new EngineUnfit(`${refused}. Nor does the docker command: ${cause.message}`, { cause })
+      throw new EngineUnfit(`${refused}. The docker command failed too: ${cause.message}`, { cause })
     })
     if (!built)
-      throw new EngineUnfit(`${refused}. By hand it is built with: ${dockerBuild(building).join(' ')}`, {
+      throw new EngineUnfit(`${refused}. To build it manually, run: ${dockerBuild(building).join(' ')}`, {
         cause: refusal,
       })
   }
 
-  /** Makes an image of a root file system. */
+  /** Creates an image from a tar archive of a root file system. */
   async importImage(tag: string, tar: NodeJS.ReadableStream, say: (line: string) => void): Promise<void> {
     const [repo, version] = tag.split(':')
     // dockerode's types know fewer options than the engine.
@@ -160,11 +159,11 @@ export class Engine {
   }
 
   /**
-   * Whether a registry that the engine reaches within the limit has the image; nothing is pulled. Undefined where only a
-   * pull can tell, because the engine does not ask for others: Podman.
+   * Whether a registry has the image and answers within `limitMs`, without pulling it. Undefined if the engine, like
+   * Podman, cannot query a registry.
    */
   async registryOffers(image: string, limitMs: number): Promise<boolean | undefined> {
-    // The engine goes on asking after we have stopped listening: its answer then goes nowhere.
+    // The engine's request cannot be cancelled, so a late answer is ignored.
     const asked = this.#docker
       .getImage(image)
       .distribution()
@@ -176,7 +175,7 @@ export class Engine {
     return Promise.race([asked, pause(limitMs, false, { signal: over.signal })]).finally(() => over.abort())
   }
 
-  /** Pulls an image; rejects when the registry has fallen silent. */
+  /** Pulls an image. Rejects if the registry stops responding. */
   async pull(image: string): Promise<void> {
     const silence = new AbortController()
     const silent = (): void => silence.abort(new Error(`the registry was silent for ${registrySilenceMs / 1000} s`))
@@ -199,14 +198,14 @@ export class Engine {
     await this.#docker.getImage(tag).tag({ repo, ...(version === undefined ? {} : { tag: version }) })
   }
 
-  /** Images of ours, newest first. */
+  /** Haywire's images, newest first. */
   async images(): Promise<{ id: string; tags: string[]; labels: Record<string, string> }[]> {
     const found = await this.#docker.listImages({ filters: { label: [labels.ours] } })
     return found
       .sort((a, b) => b.Created - a.Created)
       .map(({ Id, RepoTags, Labels }) => ({
         id: Id,
-        // Podman names the registry where a tag names none.
+        // Podman prefixes tags that have no registry with docker.io.
         tags: (RepoTags ?? []).map(tag => tag.replace(/^docker\.io\//, '')),
         labels: Labels ?? {},
       }))
@@ -216,7 +215,7 @@ export class Engine {
     await this.#docker.getImage(id).remove({ force: true }).catch(missing(undefined))
   }
 
-  /** Subnets of every network there is, ours or not. */
+  /** The subnets of all networks, including those that are not Haywire's. */
   async subnets(): Promise<string[]> {
     const networks = await this.#docker.listNetworks()
     return networks.flatMap(({ IPAM }) => (IPAM?.Config ?? []).flatMap(({ Subnet }) => Subnet ?? []))
@@ -244,7 +243,7 @@ export class Engine {
     }
   }
 
-  /** It is removed with what else has these labels; one that is there already stays as it is. */
+  /** Creates a labelled volume. An existing one is left unchanged. */
   async createVolume(name: string, own: Record<string, string>): Promise<void> {
     await this.#docker.createVolume({ Name: name, Labels: { [labels.ours]: 'volume', ...own } })
   }
@@ -293,7 +292,7 @@ export class Engine {
         .connect({ Container: name, EndpointConfig: { IPAMConfig: { IPv4Address: address } } })
   }
 
-  /** Puts files into a container, running or not; folders are made on the way. */
+  /** Copies files into a running or stopped container, and creates missing folders. */
   async putFiles(container: string, files: InjectedFile[]): Promise<void> {
     const archive = pack()
     for (const { path, content, mode } of files)
@@ -306,7 +305,7 @@ export class Engine {
     await this.#docker.getContainer(container).start()
   }
 
-  /** Asks it to end and waits; it is killed after the limit. */
+  /** Stops a container gracefully, and kills it after `limitS` seconds. */
   async stop(container: string, limitS: number): Promise<void> {
     await this.#docker
       .getContainer(container)
@@ -347,7 +346,7 @@ export class Engine {
 
   async volumes(own: Record<string, string>): Promise<{ name: string; labels: Record<string, string> }[]> {
     const { Volumes } = await this.#docker.listVolumes({ filters: { label: [labels.ours, ...labelFilters(own)] } })
-    // An engine without any says null.
+    // An engine without volumes returns null.
     return ((Volumes as typeof Volumes | null) ?? []).map(({ Name, Labels }) => ({ name: Name, labels: Labels ?? {} }))
   }
 
@@ -357,10 +356,9 @@ export class Engine {
   }
 
   /**
-   * Removes the containers, and then the volumes and networks, that carry our label and these: exactly those. Returns
-   * their names;
-   * `kept` are networks on which the engine counts containers that are gone (moby/moby#42119).
-   * One container after the other: when they all went at once, such a miscount was seen.
+   * Removes Haywire's containers, volumes and networks that have these labels, and returns their names. `kept` lists
+   * networks that the engine refuses to remove because it still counts deleted containers (moby/moby#42119). Containers
+   * are removed one at a time, as removing them in parallel has triggered that bug.
    */
   async remove(own: Record<string, string>): Promise<{ removed: string[]; kept: string[] }> {
     const filters = { label: [labels.ours, ...labelFilters(own)] }
@@ -403,10 +401,10 @@ export class Engine {
     return { cgroup2: CgroupVersion === '2' }
   }
 
-  /** Reads an operation's progress to its end; its own error is the rejection. */
+  /** Follows an operation's progress stream to its end, and rejects if it reports an error. */
   async #follow(stream: NodeJS.ReadableStream, say: (line: string) => void, what: string): Promise<void> {
     const tail: string[] = []
-    // The engine's own failure is an event like any other, and the stream then ends well.
+    // The engine reports a failure as an ordinary event, and then ends the stream normally.
     let failure: string | undefined
     await new Promise<void>((resolve, reject) => {
       this.#docker.modem.followProgress(
@@ -429,7 +427,7 @@ export class Engine {
   }
 }
 
-/** Over names, modes and contents of a folder: the same folder has the same digest everywhere. */
+/** A digest of the names, modes and contents of an image's files. It is the same on every machine. */
 export function folderDigest(folder: string, ...more: string[]): string {
   const hash = createHash('sha256')
   for (const { path, mode, content } of filesBelow(folder))
@@ -440,24 +438,19 @@ export function folderDigest(folder: string, ...more: string[]): string {
 
 interface FoundFile {
   path: string
-  /** of links, where they lead */
+  /** the target of a symbolic link */
   link: string | undefined
   mode: number
   content: Buffer
 }
 
-/**
- * What the image is made of: the Dockerfile and the folders that it copies. Descriptions, defects and code beside them
- * do not count.
- */
+/** The files that go into the image: the Dockerfile and the folders that it copies. Other files do not count. */
 function filesBelow(folder: string): FoundFile[] {
   const copied = [...readFileSync(join(folder, 'Dockerfile'), 'utf8').matchAll(/^\s*(?:COPY|ADD) (.*)$/gm)].map(
     ([, what = '']) => {
       const [, source] = /^(\S+\/) \/$/.exec(what) ?? []
       if (source === undefined)
-        throw new Error(
-          `${folder}/Dockerfile copies ${what}: only whole folders to / are counted as what the image is made of`,
-        )
+        throw new Error(`${folder}/Dockerfile copies ${what}: only entire folders copied to / are supported`)
       return source
     },
   )
@@ -471,7 +464,7 @@ function filesBelow(folder: string): FoundFile[] {
       const full = join(folder, path)
       const stat = lstatSync(full)
       const link = stat.isSymbolicLink() ? readlinkSync(full) : undefined
-      // git keeps one bit of the mode; whatever a checkout's umask makes of the rest must not make another image.
+      // Git stores only the executable bit. The others depend on the umask, and must not change the digest.
       return {
         path,
         link,
@@ -491,7 +484,7 @@ function archiveOf(folder: string): Pack {
   return archive
 }
 
-/** Without room for swapping, which would be the host's. */
+/** Disables swap, which would be the host's. */
 function memoryOf(mib: number): { Memory: number; MemorySwap: number } {
   const bytes = mib * 2 ** 20
   return { Memory: bytes, MemorySwap: bytes }

@@ -1,5 +1,4 @@
-// Which engines there may be, in the order in which they are asked, and whether one that answers runs containers on
-// this very host.
+// Lists the container engines to try, and checks that one runs its containers on this host.
 import { createHash } from 'node:crypto'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
@@ -11,17 +10,17 @@ export interface HostEnvironment {
 }
 
 export interface Candidate {
-  /** `unix:///…`, or whatever was written there */
+  /** the address as configured, usually `unix:///…` */
   host: string
-  /** who says so, for messages */
+  /** where the address comes from, for messages */
   from: string
-  /** named by the user: when it does not answer, no other is taken instead */
+  /** the user chose it, so there is no fallback if it does not answer */
   chosen: boolean
 }
 
 const usualSockets = ['/var/run/docker.sock', '/run/docker.sock']
 
-/** DOCKER_HOST, then the current docker context, then the usual sockets: as the docker command does. */
+/** DOCKER_HOST, then the current docker context, then the default sockets, like the docker command. */
 export function candidates({ environment, readFile }: HostEnvironment): Candidate[] {
   if (environment.DOCKER_HOST) return [{ host: environment.DOCKER_HOST, from: 'DOCKER_HOST', chosen: true }]
   const context = contextHost({ environment, readFile })
@@ -51,31 +50,31 @@ function field(json: string | undefined, ...path: string[]): string | undefined 
   }
 }
 
-/** The path of a unix socket; undefined for anything that may be elsewhere. */
+/** The path of a Unix socket, or undefined for an address that may be remote. */
 export function socketOf(host: string): string | undefined {
   return /^unix:\/\/(\/.+)$/.exec(host)?.[1]
 }
 
-/** What an engine says of itself. */
+/** What an engine reports about itself. */
 export interface EngineInfo {
   operatingSystem: string
   osType: string
   kernel: string
   rootless: boolean
-  /** the users of its containers are other users on this host (userns-remap) */
+  /** container users are mapped to other users on this host (userns-remap) */
   mapsUsers: boolean
-  /** its version, where it is Podman */
+  /** Podman's version, if the engine is Podman */
   podman?: string | undefined
 }
 
-/** The answer to `GET /info`, as far as it is read here. */
+/** The relevant fields of the response to `GET /info`. */
 export interface InfoAnswer {
   OperatingSystem?: string
   OSType?: string
   KernelVersion?: string
   SecurityOptions?: string[] | null
   ServerVersion?: string
-  /** Podman alone has these two; before 4.6 it does not name `rootless` among the security options */
+  /** only Podman has these two; before 4.6 it omits `rootless` from the security options */
   Rootless?: boolean
   BuildahVersion?: string
 }
@@ -93,20 +92,20 @@ export function infoFrom(answer: InfoAnswer): EngineInfo {
   }
 }
 
-/** Why its containers cannot be a twin here; undefined when they can. */
+/** Why the engine cannot run a twin on this host, or undefined if it can. */
 export function unfitReason(engine: EngineInfo, host: { kernel: string }): string | undefined {
   if (/docker desktop/i.test(engine.operatingSystem))
-    return 'it is Docker Desktop, which keeps its containers in a virtual machine of its own: this host cannot reach their addresses'
+    return 'it is Docker Desktop, whose containers run in a virtual machine where this host cannot reach them'
   if (engine.osType !== 'linux') return `it runs ${engine.osType} containers, not Linux ones`
   if (engine.kernel !== host.kernel)
-    return `its containers run under another kernel (${engine.kernel}) than this host (${host.kernel}): it is another machine, or a virtual one`
+    return `its kernel (${engine.kernel}) differs from this host's (${host.kernel}): it is a remote or virtual machine`
   if (engine.rootless) return 'it is rootless: this host cannot reach the addresses of its containers'
-  // A container that asks for the host's users gets them, but its files still belong to the mapped ones: sshd, sudo and
-  // PostgreSQL refuse to work with those (docs.docker.com/engine/security/userns-remap).
+  // A container can opt out of the mapping, but its files still belong to the mapped users, which sshd, sudo and
+  // PostgreSQL refuse (docs.docker.com/engine/security/userns-remap).
   if (engine.mapsUsers)
-    return "it maps the users of its containers to others (userns-remap): a twin's nodes need a root who may do everything on them"
-  // Podman 3 drops the address that is asked for when a container is connected to one more network.
+    return "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root"
+  // Podman 3 ignores the requested address when a container is connected to an additional network.
   if (engine.podman !== undefined && Number.parseInt(engine.podman) < 4)
-    return `it is Podman ${engine.podman}, which gives a container no fixed address on its second network: Podman 4 does`
+    return `it is Podman ${engine.podman}, which cannot set a fixed address on a second network: use Podman 4 or newer`
   return undefined
 }

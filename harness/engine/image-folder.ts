@@ -1,6 +1,6 @@
-// Where on this host an engine keeps its images: Docker 29 leaves them to containerd, which has a folder of its own.
+// Finds the folder in which an engine stores its images. Docker 29 stores them in containerd's folder.
 
-/** The answer to `GET /info`, as far as it is read here. */
+/** The relevant fields of the response to `GET /info`. */
 export interface StoreInfo {
   DockerRootDir: string
   DriverStatus?: [string, string][] | null
@@ -8,7 +8,7 @@ export interface StoreInfo {
   Containerd?: { Address?: string }
 }
 
-/** Where the containerd answers that serves this whole host. Where there is none, Docker starts one in its own folder. */
+/** The socket of the host-wide containerd. If there is none, Docker starts a containerd in its own folder. */
 export const hostContainerd = '/run/containerd/containerd.sock'
 
 export function imageFolder(

@@ -1,19 +1,19 @@
-// Images are built once per content: the tag is the content's digest, so a second run builds nothing.
+// Builds each image once. Its tag is a digest of its content, so a second run builds nothing.
 import type { BaseImage } from './base.ts'
 import { folderDigest, labels, type Engine } from './engine.ts'
 
 export interface ImagePlan {
-  /** how the tags of all images of its system begin: only those make room for each other */
+  /** the tag prefix of all images of its system; a build prunes only older images with this prefix */
   family: string
   tag: string
-  /** moves to the content that was asked for last */
+  /** a tag that points to the most recently requested content */
   latest: string
   content: string
   folder: string
   args: Record<string, string>
 }
 
-/** The image of a system's nodes, made of a folder with a Dockerfile; it has one tag for each content. */
+/** The plan for a system's node image, built from the Dockerfile in `folder`. */
 export function imageOf(system: string, folder: string, base: BaseImage): ImagePlan {
   const content = folderDigest(folder, base.id)
   const family = `haywire/${system}-`
@@ -44,7 +44,7 @@ export async function ensureImage(
   await engine.tagImage(tag, latest)
 }
 
-/** Removes a family's images of earlier contents but one; what a container still uses stays. */
+/** Removes a family's images except the current and the previous one. Images that are in use stay. */
 async function prune(engine: Engine, family: string, present: string): Promise<void> {
   const images = (await engine.images()).filter(({ tags }) => tags.some(tag => tag.startsWith(family)))
   const kept = keptContents(
@@ -58,8 +58,8 @@ async function prune(engine: Engine, family: string, present: string): Promise<v
 }
 
 /**
- * The present content, and the one before, for going back and forth; of contents in the order of their images' age,
- * newest first. A build from the cache is as old as its first build.
+ * The digests to keep: the current one, and the previous one for switching back. `contents` is sorted newest first,
+ * where an image built from the cache has the age of its first build.
  */
 export function keptContents(contents: (string | undefined)[], present: string): string[] {
   const before = contents.find(content => content !== undefined && content !== present)

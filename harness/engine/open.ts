@@ -1,4 +1,4 @@
-// The container engine of this host: the one that is there, else one of our own that is started on demand.
+// Opens the host's container engine, or starts Haywire's own if there is none.
 import { release } from 'node:os'
 import Docker from 'dockerode'
 import { readIfThere } from '../host/read-file.ts'
@@ -15,15 +15,15 @@ import {
 import { endForgottenTasks, privateSocket, startPrivate, stopPrivate } from './private.ts'
 import { EngineUnfit } from './unfit.ts'
 
-/** An engine answers a ping in milliseconds; one on a very busy host in a second. */
+/** An engine normally answers in milliseconds, and within a second on a very busy host. */
 const answerLimitMs = 5_000
 
-/** Throws EngineUnfit when there is none that can carry a twin, and none can be started. */
+/** Throws `EngineUnfit` if no engine can run a twin and none can be started. */
 export async function openEngine(say: (line: string) => void): Promise<Engine> {
   return (await findEngine()) ?? openOwnEngine(say)
 }
 
-/** Our own, whatever others there are; it is started when it does not run. */
+/** Opens Haywire's own engine even if there is another, and starts it if necessary. */
 export async function openOwnEngine(say: (line: string) => void): Promise<Engine> {
   const socket = privateSocket()
   const answers = async (): Promise<boolean> => (await ask(socket)) !== undefined
@@ -37,9 +37,8 @@ export async function openOwnEngine(say: (line: string) => void): Promise<Engine
 }
 
 /**
- * Removes what carries these labels, as Engine.remove does, and says what the engine keeps by a miscount of its own. It
- * counts anew when it is started anew:
- * where a person has asked for the removal, and our own engine has nothing else to carry, that is done here.
+ * Like `Engine.remove`, but also handles networks that the engine keeps because of moby/moby#42119. A restart fixes
+ * that, so Haywire's own engine is restarted if it is idle and the user `asked` for the removal.
  */
 export async function removeFrom(
   engine: Engine,
@@ -51,20 +50,22 @@ export async function removeFrom(
   const idle =
     (await engine.containers({})).length === 0 && (await engine.networks({})).every(({ name }) => kept.includes(name))
   if (asked && idle && engine.socket === privateSocket()) {
-    say(`our own engine counts containers on ${kept.join(' and ')} that are gone: it is started anew`)
+    say(`restarting Haywire's own engine, which still counts deleted containers on ${kept.join(' and ')}`)
     await stopPrivate({ purge: false, say })
     const again = await (await openOwnEngine(say)).remove(own)
     return [...removed, ...again.removed]
   }
   say(
-    `the container engine at ${engine.socket} does not remove ${kept.join(' and ')}: it counts containers there that are gone (moby/moby#42119). Start it anew when no twin is up, then: haywire heal (haywire lab down NAME for a lab that was kept)`,
+    `the container engine at ${engine.socket} cannot remove ${kept.join(' and ')}: ` +
+      'it still counts deleted containers there (moby/moby#42119). Restart it when no twin is up, ' +
+      'then run: haywire heal (or haywire lab down NAME for a persistent twin)',
   )
   return removed
 }
 
 /**
- * An engine that answers now; nothing is started. Throws EngineUnfit when one answers, or is asked for, that cannot
- * carry a twin. Our own may be asked for while it does not run.
+ * A running engine, if there is one; starts nothing. Throws `EngineUnfit` if the engine that it finds cannot run a
+ * twin, or if the user chose one that does not answer, other than Haywire's own.
  */
 export async function findEngine(): Promise<Engine | undefined> {
   const own = privateSocket()
@@ -76,13 +77,16 @@ export async function findEngine(): Promise<Engine | undefined> {
       const reason = unfitReason(info, { kernel: release() })
       if (reason)
         throw new EngineUnfit(
-          `the container engine at ${candidate.host} (${candidate.from}) cannot carry a twin: ${reason}. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this very host as root; with unix://${own}, Haywire starts one of its own`,
+          `the container engine at ${candidate.host} (${candidate.from}) cannot run a twin: ${reason}. ` +
+            'Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; ' +
+            `with unix://${own}, Haywire starts its own`,
         )
       return new Engine(socket)
     }
     if (candidate.chosen && socket !== own)
       throw new EngineUnfit(
-        `${candidate.from} names ${candidate.host}, but no container engine answers there: start it, or take the name away to let another be found`,
+        `${candidate.from} names ${candidate.host}, but no container engine answers there: ` +
+          'start it, or remove that setting so that Haywire finds another',
       )
   }
   return (await ask(own)) ? new Engine(own) : undefined
@@ -90,11 +94,13 @@ export async function findEngine(): Promise<Engine | undefined> {
 
 function elsewhere({ host, from }: Candidate): EngineUnfit {
   return new EngineUnfit(
-    `${from} names ${host === '' ? 'no engine that can be found' : host}, which is not a container engine on this very host: a twin's addresses could not be reached. Set DOCKER_HOST to a local socket, such as unix:///var/run/docker.sock`,
+    `${from} names ${host === '' ? 'no engine that can be found' : host}, ` +
+      "which is not a container engine on this host, so a twin's addresses would be unreachable. " +
+      'Set DOCKER_HOST to a local socket, such as unix:///var/run/docker.sock',
   )
 }
 
-/** Undefined when nobody answers. Throws EngineUnfit when somebody does, but not to us. */
+/** Undefined if no engine answers. Throws `EngineUnfit` if permission is denied. */
 async function ask(socket: string): Promise<EngineInfo | undefined> {
   const docker = new Docker({ socketPath: socket, timeout: answerLimitMs })
   try {
@@ -102,7 +108,8 @@ async function ask(socket: string): Promise<EngineInfo | undefined> {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EACCES')
       throw new EngineUnfit(
-        `the container engine at ${socket} answers only to others: join its group (usually: sudo usermod -aG docker $USER, then log in anew), or run this as root`,
+        `no permission to use the container engine at ${socket}: ` +
+          'join its group (usually: sudo usermod -aG docker $USER, then log in again), or run this as root',
         { cause: error },
       )
     return undefined

@@ -1,32 +1,32 @@
-// Docker as the switch of the machines that its containers stand for.
+// The Docker operations with which containers are powered, frozen and disconnected like machines.
 import { createRequire } from 'node:module'
 import type Docker from 'dockerode'
 
-/** What a container engine is asked in order to switch a machine. */
+/** What the power driver needs from a container engine. */
 export interface Containers {
   state(
     name: string,
-  ): Promise<{ running: boolean; frozen: boolean; /** of its first process, as this host numbers it */ pid: number }>
-  /** whether the engine removes it once it stops, as `docker run --rm` has it */
+  ): Promise<{ running: boolean; frozen: boolean; /** the host's PID of its first process */ pid: number }>
+  /** Whether the engine deletes it when it stops, as with `docker run --rm`. */
   fleeting(name: string): Promise<boolean>
-  /** runs a command in it, as root */
+  /** Runs a command in it as root. */
   execute(name: string, command: string[]): Promise<{ code: number; output: string }>
-  /** SIGKILL to its first process; settles when the engine has taken note of the end */
+  /** Sends SIGKILL to its first process, and resolves when the engine has registered the exit. */
   kill(name: string): Promise<void>
   start(name: string): Promise<void>
-  /** every process of it stops where it is, and goes on */
+  /** Pauses all its processes until `thaw`. */
   freeze(name: string): Promise<void>
   thaw(name: string): Promise<void>
-  /** settles when it is no longer running */
+  /** Resolves when it is no longer running. */
   stopped(name: string): Promise<void>
-  /** that it is connected to, running or not, with its fixed addresses */
+  /** The networks that it is connected to, with its fixed addresses, even if it is stopped. */
   networks(name: string): Promise<{ network: string; address: string | undefined }[]>
   disconnect(name: string, network: string): Promise<void>
   connect(name: string, network: string, address: string): Promise<void>
 }
 
 export function dockerContainers(socketPath: string): Containers {
-  // Loaded for a container's power alone: that takes a fifth of a second, and most processes of a run switch nothing.
+  // Load dockerode on demand, as that takes 0.2 s and most processes of a run do not need it.
   const Client = createRequire(import.meta.url)('dockerode') as typeof Docker
   const docker = new Client({ socketPath })
   return {
@@ -65,8 +65,7 @@ export function dockerContainers(socketPath: string): Containers {
     },
     async networks(name) {
       const { NetworkSettings } = await docker.getContainer(name).inspect()
-      // Without an address of its own while it is not running, but with the one that was asked for; Podman does not say
-      // that one.
+      // A stopped container has only its requested address, and Podman reports only the actual one.
       return Object.entries(NetworkSettings.Networks).map(([network, { IPAMConfig, IPAddress }]) => ({
         network,
         address: (IPAMConfig as { IPv4Address?: string } | null)?.IPv4Address ?? (IPAddress || undefined),

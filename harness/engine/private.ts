@@ -1,5 +1,5 @@
-// A container engine of our own, for hosts that have none: own socket, own data, and the host's firewall and sysctls
-// stay as they are.
+// Runs Haywire's own container engine on hosts that have none. It has its own socket and data, and changes neither the
+// host's firewall nor its sysctls.
 import { spawn, spawnSync } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,13 +14,13 @@ import { saying } from './progress.ts'
 import { groupName, takeShare } from './share.ts'
 import { EngineUnfit } from './unfit.ts'
 
-/** An idle 2-core machine needs 1 s, one that has just installed it 5 s. */
+/** An idle 2-core machine needs 1 s, or 5 s right after the installation. */
 const startsWithin: Duration = '60s'
-/** dockerd gives its containers 15 s to end. */
+/** dockerd gives its containers 15 s to stop. */
 const stopsWithin: Duration = '30s'
-/** A containerd that serves others on this host keeps what is ours apart in these. */
+/** These keep Haywire's containers apart in a containerd that the host shares. */
 const namespaces = { containers: 'haywire', plugins: 'haywire-plugins' }
-/** sockaddr_un has room for 107 characters, and this is the longest of containerd's. */
+/** The longest socket path that containerd uses. sockaddr_un allows only 107 characters. */
 const longestSocket = 'exec/containerd/containerd-debug.sock.ttrpc'
 
 export function privateDir(): string {
@@ -31,22 +31,22 @@ export function privateSocket(): string {
   return join(privateDir(), 'docker.sock')
 }
 
-/** Starts it and waits until it answers. Two at once are fine: one of them starts it, both wait for it. */
+/** Starts the engine and waits until it answers. Concurrent calls are safe: one starts it, and both wait. */
 export async function startPrivate(say: (line: string) => void, answers: () => Promise<boolean>): Promise<void> {
   const folder = privateDir()
   const program = findProgram('dockerd')
   if (process.platform !== 'linux')
-    throw new EngineUnfit('there is no container engine, and one of our own runs on Linux only')
+    throw new EngineUnfit('there is no container engine, and Haywire can start its own only on Linux')
   if (process.getuid?.() !== 0)
     throw new EngineUnfit(
-      'no container engine answers, and only root can start one of our own: start Docker (members of the group docker may use it), or run this as root',
+      'no container engine answers, and only root can start one for Haywire: ' +
+        'start Docker (members of the group docker may use it), or run this as root',
     )
-  if (!program)
-    throw new EngineUnfit('there is no container engine here; `npx haywire doctor --fix` installs one, named first')
+  if (!program) throw new EngineUnfit('no container engine is installed. Run `npx haywire doctor --fix` to install one')
   if (join(folder, longestSocket).length > 107)
     throw new EngineUnfit(`${folder} is too long a path for sockets: set XDG_STATE_HOME to a shorter one`)
   mkdirSync(folder, { recursive: true, mode: 0o700 })
-  say(`starting a container engine of our own in ${folder} (\`npx haywire engine stop\` ends it)`)
+  say(`starting Haywire's own container engine in ${folder} (\`npx haywire engine stop\` stops it)`)
   writeFileSync(join(folder, 'daemon.json'), `${JSON.stringify(daemonSettings)}\n`)
   forgetTheDead(folder)
   const log = openSync(join(folder, 'dockerd.log'), 'a')
@@ -62,16 +62,18 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
   daemon.once('error', cause =>
     over.abort(new EngineUnfit(`${program} cannot be started: ${cause.message}`, { cause })),
   )
-  // The second of two ends at once, because the first one's pid file is there; then the first is waited for.
+  // If two start at once, the second exits because of the first one's PID file. Then wait for the first.
   daemon.once('exit', code => {
     if (!runningDaemon())
       over.abort(
-        new EngineUnfit(`the engine of our own ended at once (exit ${code}); the end of its log:\n${endOfLog(folder)}`),
+        new EngineUnfit(
+          `Haywire's own engine exited with ${code} at startup; the end of its log:\n${endOfLog(folder)}`,
+        ),
       )
   })
   daemon.unref()
   try {
-    await saying('the engine starts', say, () =>
+    await saying('starting the engine', say, () =>
       eventually(
         'the engine answers',
         async () => {
@@ -84,23 +86,23 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
   } catch (cause) {
     if (!(cause instanceof NotObserved)) throw cause
     throw new EngineUnfit(
-      `the engine of our own does not answer after ${startsWithin}; the end of its log:\n${endOfLog(folder)}`,
+      `Haywire's own engine does not answer after ${startsWithin}; the end of its log:\n${endOfLog(folder)}`,
       { cause },
     )
   }
 }
 
 /**
- * A daemon that was killed while it started a container leaves it to containerd, and the next daemon does not know that
- * it runs: it could neither stop it nor start it again ("task … already exists"). Those of these, which do not run by
- * its word, that containerd runs since before the daemon began are ended: what began later is somebody's who starts it
- * now, and what the daemon does not know may be of another engine that uses the same containerd.
+ * Kills containers that containerd still runs although the daemon lists them as `stopped`. A daemon that is killed
+ * while starting a container leaves such a task, which the next daemon can neither stop nor start ("task … already
+ * exists"). Tasks newer than the daemon are being started right now, and unknown ones may belong to another engine, so
+ * both are left running.
  */
 export function endForgottenTasks(stopped: string[], say: (line: string) => void): void {
   const program = findProgram('ctr')
   const daemon = runningDaemon()
   if (!program || !daemon) return
-  // dockerd takes a containerd that serves others on this host, where there is one.
+  // dockerd uses the host's containerd if there is one.
   const socket = [join(privateDir(), 'exec/containerd/containerd.sock'), hostContainerd].find(existsSync)
   if (!socket) return
   const tasks = (...words: string[]): string =>
@@ -112,18 +114,18 @@ export function endForgottenTasks(stopped: string[], say: (line: string) => void
     const [id = '', pid] = line.split(/\s+/)
     const task = identityOf(Number(pid))
     if (!task || Number(task.startTime) >= Number(daemon.startTime) || !stopped.includes(id)) continue
-    say(`ending container ${id.slice(0, 12)}, which an engine that was killed has left running`)
+    say(`stopping container ${id.slice(0, 12)}, which a killed engine left running`)
     tasks('delete', '--force', id)
   }
 }
 
 /**
- * The host's own settings are not meant for it. Its images stay in its folder: Docker 29 would give them to the
- * containerd of the host, where there is one.
+ * Used instead of the host's daemon.json. It keeps images in the engine's folder, whereas Docker 29 would store them in
+ * the host's containerd.
  */
 export const daemonSettings = { features: { 'containerd-snapshotter': false } }
 
-/** No rule, no forwarding, no default bridge: containers reach each other and this host, and nobody else. */
+/** No firewall rules, forwarding or default bridge: containers reach only each other and this host. */
 export function daemonArguments(folder: string): string[] {
   return [
     '--config-file',
@@ -142,7 +144,7 @@ export function daemonArguments(folder: string): string[] {
     '--ip-masq=false',
     '--bridge=none',
     '--userland-proxy=false',
-    // Ours alone, so that it can be removed again; a driver that does not ask the host's systemd.
+    // Use a separate cgroup that can be removed later, and a driver that does not involve the host's systemd.
     '--exec-opt',
     'native.cgroupdriver=cgroupfs',
     '--cgroup-parent',
@@ -154,20 +156,20 @@ export function daemonArguments(folder: string): string[] {
   ]
 }
 
-/** The daemon of ours that runs: the pid file's, if that process is a dockerd with our data. */
+/** The running daemon: the process in the PID file, if it uses Haywire's data folder. */
 export function runningDaemon(): ProcessIdentity | undefined {
   const folder = privateDir()
   return namedBy(join(folder, 'pid'), join(folder, 'data'))
 }
 
 /**
- * It ended without being asked to, and may have left containers, mounts and bridges, which only an engine can put away.
+ * Whether the daemon died unexpectedly. It may have left containers, mounts and bridges that only an engine can remove.
  */
 export function wasKilled(): boolean {
   return existsSync(join(privateDir(), 'pid')) && !runningDaemon()
 }
 
-/** The process that a pid file names, if that word is on its command line. */
+/** The process in a PID file, if its command line contains `word`. */
 function namedBy(pidFile: string, word: string): ProcessIdentity | undefined {
   const pid = Number(readIfThere(pidFile))
   const identity = pid > 0 ? identityOf(pid) : undefined
@@ -175,8 +177,8 @@ function namedBy(pidFile: string, word: string): ProcessIdentity | undefined {
 }
 
 /**
- * Pid files of an engine that was killed, or was there before a reboot. dockerd takes whoever has the number now for
- * its own containerd, and waits for it in vain.
+ * Deletes stale PID files left by a kill or a reboot. dockerd would mistake a process with the reused PID for its
+ * containerd, and wait for it forever.
  */
 function forgetTheDead(folder: string): void {
   const containerd = join(folder, 'exec', 'containerd')
@@ -186,15 +188,15 @@ function forgetTheDead(folder: string): void {
 }
 
 /**
- * Ends it; its containers and networks must be gone before, because their bridges would stay. `purge` also deletes its
- * images, and what is ours in the containerd of the host. Returns what was done.
+ * Stops the engine, and returns what was done. Remove its containers and networks first, or their bridges stay. `purge`
+ * also deletes its images and its namespaces in the host's containerd.
  */
 export async function stopPrivate({ purge, say }: { purge: boolean; say(line: string): void }): Promise<string[]> {
   const done: string[] = []
   const daemon = runningDaemon()
   if (daemon) {
     process.kill(daemon.pid, 'SIGTERM')
-    await saying('the engine stops', say, () => ended(daemon))
+    await saying('stopping the engine', say, () => ended(daemon))
     done.push('stopped the engine')
   }
   const folder = privateDir()
@@ -217,14 +219,14 @@ async function ended(daemon: ProcessIdentity): Promise<void> {
   })
   const { signal } = new AbortController()
   try {
-    await eventually('the engine has ended', gone, { within: stopsWithin, signal })
+    await eventually('the engine has stopped', gone, { within: stopsWithin, signal })
   } catch {
     process.kill(daemon.pid, 'SIGKILL')
     await eventually('the engine is gone', gone, { within: stopsWithin, signal })
   }
 }
 
-/** What dockerd leaves mounted below its folders when it ends. */
+/** Unmounts what dockerd leaves mounted below its folder when it exits. */
 function unmountBelow(folder: string): void {
   const mounts = (readIfThere('/proc/self/mounts') ?? '')
     .split('\n')
@@ -234,8 +236,8 @@ function unmountBelow(folder: string): void {
 }
 
 /**
- * Those in the containerd of the host, which refuses while something is in them: another engine of ours may be using
- * them. Returns what is left.
+ * Removes Haywire's namespaces from the host's containerd, and returns what is left. containerd refuses if they are not
+ * empty, as when another Haywire engine uses them.
  */
 export function removeNamespaces(socket = hostContainerd): string[] {
   const program = findProgram('ctr')
@@ -251,7 +253,7 @@ export function removeNamespaces(socket = hostContainerd): string[] {
   return status === 0 ? [] : [`left in the containerd of this host: ${stderr.trim().split('\n').at(-1)}`]
 }
 
-/** The control groups that its containers were in; one that somebody is in stays. */
+/** Removes the cgroups of the engine's containers, except those that still have processes. */
 function removeCgroups(): void {
   for (const root of [
     '/sys/fs/cgroup',

@@ -1,6 +1,6 @@
-// Says that something slow is still at work, and for how long.
+// Prints progress lines with the elapsed time while something slow is running.
 
-/** The first line soon, so that nobody wonders; then no more than a log can bear. In ms. */
+/** The first line comes quickly, and later ones rarely enough to keep logs short. */
 const firstMs = 2_000
 const everyMs = 10_000
 

@@ -1,25 +1,25 @@
-// The processors' time for twins and for the harness that watches them. The kernel shares it out between control groups,
-// and a group weighs as much as one process, however many are in it: beside a build a twin would be late. So our engine,
-// its containers and the harness have a group of their own that outweighs a busy host. It is removed with the engine.
+// Gives twins and the harness a large share of the CPU. By default a cgroup weighs as much as one process, so a twin
+// would be starved by a parallel build. Haywire's engine, its containers and the harness therefore get their own
+// heavily weighted cgroup, which is removed with the engine.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readIfThere } from '../host/read-file.ts'
 
-/** Below the root of the groups; containers are in groups of their own below it. */
+/** The cgroup's name below the root. Each container has its own cgroup inside it. */
 export const groupName = 'haywire'
 const cgroups = '/sys/fs/cgroup'
 
-/** In processes of the host's. A twin that forms keeps both processors busy, and what starts it must not wait for it. */
+/** In units of one host process. A starting twin keeps both CPUs busy, and must not starve the harness or engine. */
 export const weights = { all: 64, harness: 4, engine: 2, browser: 1 }
 
 interface Group {
   path: string
-  /** where its weight is written, and that of one process */
+  /** the name of its weight file; `one` is the weight of a single process */
   weight: string
   one: number
 }
 
-/** Under version 1 it is about the processors alone; under version 2 a process has one group for everything. */
+/** In cgroup v1 the group is in the cpu hierarchy. In v2 there is only one hierarchy. */
 function ownGroup(root: string): Group {
   return existsSync(join(root, 'cpu'))
     ? { path: join(root, 'cpu', groupName), weight: 'cpu.shares', one: 1024 }
@@ -27,8 +27,8 @@ function ownGroup(root: string): Group {
 }
 
 /**
- * Takes a process, and what it starts from now on, into the group. Where the host does not allow that (no root, or a
- * container that may not change groups), all stays as it is.
+ * Moves a process, with its future children, into the group. Does nothing if the host does not allow it, for example
+ * without root or inside a container.
  */
 export function takeShare(part: 'harness' | 'engine' | 'browser', pid: number, root = cgroups): void {
   const own = join(ownGroup(root).path, part)
@@ -41,7 +41,7 @@ export function takeShare(part: 'harness' | 'engine' | 'browser', pid: number, r
   weigh(root)
 }
 
-/** This process, and what it starts from now on; only where our engine has its part: nobody else removes the group. */
+/** Moves this process into the group, but only if Haywire's engine is in it, as only the engine removes the group. */
 export function joinEngine(root = cgroups): void {
   if (existsSync(join(ownGroup(root).path, 'engine'))) takeShare('harness', process.pid, root)
 }
@@ -56,8 +56,8 @@ export async function lowerBrowserShare(pids: () => Promise<number[]>, root = cg
 }
 
 /**
- * Writes all weights, where there is the group. Under version 2 groups have some only once a container runs: the engine then makes the groups
- * above it share out the processors.
+ * Writes all weights, if the group exists. In cgroup v2 the weight files appear only once a container runs, when the
+ * engine enables the CPU controller for the parent groups.
  */
 export function weigh(root = cgroups): void {
   const { path, weight, one } = ownGroup(root)

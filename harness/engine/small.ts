@@ -1,5 +1,5 @@
-// Small containers that stand around a cluster: one service each, which says when it serves. Cluster nodes are more than
-// testcontainers can describe (several networks, devices, kept images) and are made by engine.ts.
+// Starts the single-service containers around a cluster with testcontainers. Cluster nodes need more than it supports
+// (several networks, devices, saved images), so engine.ts creates them.
 import { GenericContainer, getContainerRuntimeClient, PullPolicy, Wait } from 'testcontainers'
 import { labels, type InjectedFile } from './engine.ts'
 
@@ -8,21 +8,21 @@ export interface SmallPlan {
   hostname: string
   image: string
   network: string
-  /** fixed, on that network */
+  /** its fixed address on that network */
   address: string
   command: readonly string[]
   capabilities: readonly string[]
   files: readonly InjectedFile[]
-  /** whether it may ask the engine, at /engine.sock */
+  /** mount the engine's socket at /engine.sock, so that it can control other containers */
   switches: boolean
-  /** part of the line that it prints once it serves */
+  /** text that it prints when it is ready */
   ready: string
 }
 
-/** Longest that one may take until it serves, in ms; a busy host is slow. */
+/** The startup timeout, which allows for a busy host. */
 const startLimitMs = 60_000
 
-/** testcontainers gives a container no address of its own. */
+/** testcontainers has no option for a fixed IP address. */
 class SmallContainer extends GenericContainer {
   withAddress(network: string, address: string): this {
     this.createOpts.NetworkingConfig = { EndpointsConfig: { [network]: { IPAMConfig: { IPv4Address: address } } } }
@@ -30,7 +30,7 @@ class SmallContainer extends GenericContainer {
   }
 }
 
-/** Starts it, and waits until it serves. */
+/** Starts a container and waits until it is ready. */
 export async function startSmall(socket: string, plan: SmallPlan, own: Record<string, string>): Promise<void> {
   await useEngine(socket)
   await new SmallContainer(plan.image)
@@ -45,7 +45,7 @@ export async function startSmall(socket: string, plan: SmallPlan, own: Record<st
     .withCopyContentToContainer(
       plan.files.map(({ path, content, mode }) => ({ content: Buffer.from(content), target: path, mode })),
     )
-    // Our labels say what is removed, and when: no reaper image is needed.
+    // Haywire removes its containers by label, so no reaper image is needed.
     .withAutoCleanup(false)
     .withPullPolicy(PullPolicy.neverPull())
     .withWaitStrategy(Wait.forLogMessage(plan.ready))
@@ -55,11 +55,11 @@ export async function startSmall(socket: string, plan: SmallPlan, own: Record<st
 
 let engineInUse: Promise<void> | undefined
 
-/** testcontainers looks for an engine once, by the environment, and keeps to the one that it has found. */
+/** testcontainers finds an engine once, from the environment, and then keeps using it. */
 function useEngine(socket: string): Promise<void> {
   engineInUse ??= findIt({
     DOCKER_HOST: `unix://${socket}`,
-    // Else, where it runs in a container, it looks for the host in the engine's default network, and ours has none.
+    // Otherwise, inside a container, it looks for the host on the default bridge, which Haywire's engine lacks.
     TESTCONTAINERS_HOST_OVERRIDE: 'localhost',
   })
   return engineInUse

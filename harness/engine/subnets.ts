@@ -1,15 +1,15 @@
-// Networks for a twin that overlap nothing on this host: neither its interfaces nor other container networks.
+// Chooses subnets for a twin that overlap neither this host's networks nor other container networks.
 import { networkInterfaces } from 'node:os'
 import { readIfThere } from '../host/read-file.ts'
 
-/** Private addresses (RFC 1918) that few defaults use, in the order in which they are tried, in steps of one /24. */
+/** Private ranges (RFC 1918) that are rarely used by default. They are tried in order, one /24 at a time. */
 const pools = [
   { from: '10.77.0.0', to: '10.92.255.0' },
   { from: '172.28.0.0', to: '172.31.255.0' },
   { from: '192.168.128.0', to: '192.168.247.0' },
 ]
 
-/** `a.b.c.0/24`, as many as asked for, that overlap none of those taken (CIDR). Throws when there are not enough. */
+/** Returns `count` /24 subnets that overlap none of the `taken` CIDRs. Throws if there are not enough. */
 export function freeSubnets(count: number, taken: string[]): string[] {
   const ranges = taken.filter(subnet => !subnet.includes(':')).map(rangeOf)
   const free: string[] = []
@@ -19,11 +19,13 @@ export function freeSubnets(count: number, taken: string[]): string[] {
     }
   }
   if (free.length < count)
-    throw new Error(`no ${count} free subnets are left in ${pools.map(({ from, to }) => `${from} – ${to}`).join(', ')}`)
+    throw new Error(
+      `fewer than ${count} subnets are free in ${pools.map(({ from, to }) => `${from} – ${to}`).join(', ')}`,
+    )
   return free
 }
 
-/** What this host's interfaces and routes lead to. The default route leads everywhere, and means nothing here. */
+/** The subnets of this host's interfaces and routes, except the default route. */
 export function hostSubnets(): string[] {
   const own = Object.values(networkInterfaces()).flatMap(addresses =>
     (addresses ?? []).flatMap(({ family, cidr }) => (family === 'IPv4' && cidr ? [cidr] : [])),
@@ -31,7 +33,7 @@ export function hostSubnets(): string[] {
   return [...own, ...routesOf(readIfThere('/proc/net/route') ?? '')]
 }
 
-/** The destinations in the text of /proc/net/route, where addresses are hexadecimal with their last byte first. */
+/** Parses the destinations in /proc/net/route, whose addresses are little-endian hexadecimal. */
 export function routesOf(table: string): string[] {
   return table
     .split('\n')

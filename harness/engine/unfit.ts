@@ -1,4 +1,4 @@
-// The container engine, or this host, cannot carry a twin; the message says why and what mends it.
+// The error for a container engine or host that cannot run a twin. Its message gives the reason and the fix.
 export class EngineUnfit extends Error {
   override name = 'EngineUnfit'
 }

@@ -1,12 +1,12 @@
-// Console commands that change something, as the history tells them: when each was entered, and when it returned.
+// Records in the history when each state-changing console command was entered and when it returned.
 import { textOf } from '../text/error-text.ts'
 import type { Access, Shell } from '../access.ts'
 import type { HistoryWriter } from './history.ts'
 
-/** What the operations of the harness itself are called in a history. */
+/** How these commands are labelled in a history. */
 export const commandOperation = { client: 'console', f: 'command' }
 
-/** The same access, but these commands of its consoles are told, without what they are given: that may be secret. */
+/** Wraps `access` so that these console commands are recorded. Their arguments are omitted, as they may be secret. */
 export function tellingCommands(access: Access, history: HistoryWriter, commands: readonly string[]): Access {
   let id = 0
   const telling = (node: string, shell: Shell): Shell => ({
@@ -20,7 +20,7 @@ export function tellingCommands(access: Access, history: HistoryWriter, commands
       try {
         const result = await shell.run(command, options)
         const done = result.code === null || result.code === 0
-        // What a command that failed has done all the same, nobody knows.
+        // A failed command may still have had an effect, so its result is indeterminate.
         history.append({ ...op, ...(done ? { phase: 'ok' } : { phase: 'info', error: `exit code ${result.code}` }) })
         return result
       } catch (error) {

@@ -1,31 +1,31 @@
-// Wakes those who wait when a fact about the cluster has changed: it follows the history that the probes write.
+// Follows the samples in the history, and wakes waiting assertions when a fact about the cluster changes.
 import { watch } from 'node:fs'
 import type { HistoryEvent, SampleEvent } from './history.ts'
 import { HistoryTail } from './tail.ts'
 import { Waiters } from '../time/waiters.ts'
 
-/** So much of the history's end tells every fact as it is now: some seconds of every probe, in bytes. */
+/** How many bytes at the end of the history give the current state: a few seconds of every probe. */
 const recent = 256 * 1024
 
-/** The probes gather samples for 50 ms; the kernel tells of a write at once. */
+/** Changes arrive within about 50 ms, the interval at which probes write their samples. */
 export interface Facts {
-  /** Settles at the next change of a fact; rejects with the signal's reason. */
+  /** Resolves at the next change of a fact. Rejects with the signal's reason. */
   changed: (signal: AbortSignal) => Promise<void>
-  /** when that probe last looked, at that node or from there, in ms since the run's start */
+  /** The time of the probe's last sample of (or from) `who`, in ms since the run began. */
   lastLook(probe: string, who: string): number | undefined
-  /** the same of its last look that got an answer */
+  /** Like `lastLook`, but only samples without an error count. */
   lastAnswer(probe: string, who: string): number | undefined
   close(): void
 }
 
-/** A probe of the system's own. */
+/** A system-specific probe whose changes should wake waiting assertions. */
 export interface SlowFacts {
   probe: string
-  /** of a value, what a waiter may wait for; absent where that is all of it */
+  /** Extracts the part of a value whose changes matter. Default: the whole value. */
   fact?(value: unknown): unknown
 }
 
-/** Follows from the end of the file as it is now: what is seen at doors, and what these probes see. */
+/** Follows the endpoint probes and the `slow` probes, starting near the current end of the history. */
 export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Facts {
   const history = new HistoryTail(historyPath, { last: recent })
   const known: KnownFacts = new Map()
@@ -58,12 +58,12 @@ export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Fa
   }
 }
 
-/** By who looks: what it saw last, and when that look began. */
+/** For each probe and node: the latest fact, and when its sample began. */
 export type KnownFacts = Map<string, { t: number; fact: string }>
 
 /**
- * Remembers the facts of these events; true when one of them is not what it was. A failed look is reported late, after
- * its time-out: it is ignored if a newer look has answered.
+ * Stores the facts in these events, and returns true if any has changed. A failed sample arrives late, after its
+ * timeout, so it is ignored if a newer sample is known.
  */
 export function takeIn(events: HistoryEvent[], known: KnownFacts, slow: readonly SlowFacts[]): boolean {
   let changed = false
@@ -83,7 +83,7 @@ function whose({ probe, node, from }: SampleEvent): string {
   return `${probe} ${node ?? from ?? ''}`
 }
 
-/** What a waiter may wait for; undefined where nobody waits for what this probe says. */
+/** The part of a sample whose changes matter, or undefined if the probe is not followed. */
 function factOf({ probe, value, error }: SampleEvent, slow: readonly SlowFacts[]): string | undefined {
   const known = slow.find(one => one.probe === probe)
   if (known) return error ?? JSON.stringify(known.fact ? known.fact(value) : value)

@@ -6,15 +6,13 @@ import { now, type RunClock } from '../time/clock.ts'
 import type { LogLists } from '../logs.ts'
 import { messageBehind, type Message } from '../message.ts'
 
-/**
- * Upper and lower limits a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`,
- * `loadPerSecond`.
- */
+/** The limits that a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`, `loadPerSecond`. */
 export type LimitValues = Record<string, number>
 
 /** The ids and values of the event's English sentences, for translation. Older histories have none. */
 type WithMessages = { messages?: Message[] }
 
+/** The first event of a history. In every event, `t` is the time in ms since the run began. */
 export type RunEvent = {
   t: number
   type: 'run'
@@ -24,17 +22,17 @@ export type RunEvent = {
     system: string
     twin: boolean
     vip?: string
-    /** where clients come in, where that is the target file's to say; `http`: they are asked by that as well */
+    /** the endpoints, if the target file defines them */
     doors?: NotedEndpoint[]
-    /** whether a client machine watches the VIP, too */ client?: boolean
-    /** capabilities that checks need and this target has not: what only they could show was seen by nobody */
+    /** whether a client machine also probes the VIP */ client?: boolean
+    /** capabilities that some checks need and this target lacks */
     lacks?: string[]
     /** the driver that switches the nodes' power; `engine` means that they are containers */
     power?: string
     nodes: { name: string; addresses: Record<string, string> }[]
   }
   bounds: LimitValues
-  /** Where each bound comes from, by the bound's name. */
+  /** The source of each limit, by the limit's name. */
   boundSources?: Record<string, string>
   seed: number
   clock: { monotonicNs: string; utc: string }
@@ -50,7 +48,7 @@ export type RunPlan = {
   /** `--strict`: anything that was not checked makes the run inconclusive */
   strict?: true
 }
-/** The run is over and nothing is being healed any more. Only remarks may follow. */
+/** The run is over and all healing has finished. Only remarks may follow. */
 export type EndEvent = WithMessages & {
   t: number
   type: 'end'
@@ -60,15 +58,15 @@ export type EndEvent = WithMessages & {
     id: string
     ending: Ending
     why: string
-    /** what an overloaded host did, if that is the only reason for the ending */
+    /** how the test host was overloaded, if that is the only reason for the ending */
     spoiled?: string
   }[]
 }
 /** How a run or a scenario ended. `unfit`: a precondition failed. */
 export type Ending = 'pass' | 'fail' | 'inconclusive' | 'skipped' | 'unfit' | 'unhealed' | 'interrupted'
 /**
- * Frames the events of one scenario. A history without them is one scenario. `begin` names what it promised and its own
- * bounds.
+ * Marks the beginning or end of a scenario; `begin` lists its checks (`promises`) and limits (`bounds`). A history
+ * without these events counts as one scenario.
  */
 export type ScenarioEvent = WithMessages & {
   t: number
@@ -82,41 +80,42 @@ export type ScenarioEvent = WithMessages & {
   covers?: string[]
   bounds?: LimitValues
   boundSources?: Record<string, string>
-  /** what is bad news in the product's logs, and which errors are expected there */
+  /** which lines in the product's logs are fatal, and which errors are expected */
   logs?: LogLists
-  /** what the cluster may show otherwise after the faults than before */
+  /** the state that may differ before and after the faults */
   mayDiffer?: MayDiffer[]
-  /** what it promises elsewhere and nobody can see here, with what the target lacks for that */
+  /** checks that are left out because the target lacks a capability, each with the reason */
   unseen?: { check: string; why: string }[]
-  /** what could not be read of the healthy cluster, by the name of the reading, with why */
+  /** readings that failed even on the healthy cluster, each with the reason */
   unwatched?: Record<string, string>
   /** the next fault may come before the cluster has recovered from the last one */
   faultsMayOverlap?: boolean
-  /** what the scenario would have used for more evidence and the target lacks, one sentence each */
+  /** the evidence that is missing because the target lacks an optional capability, one sentence each */
   lessEvidence?: string[]
-  /** how long it took until the cluster looked steady */
+  /** how long it took to reach the steady state */
   steadyMs?: number
   /** Why the body ended early; absent when it ran to its end. */
   error?: string
 }
 /**
- * Something that a cluster may show otherwise after the faults than before: roles move, counters count, time passes. The
- * history carries what was excused, so that it can be judged alone.
+ * State that may differ before and after the faults, such as roles, counters and times. It is stored in the history, so
+ * that the history can be judged without other input.
  */
 export type MayDiffer = {
-  /** a pattern for the fact with its reading: `^ha-status: Role of ` */
+  /** a regular expression for the reading and fact: `^ha-status: Role of ` */
   fact: string
-  /** a pattern for what of its value may differ, where the rest may not: the time of day, but not its zone */
+  /** a regular expression for the only part of the value that may differ, such as the time but not its zone */
   part?: string
-  /** it may be another than before, and still has to be the same on all nodes */
+  /** the value may change, but must still be equal on all nodes */
   alike?: true
   why: string
 }
+/** The result of an assertion or a check. `unknown` never counts as a pass. */
 export type Outcome = 'pass' | 'fail' | 'unknown'
 export type Evidence = { title: string; /** relative to the run's folder */ path: string; contentType: string }
 /**
- * What the scenario is doing (`begin`), and how it ended (`end`). A step that asserts names the check it speaks for and
- * carries expected, observed and outcome. `rows` are the acceptance rows that this very assertion proves.
+ * The beginning or end of a step. An assertion also has `check`, `expected`, `observed` and `outcome`, and `rows` lists
+ * the requirements that it proves.
  */
 export type StepEvent = WithMessages & {
   t: number
@@ -131,35 +130,32 @@ export type StepEvent = WithMessages & {
   expected?: string
   observed?: string
   outcome?: Outcome
-  /**
-   * the limit of time in which it had to become true, or for which it had to stay so, as the scenario wrote it: '35s'
-   */
+  /** the time within which the condition had to hold, or `for` which it had to stay true, such as '35s' */
   within?: string
   for?: string
-  /** the last look saw nothing at all: a page that did not come, an answer that nobody understands */
+  /** the last poll got no usable answer, for example because a page did not load */
   unseen?: boolean
-  /** of a wait in vain, what it saw last */
+  /** the last observation of a wait that timed out */
   seenLast?: string
-  /** why nothing was asserted: what it rests on could not be read of the healthy cluster either */
+  /** why the step was not checked: a reading that it needs failed even on the healthy cluster */
   unwatched?: string
-  /** what the step does to the cluster, for checks that must tell it from what the cluster does by itself */
+  /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
   action?: { name: string; on: string }
   evidence?: Evidence[]
 }
 /**
- * What a fault does to its node, as others have to reckon with it. Checks excuse and expect by this word, never by the
- * fault's name:
+ * What a fault does to its node. Checks base their expectations on this, never on the fault's name.
  *
- * - `off`: it has no power
- * - `frozen`: nothing on it runs, and it later goes on as if no time had passed
- * - `cut-off`: it runs, and clients or other nodes do not hear it
- * - `cut-apart`: it runs, clients reach it, and the other nodes do not hear it
- * - `blips`: it is cut off again and again, each time for a moment
- * - `stopped`: its part of the cluster was stopped in good order; the machine runs
- * - `upgraded`: it gets another version, for which its part of the cluster, or the machine, may stop and start again
- * - `restarted`: it runs with a part that is broken, until it is switched off and on to mend that
- * - `hurt`: it runs and is heard, and a part of it is broken
- * - `unharmed`: nothing on it is broken; something around it is
+ * - `off`: the node has no power
+ * - `frozen`: the node is paused, and later resumes where it stopped
+ * - `cut-off`: the node runs, but is partitioned from clients or other nodes
+ * - `cut-apart`: clients can reach the node, but it is partitioned from its peers
+ * - `blips`: the node's links flap
+ * - `stopped`: the cluster software was stopped gracefully, and the machine still runs
+ * - `upgraded`: the node gets another version, for which its software or the machine may restart
+ * - `restarted`: a part of the node is broken, and the heal power-cycles it
+ * - `hurt`: the node runs and is reachable, but a part of it is broken
+ * - `unharmed`: the node is intact, but something that it depends on is broken
  */
 export type Effect = (typeof effects)[number]
 export const effects = [
@@ -176,6 +172,7 @@ export const effects = [
 ] as const
 
 export type FaultPhase = 'requested' | 'proven' | 'healed' | 'proven-healed'
+/** A fault has reached a new phase. All events of one fault have the same `id`. */
 export type FaultEvent = WithMessages & {
   t: number
   type: 'fault'
@@ -184,26 +181,24 @@ export type FaultEvent = WithMessages & {
   node: string
   phase: FaultPhase
   detail?: string
-  /** with `requested`: the fault is undone that many ms later, whatever happens */
+  /** with `requested`: the fault's deadline, in ms from this event */
   limitMs?: number
-  /** with `requested`: what it does to its node; older histories have the fault's name alone */
+  /** with `requested`: what it does to its node; absent in older histories */
   effect?: Effect
-  /** with `requested`, of a network fault: which traffic it drops */
+  /** with `requested`, for a network fault: which traffic it drops */
   drops?: Dropped
-  /** with `requested`, of a fault that a user defined: what it does */
+  /** with `requested`, for a user-defined fault: what it does */
   description?: string
 }
 /** The traffic that a network fault drops at its node. An absent list means all. */
 export type Dropped = { direction: 'in' | 'out' | 'both'; peers?: string[]; ports?: string[] }
-/**
- * One reading of a probe: a value or an error, never both. `t` is when the reading began; `slipMs` how late that was.
- */
+/** One sample of a probe: a value or an error, never both. `t` is when it began, and `slipMs` how late that was. */
 export type SampleEvent = {
   t: number
   type: 'sample'
   probe: string
   node?: string
-  /** where the probe stood: `harness` or `client` */
+  /** where the probe ran: `harness` or `client` */
   from?: string
   value?: unknown
   error?: string
@@ -211,8 +206,8 @@ export type SampleEvent = {
   slipMs?: number
 }
 /**
- * Two events for each operation. `fail` only if it provably never took effect; a time-out, reset or 5xx after sending
- * is `info`.
+ * The start (`invoke`) or result of a client operation. The result is `fail` only if the operation provably had no
+ * effect. A timeout, reset or 5xx after sending is `info`, which means indeterminate.
  */
 export type OpEvent = {
   t: number
@@ -224,11 +219,12 @@ export type OpEvent = {
   phase: 'invoke' | 'ok' | 'fail' | 'info'
   node?: string
   error?: string
-  /** of a write, at `invoke`: the text that is stored under the name */
+  /** for a write, at `invoke`: the text to store under the name */
   content?: string
-  /** of a read, at `ok`: each record's name and text, in the order in which they were listed */
+  /** for a read, at `ok`: each record's name and text, in the order returned */
   contents?: [name: string, content: string][]
 }
+/** The verdict of one check on one scenario. */
 export type VerdictEvent = WithMessages & {
   t: number
   type: 'verdict'
@@ -236,9 +232,9 @@ export type VerdictEvent = WithMessages & {
   check: string
   verdict: Outcome
   why: string
-  /** the same in one line, where that is shorter */
+  /** a one-line version of `why`, if that is long */
   short?: string
-  /** why nothing was decided, and what the check itself has seen */
+  /** why the verdict is unknown; `told` then has the check's own reason */
   undecided?: 'ended early' | 'late host'
   told?: string
   /** the names of the tolerances that the check applied */
@@ -246,38 +242,39 @@ export type VerdictEvent = WithMessages & {
   at: number[]
 }
 
-/** The run waits for the people who follow it, and everything that watches goes on. */
+/** The run pauses for its presenter. Probes and the workload keep running. */
 export type PauseEvent = WithMessages & {
   t: number
   type: 'pause'
   pause: string
   phase: 'begin' | 'end'
-  /** before a fault, or after assertions that held */
+  /** before a fault, or after assertions that passed */
   at?: 'fault' | 'proof'
   /** the fault that comes next, or what has just been shown */
   title?: string
   /** the fault that is undone next */
   undoes?: string
-  /** what the documents promise for what comes next, each with its source */
+  /** what the product's documents guarantee for the next step, each with its source */
   promised?: string[]
-  /** with `begin`: it ends by itself that many ms later, so that no fault outlasts its limit */
+  /** with `begin`: the pause ends after this time, so that no fault passes its deadline */
   limitMs?: number
-  /** with `end`: who or what went on */
+  /** with `end`: what ended the pause */
   by?: GoneOn
 }
 export type GoneOn = 'terminal' | 'board' | 'limit' | 'end of the run'
-/** What somebody who followed the run wants on record. */
+/** A remark that someone watching the run put on record. */
 export type RemarkEvent = {
   t: number
   type: 'remark'
   who: string
   text: string
-  /** of a reservation: what has to be mended before the cluster is accepted, before it goes live, or some day */
+  /** for an open issue: whether it must be fixed before acceptance, before go-live, or eventually */
   severity?: Severity
 }
 export type Severity = (typeof severities)[number]
 export const severities = ['blocking', 'before go-live', 'minor'] as const
 
+/** One line of `history.jsonl`. Its `type` tells which kind of event it is. */
 export type HistoryEvent =
   | RunEvent
   | ScenarioEvent
@@ -292,12 +289,12 @@ export type HistoryEvent =
 type WithoutTime<E> = E extends HistoryEvent ? Omit<E, 't'> & { t?: number } : never
 export type NewEvent = WithoutTime<HistoryEvent>
 
-/** Events in the order of their `t`. */
+/** The event log of a run, sorted by time. Checks and reports derive everything from it. */
 export type History = readonly HistoryEvent[]
 
 /**
- * Appends events to a history file. Any number of processes may write to the same file: each write is one O_APPEND of
- * whole lines, which Linux keeps together.
+ * Appends events to a history file. Several processes may share the file: each write is one O_APPEND of complete lines,
+ * which Linux does not interleave.
  */
 export class HistoryWriter {
   readonly #path: string
@@ -308,7 +305,7 @@ export class HistoryWriter {
     this.clock = clock
   }
 
-  /** Writes at once; an event without a `t` gets the present one. Returns the events' times. */
+  /** Writes synchronously, and returns the events' times. An event without `t` gets the current time. */
   append(...events: NewEvent[]): number[] {
     const t = now(this.clock)
     const timed = events.map(event => ({ ...event, t: event.t ?? t, ...messagesOf(event) }))
@@ -352,22 +349,22 @@ export function historyLine(event: HistoryEvent): string {
   return `${JSON.stringify({ t: Number(t.toFixed(3)), ...rest })}\n`
 }
 
-/** A history file that cannot be read as one: says where and why. */
+/** A history file is malformed. The message gives the line and the reason. */
 export class HistoryError extends Error {
   override name = 'HistoryError'
 }
 
 const types = new Set(['run', 'scenario', 'step', 'fault', 'sample', 'op', 'verdict', 'pause', 'remark', 'end'])
 
-/** Its size in bytes as it is now. Lines are written whole, so it is the end of one. */
+/** The file's current size in bytes. Writes are complete lines, so this is always the end of a line. */
 export function endOfHistory(path: string): number {
   return statSync(path).size
 }
 
 /**
- * Reads a history, gzipped or not; or of a long one, what was written `after` that many bytes, and the run's own event with which it
- * begins. Lines of types that this version does not know are kept out and ignored; a line that is no JSON object with
- * a finite `t` and a `type` is an error, except a torn last line without its newline (the writer was killed).
+ * Reads a history file, which may be gzipped. With `after`, reads only the first (run) event and the events after that
+ * byte offset. Unknown event types are ignored. A malformed line throws a `HistoryError`, except for a last line that
+ * was cut short because the writer was killed.
  */
 export function readHistory(path: string, { after = 0 } = {}): HistoryEvent[] {
   const bytes = bytesOf(path)
@@ -387,7 +384,7 @@ function bytesOf(path: string): Buffer {
   return isGzip(saved) ? gunzipSync(saved) : saved
 }
 
-/** By its first bytes, whatever it is called. */
+/** Detects gzip by its magic number, not by the file name. */
 function isGzip(bytes: Buffer): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b
 }

@@ -1,30 +1,30 @@
-// Follows a history that is still being written, whole line by whole line.
+// Follows a history that is still being written, one complete line at a time.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { parseHistory, type HistoryEvent } from './history.ts'
 
 export class HistoryTail {
   readonly #file: number
   #position: number
-  /** what began a line that has not ended */
+  /** the start of a line that is not complete yet */
   #rest: Buffer = Buffer.alloc(0)
-  /** until the first line ends: it may be the end of one */
+  /** true while the position may be in the middle of a line */
   #torn: boolean
 
-  /** From the first line on, or of what is there now only the last so many bytes. */
+  /** Starts at the first line, or with `last`, that many bytes before the current end. */
   constructor(path: string, { last = Infinity } = {}) {
     this.#file = openSync(path, 'r')
     this.#position = Math.max(0, fstatSync(this.#file).size - last)
     this.#torn = this.#position > 0
   }
 
-  /** How many bytes have come since the last call. */
+  /** The number of bytes written since the last `read()`. */
   get unread(): number {
     return Math.max(0, fstatSync(this.#file).size - this.#position)
   }
 
   /**
-   * The events that have come since the last call, or of many only those in the next so many bytes. A line that is no
-   * event is left out: judging says what is wrong.
+   * The events written since the last call, reading at most `most` bytes. Malformed lines are skipped here, and
+   * reported when the history is judged.
    */
   read(most = Infinity): HistoryEvent[] {
     const part = Buffer.allocUnsafe(Math.min(this.unread, most))

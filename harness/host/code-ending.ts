@@ -1,5 +1,5 @@
-// What Haywire's own code files end in: .ts in a checkout, .js in an installed package. Code that starts a process or a
-// thread by a file's path needs it.
+// The extension of Haywire's own code files, for starting a process or thread by path: .ts in a checkout, and .js in an
+// installed package.
 import { extname } from 'node:path'
 
 export const codeEnding = extname(import.meta.filename)

@@ -1,21 +1,21 @@
-// Runs a user's own command on this host. One that hangs or prints without end is ended, with all that it started.
+// Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
 
 export interface CommandExit {
-  /** 0, or what it ended with; null where it was ended, here or by a signal */
+  /** the exit code; null if it was killed */
   code: number | null
-  /** what it printed, errors last */
+  /** stdout followed by stderr */
   printed: string
   stdout: string
-  /** why it was ended here */
+  /** why Haywire killed it */
   cutShort?: string
 }
 
-/** A list of records may be long, what else a command prints is for people. */
+/** The default output limit. A command that lists records needs a higher one. */
 const usualCharacters = 64 * 1024
 
-/** What belongs to a record is in the environment, and never in the text of the command. */
+/** Runs `command` with `sh`. Pass data in `env`, never in the command's text. */
 export function runHere(
   command: string,
   {
@@ -41,7 +41,7 @@ export function runHere(
         if (printed[name].length > characters) end(`it printed more than ${characters / 1024} KiB`)
       })
     const limit = limited(limitMs, signal)
-    const abort = (): void => end(limit.expired ? 'timeout' : 'it was broken off')
+    const abort = (): void => end(limit.expired ? 'timeout' : 'it was aborted')
     limit.signal.addEventListener('abort', abort, { once: true })
     if (limit.signal.aborted) abort()
     child.once('error', error => {
@@ -61,7 +61,7 @@ export function runHere(
   })
 }
 
-/** In one line, for people. */
+/** Describes how the command ended, in one line. */
 export function sayEnded({ code, printed, cutShort }: CommandExit): string {
   const last = printed.split('\n').at(-1)?.slice(0, 200) ?? ''
   return cutShort ?? `exit code ${code ?? 'none'}${last === '' ? '' : `: ${last}`}`

@@ -1,5 +1,5 @@
-// A program of ours in a process of its own, which says in one line that it is ready, and is told by the end of its
-// standard input that nobody needs it any more.
+// Starts one of Haywire's own programs as a separate process. The program prints a line when it is ready, and exits
+// when its stdin closes.
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -9,15 +9,15 @@ import { identityOf, type ProcessIdentity } from './process-identity.ts'
 export interface HelperProcess {
   child: ChildProcess
   identity: ProcessIdentity
-  /** its end tells the helper that we are gone */
+  /** the helper's stdin, which closes when this process exits */
   pipe: Writable
   /** how it ended */
   exited: Promise<string>
-  /** Settles with its first line; rejects where it ends before that, or is too slow. */
+  /** Resolves at its first line of output. Rejects if it exits or times out first. */
   ready: Promise<void>
 }
 
-/** It has a session of its own: neither Ctrl-C nor a signal to our process group reaches it. */
+/** The helper gets its own session, so that Ctrl-C and signals to this process group do not reach it. */
 export async function startHelper(
   program: string,
   words: string[],
@@ -40,7 +40,7 @@ export async function startHelper(
     child.once('error', error => resolve(error.message))
     child.once('exit', (code, signal) => resolve(signal ? `killed by ${signal}` : `exit code ${code}`))
   })
-  // It may be gone already: then there is nobody to tell.
+  // Ignore write errors, as the helper may have exited already.
   pipe.on('error', () => undefined)
   const identity = pid === undefined ? undefined : identityOf(pid)
   if (!identity) throw new Error(`${called} could not be started: ${await exited}; see ${log}`)
@@ -65,7 +65,7 @@ function firstLine(
     })
     void exited.then(how => {
       clearTimeout(limit)
-      reject(new Error(`${called} ended before it was ready (${how}); see ${log}`))
+      reject(new Error(`${called} exited before it was ready (${how}); see ${log}`))
     })
   })
 }

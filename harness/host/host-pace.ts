@@ -1,21 +1,21 @@
-// Whether this host gives us processor time when we ask for it: one that is shared may take it away for minutes.
+// Detects whether the test host has CPU time to spare. A shared host may be starved for minutes.
 import { setTimeout as pause } from 'node:timers/promises'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import { limited } from '../time/deadline.ts'
 
-/** How much processor time is asked for at a time, and the pause before the next: ms. Less than a tenth of one core. */
+/** Each trial uses this much CPU time and then pauses, which takes less than a tenth of one core. */
 const askedMs = 20
 const pauseMs = 200
 
-/** Longest that both together may come late, in ms: a fifth of what a takeover's shortest timers bear (T1 / 10). */
+/** The largest acceptable delay of a trial: a fifth of what the shortest failover timers tolerate (T1 / 10). */
 const lateAtMostMs = 100
 
-/** How long the host must have kept time without a break. */
+/** How long all trials must be on time. */
 const calmFor: Duration = '10s'
 
 /**
- * Waits until the host has kept time for 10 s in a row; false where it has not `within` that. Rejects with the reason
- * of the signal.
+ * Waits until the host has had no delays for 10 s. Returns false if that does not happen `within` the timeout, and
+ * rejects if the signal aborts.
  */
 export async function waitForIdleHost({ within, signal }: { within: Duration; signal: AbortSignal }): Promise<boolean> {
   using limit = limited(milliseconds(within), signal)

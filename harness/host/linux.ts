@@ -1,4 +1,4 @@
-// Whether this machine can run faults and labs: both need Linux and its /proc.
+// Checks that this machine can run faults and twins, both of which need Linux with /proc.
 import { existsSync } from 'node:fs'
 
 /** Undefined on Linux with /proc. */

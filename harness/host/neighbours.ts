@@ -1,12 +1,12 @@
-// Whose network card answers at an address, by this host's own ARP table: no server has to say who it is.
+// Finds the node that owns an address from the test host's ARP table, so that servers need not identify themselves.
 import { readFileSync } from 'node:fs'
 
-/** By address, as last seen: a node without power has none. */
+/** The last known MAC address of each IP address. A powered-off node drops out of the ARP table. */
 const cardsSeen = new Map<string, string>()
 
 /**
- * Of these nodes, each by its own address, the one that has the host's address. Undefined where this host does not see
- * their cards: it is behind a router, or asks by IPv6.
+ * The name of the node whose network card answers for `host`. `nodes` maps each node's own address to its name.
+ * Undefined if the nodes are behind a router or reached over IPv6.
  */
 export function ownerOf(host: string, nodes: Record<string, string>, table = arpTable()): string | undefined {
   const cards = cardsIn(table)
@@ -18,7 +18,7 @@ export function ownerOf(host: string, nodes: Record<string, string>, table = arp
   return Object.entries(nodes).find(([address]) => owner !== undefined && cardsSeen.get(address) === owner)?.[1]
 }
 
-/** proc_net(5): address, type, flags, card, mask, device; 0x2 in the flags says that the entry is complete. */
+/** See proc_net(5): the columns are address, type, flags, MAC, mask and device. Flag 0x2 marks a complete entry. */
 function cardsIn(table: string): Map<string, string> {
   const entries = table.split('\n').slice(1)
   return new Map(

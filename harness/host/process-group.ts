@@ -1,4 +1,4 @@
-// A program of this host in a process group of its own, so that whatever it starts can be ended with it.
+// Starts a program in its own process group, so that it can be killed together with its children.
 import { spawn, type ChildProcessByStdio } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Readable } from 'node:stream'
@@ -6,11 +6,11 @@ import { readIfThere } from './read-file.ts'
 
 export interface ProcessGroup {
   child: ChildProcessByStdio<null, Readable, Readable>
-  /** All of it, at once. */
+  /** Kills the entire group. */
   end(): void
 }
 
-/** It has no terminal to ask for a password. */
+/** The program has no terminal, so it cannot prompt for a password. */
 export function startGroup(
   [program, ...options]: [string, ...string[]],
   { env, folder }: { env: NodeJS.ProcessEnv; folder: string | undefined },
@@ -27,10 +27,10 @@ export function startGroup(
       try {
         if (child.pid) process.kill(-child.pid, 'SIGKILL')
       } catch (error) {
-        // All of them have ended by themselves.
+        // ESRCH means that all of them have exited already.
         if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
       }
-      // A daemon that the program left behind may hold them open.
+      // A daemon that the program left behind may hold the pipes open.
       child.stdout.destroy()
       child.stderr.destroy()
     },

@@ -1,4 +1,4 @@
-// A process is its number and its start time: numbers come again, the pair does not.
+// Identifies a process by its PID and start time, because PIDs are reused.
 import { readFileSync } from 'node:fs'
 
 export interface ProcessIdentity {
@@ -7,11 +7,11 @@ export interface ProcessIdentity {
   startTime: string
 }
 
-/** Undefined when there is no such process, or only a zombie of it. */
+/** Undefined if the process does not exist or is a zombie. */
 export function identityOf(pid: number): ProcessIdentity | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The name before it, in parentheses, may hold anything.
+    // The process name, in parentheses, may contain any character.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
     const [state, startTime] = [fields[0], fields[19]]
     return startTime === undefined || state === 'Z' || state === 'X' ? undefined : { pid, startTime }

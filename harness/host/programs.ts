@@ -1,4 +1,4 @@
-// Where a program of this host is; also those for administrators, which an ordinary PATH leaves out.
+// Finds programs on the test host, including those in /usr/sbin and /sbin, which a user's PATH often omits.
 import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
@@ -9,7 +9,7 @@ export function findProgram(name: string): string | undefined {
     .find(isProgram)
 }
 
-/** The PATH that programs are looked for in, for those that start others. */
+/** The extended PATH, for programs that start other programs. */
 export function searchPath(): string {
   return [process.env.PATH ?? '', '/usr/sbin', '/sbin'].filter(part => part !== '').join(delimiter)
 }

@@ -1,4 +1,4 @@
-// A file of this host that may not be there, or not for us to read.
+// Reads a file on the test host that may be missing or unreadable.
 import { readFileSync } from 'node:fs'
 
 export function readIfThere(path: string): string | undefined {

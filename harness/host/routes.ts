@@ -1,11 +1,10 @@
-// Routes through a network card that the kernel does not put back by itself when the card comes back: shell commands
-// that show them and put them back.
+// Shell commands that save and restore a network card's routes, which the kernel drops when the card goes away.
 
 export function showRoutes(device: string): string {
   return `ip route show dev ${device} | grep -v ' proto kernel '; exit 0`
 }
 
-/** What `showRoutes` printed, without whether a route's link is down: that is no part of it. */
+/** Parses the output of `showRoutes`, dropping the link state flags, which are not part of a route. */
 export function readRoutes(printed: string): string[] {
   return printed
     .split('\n')
@@ -13,9 +12,9 @@ export function readRoutes(printed: string): string[] {
     .filter(route => route !== '')
 }
 
-/** May be repeated. */
+/** The commands are idempotent. */
 export function putBackRoutes(device: string, routes: string[]): string {
-  // Twice: the first of them may need a later one.
+  // Run them twice, as an earlier route may depend on a later one.
   const replaced = routes.map(route => `ip route replace ${route} dev ${device}`)
   return [...replaced.map(command => `${command} 2>/dev/null || :`), ...replaced].join('\n')
 }

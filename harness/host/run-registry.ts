@@ -1,5 +1,4 @@
-// Which runs may have left something behind: one small file per run in the user's state directory, gone when the run
-// ended cleanly.
+// Lists the runs that may need healing. Each has a small file in the user's state directory until it ends cleanly.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ProcessIdentity } from './process-identity.ts'
@@ -7,7 +6,7 @@ import { stateDir } from './state.ts'
 
 export interface RegisteredRun {
   run: string
-  /** of the target, so that `haywire heal TARGET` finds it */
+  /** the target's name, so that `haywire heal TARGET` finds the run */
   target: string
   contextPath: string
   journalPath: string
@@ -18,7 +17,7 @@ export interface RegisteredRun {
 
 export function registerRun(entry: RegisteredRun): void {
   mkdirSync(directory(), { recursive: true })
-  // Renamed into place, so that nobody reads half of it.
+  // Write and rename, so that a reader never sees a partial file.
   const temporary = join(directory(), `.${process.pid}.tmp`)
   writeFileSync(temporary, `${JSON.stringify(entry, null, 2)}\n`)
   renameSync(temporary, pathOf(entry))

@@ -1,4 +1,4 @@
-// Where Haywire keeps what outlives a command: its engine, its labs, its locks, and the list of runs.
+// Locates Haywire's persistent state: its container engine, twins, locks and the list of runs.
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 

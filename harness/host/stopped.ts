@@ -1,4 +1,4 @@
-// While a user has stopped their runs, a file in the state directory says since when: living runs end by it, and none
+// Implements the user's emergency stop. While its file exists in the state directory, active runs end and no new run
 // starts.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ export function stopRuns(): void {
   if (!existsSync(path())) writeFileSync(path(), new Date().toISOString())
 }
 
-/** Since when, in UTC; undefined where runs may start. */
+/** When runs were stopped, in UTC; undefined if runs may start. */
 export function stoppedSince(): string | undefined {
   return existsSync(path()) ? readFileSync(path(), 'utf8') : undefined
 }

@@ -1,4 +1,4 @@
-// When the harness dies, somebody else heals: one detached process per run, which needs nothing but the journal.
+// The guardian is a detached cleanup process, one per run. If Haywire dies, it heals the faults from the journal.
 import { statSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
@@ -13,29 +13,29 @@ import { identityOf, isAlive, type ProcessIdentity } from '../host/process-ident
 import { readRunContext } from '../run-context.ts'
 import { registerRun, unregisterRun, type RegisteredRun } from '../host/run-registry.ts'
 
-/** Starting a Node process takes a quarter of a second; where forty programs want two processors, half a minute. In ms. */
+/** Node normally starts in 0.25 s, but has taken 30 s with forty processes competing for two CPUs. */
 const readyLimitMs = 60_000
-/** A look at a process and at the size of a file costs next to nothing, and a deadline is seconds. In ms. */
+/** Checking a process and a file size is cheap, and deadlines are whole seconds. */
 const pollEveryMs = 250
 const endOfRun = 'end\n'
 
 export interface Guardian {
   readonly pid: number
   /**
-   * The run is over: the guardian heals what is open even so, and ends. What it gives says that it had not lived so
-   * long, if so. Once `abandoned`, it heals no longer: what is open stays so, for `haywire heal`.
+   * Tells the guardian that the run is over, and waits until it has healed anything still open and exited. Returns
+   * `lost` if the guardian had died earlier. Aborting `abandoned` kills it, leaving the rest to `haywire heal`.
    */
   end(abandoned?: AbortSignal): Promise<{ lost?: string }>
 }
 
 /**
- * Starts the guardian of this process and registers the run. It stands before anything is broken: the promise waits for
- * it. `program` is the file that it runs.
+ * Starts the guardian for this process and registers the run. Resolves once the guardian is ready, so await it before
+ * the first fault. `program` is the guardian's entry file.
  */
 export async function startGuardian(contextPath: string, program: string): Promise<Guardian> {
   const { run, runDir, journalPath, target } = readRunContext(contextPath)
   const harness = identityOf(process.pid)
-  if (!harness) throw new Error('this process is not to be found in /proc; Haywire needs Linux')
+  if (!harness) throw new Error('cannot find this process in /proc; Haywire needs Linux')
   const entry: RegisteredRun = { run, target: target.name, contextPath, journalPath, harness }
   const log = join(runDir, 'guardian.log')
   const helper = await startHelper(program, [contextPath, String(harness.pid), harness.startTime], {
@@ -45,10 +45,10 @@ export async function startGuardian(contextPath: string, program: string): Promi
   })
   const { child, identity: guardian, pipe, exited } = helper
   await helper.ready
-  if (!isAlive(guardian)) throw new Error(`the guardian ended as soon as it had begun; see ${log}`)
+  if (!isAlive(guardian)) throw new Error(`the guardian exited right after it started; see ${log}`)
   child.stdout?.destroy()
   registerRun({ ...entry, guardian })
-  // Neither the process nor the pipe keeps this one alive; the pipe's end tells the guardian that this one is gone.
+  // Neither the child nor the pipe may keep this process alive. When the pipe closes, the guardian knows that it died.
   child.unref()
   ;(pipe as Socket).unref()
   return {
@@ -64,11 +64,13 @@ export async function startGuardian(contextPath: string, program: string): Promi
         await exited
         abandoned?.removeEventListener('abort', stop)
       }
-      // One that was killed has not done it.
+      // A guardian that was killed has not unregistered the run.
       if (leftOpen(new Journal(journalPath).read()).length === 0) unregisterRun(entry)
       if (!lost || abandoned?.aborted) return {}
       return {
-        lost: `the guardian (process ${guardian.pid}) ended in the middle of the run; its log: ${log}. Had Haywire died after it, faults would have stayed until \`haywire heal\`.`,
+        lost:
+          `the guardian (process ${guardian.pid}) exited during the run; its log: ${log}. ` +
+          'If Haywire had also died, faults would have stayed until `haywire heal`.',
       }
     },
   }
@@ -77,13 +79,13 @@ export async function startGuardian(contextPath: string, program: string): Promi
 export interface GuardianOptions {
   contextPath: string
   harness: ProcessIdentity
-  /** ends when the harness ends; `end` on it says that it ends well */
+  /** closes when the harness exits; the line `end` signals a normal exit */
   pipe: Readable
   healing: RunHealing
   say: (text: string) => void
 }
 
-/** The guardian's life. Settles when the run has ended, well or not, and what could be healed is. */
+/** The guardian's main loop. Resolves when the run has ended or died, and everything that can be healed is healed. */
 export async function guard({ contextPath, harness, pipe, healing, say }: GuardianOptions): Promise<HealReport> {
   const { journal } = healing
   const { run } = readRunContext(contextPath)
@@ -117,9 +119,8 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     )
     if (overdue.length === 0) return
     for (const { id } of overdue) tried.add(id)
-    note(
-      `past their deadline, and the harness (process ${harness.pid}) does nothing: ${overdue.map(({ fault }) => fault.title).join('; ')}`,
-    )
+    const titles = overdue.map(({ fault }) => fault.title).join('; ')
+    note(`past their deadline, and not healed by the harness (process ${harness.pid}): ${titles}`)
     tell(await healOpenLeases(healing, { only: ({ id }) => overdue.some(lease => lease.id === id) }))
   }
 

@@ -1,4 +1,4 @@
-// Undoes what a journal leaves open, exactly that, in reverse order, and says what it did and what is left.
+// Undoes exactly what a journal lists as open, newest first, and reports what was healed and what is left.
 import { messageOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, quote, type Access } from '../access.ts'
@@ -14,9 +14,9 @@ import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Writer } from '../workload/workload.ts'
 
-/** So often the product may be asked to remove what is left, answer, and have removed nothing: then it will not. */
+/** Give up deleting test data after this many passes in a row that delete nothing. */
 const inVain = 10
-/** Longest that ending one left process may take, in ms. */
+/** The timeout for killing one leftover process. */
 const endLimitMs = 20_000
 
 export interface Healing {
@@ -25,31 +25,31 @@ export interface Healing {
   kinds: Readonly<Record<string, FaultKind>>
   access: Access
   by: Healer
-  /** where several machines share the cluster */
+  /** set if several test hosts share the cluster */
   ownership?: Ownership
 }
 
-/** What heals a whole run. */
+/** Everything needed to clean up after an entire run. */
 export interface RunHealing extends Healing {
-  /** what the workload made is removed by it */
+  /** Opens the writer that deletes the workload's test data. */
   writer(): Promise<Pick<Writer, 'remove' | 'close'>>
-  /** says what of the product's own configuration is not as before the run, where nobody has said so yet */
+  /** Reports changes to the product's configuration since the run began, unless they were reported already. */
   configuration?(signal?: AbortSignal): Promise<HealReport>
 }
 
 export interface HealReport {
-  /** one line each: what was undone */
+  /** what was undone, one line each */
   healed: string[]
-  /** one text each: what is left, why, and how to undo it by hand */
+  /** what is left, each with the reason and manual instructions */
   left: string[]
 }
 
-/** A fault that is still there, or may be. The message says how to undo it by hand. */
+/** A fault is, or may be, still active. The message says how to undo it manually. */
 export class NotHealed extends Error {
   override name = 'NotHealed'
 }
 
-/** Heals every open lease (or those chosen), and goes on past what cannot be healed. */
+/** Heals every open lease that `only` accepts, and continues past errors. */
 export async function healOpenLeases(
   healing: Healing,
   { only = () => true, signal }: { only?: (lease: { id: string }) => boolean; signal?: AbortSignal } = {},
@@ -67,25 +67,25 @@ export async function healOpenLeases(
 }
 
 /**
- * When the command that they belong to is gone, processes that may still inject faults have to go first. Says which it
- * ended.
+ * Kills the processes of a dead run that could still inject faults, and returns a line for each. Call it before
+ * healing.
  */
 export async function endOwners(journal: Journal): Promise<string[]> {
   const owners = new Map(journal.read().leases.map(({ owner }) => [`${owner.pid} ${owner.startTime}`, owner]))
   const living = [...owners.values()].filter(owner => owner.pid !== process.pid && isAlive(owner))
   for (const { pid } of living) process.kill(pid, 'SIGKILL')
   for (const owner of living) while (isAlive(owner)) await pause(10)
-  return living.map(({ pid }) => `process ${pid} of the run was ended, or it might have gone on`)
+  return living.map(({ pid }) => `killed process ${pid} of the run, so that it injects no more faults`)
 }
 
-/** Everything that a run which is gone has left: faults, processes on the nodes and here, and what the workload made. */
+/** Cleans up after a run: its faults, its processes on the nodes and the test host, and its test data. */
 export async function healRun(healing: RunHealing, signal?: AbortSignal): Promise<HealReport> {
   const faults = await healOpenLeases(healing, { signal })
   if ((await healing.ownership?.successor()) !== undefined) {
     const { healed, left } = await endProcesses(healing, { signal })
     return { healed: [...faults.healed, ...healed], left }
   }
-  // What had been undone before was the scenario's to finish.
+  // Follow-up actions are needed only if a fault was healed here. Otherwise the scenario has run them.
   if (faults.healed.length > 0 && faults.left.length === 0) faults.left.push(...(await putAllInForce(healing, signal)))
   const processes = await endProcesses(healing, { signal })
   const made = await removeMade(healing, { signal })
@@ -94,7 +94,8 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
     .read()
     .unreadable.map(
       line =>
-        `the journal ${healing.journal.path} has a line that cannot be read, so nobody knows what it began: ${line.slice(0, 200)}`,
+        `the journal ${healing.journal.path} has an unreadable line, which may describe an active fault: ` +
+        line.slice(0, 200),
     )
   return {
     healed: [...faults.healed, ...processes.healed, ...made.healed, ...configuration.healed],
@@ -102,7 +103,7 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
   }
 }
 
-/** Nobody judges the run any more: it is done without a lease. */
+/** Runs the follow-up actions without leases, as the run is no longer being judged. */
 function putAllInForce(healing: Healing, signal: AbortSignal | undefined): Promise<string[]> {
   const { journal, kinds, access } = healing
   const act = async ({ kind, node, parameters }: Fault, until: AbortSignal): Promise<void> => {
@@ -116,15 +117,12 @@ function putAllInForce(healing: Healing, signal: AbortSignal | undefined): Promi
   return putInForce(faults, { kinds, access }, act, signal)
 }
 
-/**
- * Removes what the workload made, where the target wants that. Whoever heals may come while the VIP is still on its way
- * back.
- */
+/** Deletes the workload's test data, if the target asks for that. It retries, as the VIP may not be back yet. */
 export async function removeMade(
   { journal, writer, by, access }: Pick<RunHealing, 'journal' | 'writer' | 'by'> & { access?: Access },
   {
     signal = new AbortController().signal,
-    // A boot and a takeover; it counts anew as long as things go.
+    // Enough for a boot and a failover. The timeout restarts while records are being deleted.
     within = access ? `${bootLimitMs(access.target)}ms` : '150s',
     every = '2s',
   }: { signal?: AbortSignal | undefined; within?: Duration; every?: Duration } = {},
@@ -136,10 +134,11 @@ export async function removeMade(
       const making = (product ??= await writer())
       const removed = await removeCalled(prefix, making, { within, every, signal })
       noted(() => journal.append({ type: 'accounts', phase: 'removed', by, prefix }))
-      report.healed.push(`${removed} things that the workload had made were removed: ${prefix}…`)
+      report.healed.push(`removed ${removed} test records of the workload: ${prefix}…`)
     } catch (error) {
       report.left.push(
-        `what the workload made is left: ${messageOf(error)}\n  by hand: delete whatever has a name that begins with ${prefix}`,
+        `the workload's test data is left: ${messageOf(error)}\n` +
+          `  by hand: delete all records whose names begin with ${prefix}`,
       )
     }
   }
@@ -147,7 +146,7 @@ export async function removeMade(
   return report
 }
 
-/** How many are gone. Thousands may take longer than `within`: it counts anew as long as some go. */
+/** Returns the number of deleted records. Thousands may take long, so `within` restarts while there is progress. */
 async function removeCalled(
   prefix: string,
   making: Pick<Writer, 'remove'>,
@@ -156,7 +155,7 @@ async function removeCalled(
   const stuck = new AbortController()
   using ended = either(signal, stuck.signal)
   let removed = 0
-  /** in a pass that is under way, or was broken off */
+  /** deleted in the current pass, which may be aborted */
   let going = 0
   let left = Infinity
   let without = 0
@@ -169,13 +168,15 @@ async function removeCalled(
     without = pass.left < left ? 0 : without + 1
     left = pass.left
     if (without === inVain)
-      stuck.abort(new Error(`the product removes none of ${left} any more${pass.why ? `: ${pass.why}` : ''}`))
+      stuck.abort(
+        new Error(`the product does not delete the remaining ${left} records${pass.why ? `: ${pass.why}` : ''}`),
+      )
     return { value: undefined, satisfied: pass.left === 0, observed: `${pass.left} are listed` }
   }
   for (;;) {
     const before = removed
     try {
-      await eventually(`nothing is called ${prefix}…`, observe, { within, every, signal: ended.signal })
+      await eventually(`all records named ${prefix}… are deleted`, observe, { within, every, signal: ended.signal })
       return removed
     } catch (error) {
       removed += going
@@ -185,7 +186,7 @@ async function removeCalled(
   }
 }
 
-/** Ends the processes that a run which is gone has left on the nodes and here, the youngest first (or those chosen). */
+/** Kills the run's leftover processes that `only` accepts, on the nodes and the test host, newest first. */
 export async function endProcesses(
   { journal, access, by }: Pick<Healing, 'journal' | 'access' | 'by'>,
   { only = () => true, signal }: { only?: (left: JournalProcess) => boolean; signal?: AbortSignal } = {},
@@ -202,14 +203,15 @@ export async function endProcesses(
       report.healed.push(`${process.what}: ${how}`)
     } catch (error) {
       report.left.push(
-        `${process.what}: process ${process.pid} on ${process.node ?? 'this host'} could not be ended: ${messageOf(error)}\n  by hand: kill ${process.pid}, if it is still that one`,
+        `${process.what}: could not kill process ${process.pid} on ${process.node ?? 'this host'}: ` +
+          `${messageOf(error)}\n  by hand: kill ${process.pid}, if it is still the same process`,
       )
     }
   }
   return report
 }
 
-/** Undoes one fault and proves it; the phases go into the journal and the history. Rejects with NotHealed. */
+/** Undoes one fault, proves that it is gone, and records each phase. Rejects with `NotHealed`. */
 export async function healLease(
   { journal, history, kinds, access, by, ownership }: Healing,
   { id, fault }: { id: string; fault: Fault },
@@ -243,9 +245,9 @@ export async function healLease(
   noted(() => journal.append({ type: 'lease', id, phase: 'healing', by }))
   const started = performance.now()
   try {
-    if (!kind) throw new Error(`this version of Haywire knows no fault ${fault.kind}`)
+    if (!kind) throw new Error(`this version of Haywire does not know the fault ${fault.kind}`)
     const { said, proof } = await reaching(context.signal, async (): Promise<{ said: string; proof: Proof }> => {
-      // Asked again each time: the node may have been out of reach for as long as somebody else needed to take the cluster.
+      // Check on every attempt: another test host may have taken over the cluster while the node was unreachable.
       const successor = await ownership?.successor()
       if (successor !== undefined) {
         const evidence = `left to ${successor}, who has the cluster now and healed it first`
@@ -256,19 +258,17 @@ export async function healLease(
       note('healed', `after ${sayMs(performance.now() - started)}`)
       return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
     })
-    if (!proof.proven) throw new Error(`it was undone, but its end is not proven: ${proof.why}`)
+    if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
     note('proven-healed', proof.evidence)
     return { said, evidence: proof.evidence }
   } catch (cause) {
     const why = limit.expired ? `not within ${sayMs(limitMs)}: ${messageOf(cause)}` : messageOf(cause)
-    throw new NotHealed(
-      `${fault.title} is not healed: ${why}\n  by hand: ${kind?.undo(fault.parameters, fault.node, id) ?? 'with the version of Haywire that began it'}`,
-      { cause },
-    )
+    const undo = kind?.undo(fault.parameters, fault.node, id) ?? 'use the version of Haywire that injected it'
+    throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}`, { cause })
   }
 }
 
-/** Does it again where the node was not to be reached: it may be booting, by a watchdog or by its peers' doing. */
+/** Retries while the node is unreachable, as a watchdog or its peers may have rebooted it. */
 async function reaching<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
   for (;;)
     try {
@@ -282,28 +282,28 @@ async function reaching<T>(signal: AbortSignal, work: () => Promise<T>): Promise
 }
 
 /**
- * A full disk keeps nobody from healing: what is not written down is healed again by whoever reads the journal next,
- * which does no harm.
+ * Ignores write errors, so that a full disk cannot prevent healing. A heal that is not recorded is repeated later,
+ * which is harmless.
  */
 export function noted(write: () => unknown): void {
   try {
     write()
   } catch {
-    // Judging says what is missing from the history.
+    // The checks report what is missing from the history.
   }
 }
 
 async function endProcess(left: JournalProcess, access: Access, signal: AbortSignal | undefined): Promise<string> {
   if (left.node === undefined) {
-    if (!isAlive(left)) return 'had ended'
+    if (!isAlive(left)) return 'had already exited'
     process.kill(left.pid, 'SIGKILL')
-    return 'was ended'
+    return 'was killed'
   }
-  // Field 22 of stat is the start time; the name before it, in parentheses, may hold anything.
+  // Field 22 of stat is the start time. The name before it, in parentheses, may contain any character.
   const script = `stat=$(cat /proc/${left.pid}/stat 2>/dev/null); set -- \${stat##*) }
 if [ "\${20-}" = ${left.startTime} ]; then kill -9 ${left.pid} && echo ended; fi || exit 1
 ${left.files === undefined ? '' : `rm -rf ${quote(left.files)}`}`
   const { code, stdout, stderr } = await access.root(left.node).run(script, { timeoutMs: endLimitMs, signal })
   if (code !== 0) throw new Error(stderr.trim())
-  return stdout.includes('ended') ? 'was ended' : 'had ended'
+  return stdout.includes('ended') ? 'was killed' : 'had already exited'
 }

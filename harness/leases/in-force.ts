@@ -1,12 +1,12 @@
-// Some faults are undone only on paper until something else is done: a setting that was put back is in force after a
-// restart. A scenario does that itself; where it was cut off, it is done for it.
+// Runs the follow-up actions that some heals need, such as a restart after a setting was restored. A scenario normally
+// does this itself, so this is for scenarios that were aborted.
 import type { Access } from '../access.ts'
 import { messageOf } from '../text/error-text.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { limited } from '../time/deadline.ts'
 import { faultLimitMs } from './limits.ts'
 
-/** Once all of these are undone. Says what could not be done, with how to do it by hand. */
+/** Call it once all these faults are healed. Returns the actions that failed, with manual instructions. */
 export async function putInForce(
   faults: Iterable<Fault>,
   { kinds, access }: { kinds: Readonly<Record<string, FaultKind>>; access: Access },
@@ -23,7 +23,8 @@ export async function putInForce(
       if (next) await act(next, limit.signal)
     } catch (error) {
       left.push(
-        `${fault.title}: it was undone, and may not be in force: ${messageOf(error)}\n  by hand: ${kind.undo(fault.parameters, fault.node, '')}`,
+        `${fault.title}: it was undone, but that may not have taken effect: ${messageOf(error)}\n` +
+          `  by hand: ${kind.undo(fault.parameters, fault.node, '')}`,
       )
     }
   }

@@ -1,12 +1,12 @@
-// What a run may have to undo is on disk before it is done: an append-only file of JSON lines that any process can heal
-// from.
+// The journal records each change to the cluster before it is made. It is an append-only file of JSON lines, from which
+// any process can heal.
 import { closeSync, existsSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, writeSync } from 'node:fs'
 import type { Fault } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
 
 /**
- * A lease's life. `requested`: nothing was done yet. From `injecting` on it has to be healed, until `proven-healed`.
- * `cancelled`: it was never done.
+ * The phases of a lease. In `requested` and `cancelled`, nothing was changed. From `injecting` until `proven-healed`,
+ * the fault needs healing.
  */
 export type LeasePhase =
   | 'requested'
@@ -21,7 +21,7 @@ export type LeasePhase =
 
 export type ConfigurationPhase = 'noted' | 'changed' | 'as-before' | 'gone'
 
-/** Who writes: the run itself, its guardian, or `haywire heal`. */
+/** The writer of an entry: the run itself, its guardian, or `haywire heal`. */
 export type Healer = 'harness' | 'guardian' | 'heal'
 
 export type NewJournalEntry =
@@ -37,10 +37,7 @@ export type NewJournalEntry =
     }
   | { type: 'lease'; id: string; phase: 'injecting'; by: Healer; parameters: unknown }
   | { type: 'lease'; id: string; phase: Exclude<LeasePhase, 'requested' | 'injecting'>; by: Healer; detail?: string }
-  /**
-   * a process of the run that must not outlive it, nor may its files; `node` is absent for one on the harness's own
-   * host
-   */
+  /** a process, with its files, that must not outlive the run; `node` is absent for the test host */
   | {
       type: 'process'
       id: string
@@ -52,31 +49,28 @@ export type NewJournalEntry =
       files?: string
     }
   | { type: 'process'; id: string; phase: 'ended'; detail?: string }
-  /**
-   * what the workload makes and has to remove, by how its names begin; `left` where nothing is left to remove
-   * them from
-   */
+  /** the workload's test data, by name prefix; `left` means that the cluster that held it no longer exists */
   | { type: 'accounts'; phase: 'begun' | 'removed' | 'left'; by: Healer; prefix: string }
   /**
-   * the product's own configuration: `noted` in that file before the first fault; `changed` with what is not as it was
-   * and how to undo it; `as-before`; `gone` with the cluster that had it
+   * the product's configuration: `noted` (saved to `path` before the first fault), `changed` (`text` says how, and how
+   * to undo it), `as-before`, or `gone` together with its cluster
    */
   | { type: 'configuration'; phase: ConfigurationPhase; by: Healer; path: string; text?: string }
-  /** what else was done, for people */
+  /** any other action, as a message for the user */
   | { type: 'note'; by: Healer; text: string }
 
 export type JournalEntry = NewJournalEntry & { utc: string }
 
-/** A lease as its lines tell it. */
+/** A lease's current state, according to the journal. */
 export interface JournalLease {
   id: string
   fault: Fault
   phase: LeasePhase
-  /** the process that asked for it */
+  /** the process that requested it */
   owner: ProcessIdentity
-  /** CLOCK_MONOTONIC, in ns: when whoever is there must undo it */
+  /** when it must be undone at the latest, on CLOCK_MONOTONIC */
   deadlineNs: bigint
-  /** who began to heal it last */
+  /** the last healer that started to heal it */
   healer?: Healer
 }
 
@@ -84,7 +78,7 @@ export interface JournalProcess extends ProcessIdentity {
   id: string
   node?: string
   what: string
-  /** a folder that goes when it has ended */
+  /** a folder to delete after it has exited */
   files?: string
   ended: boolean
 }
@@ -92,11 +86,11 @@ export interface JournalProcess extends ProcessIdentity {
 export interface JournalState {
   leases: JournalLease[]
   processes: JournalProcess[]
-  /** beginnings of the names of what has to be removed */
+  /** the name prefixes of test data that must be deleted */
   made: string[]
-  /** as its last line has it; absent where it was never noted */
+  /** the latest configuration entry, if any */
   configuration?: { phase: ConfigurationPhase; by: Healer; path: string; text?: string }
-  /** lines that nobody can read: a writer was killed while it wrote, or the disk was full */
+  /** malformed lines, left by a writer that was killed or by a full disk */
   unreadable: string[]
 }
 
@@ -107,7 +101,7 @@ export class Journal {
     this.path = path
   }
 
-  /** Written when it returns; with `durable` on the disk itself, so that it outlives the machine's power. */
+  /** Writes synchronously. With `durable` it also calls fsync, so that the entry survives a power loss. */
   append(entry: NewJournalEntry, { durable = false } = {}): void {
     const file = openSync(this.path, 'a+')
     try {
@@ -119,7 +113,7 @@ export class Journal {
     }
   }
 
-  /** Remembers a process of the run; the returned function says that it has ended. */
+  /** Records a process of the run. Call the returned function when it has exited. */
   startedProcess(process: Omit<JournalProcess, 'ended'>): () => void {
     const { id, node, pid, startTime, what, files } = process
     this.append(
@@ -143,17 +137,17 @@ export class Journal {
   }
 }
 
-/** What still has to be undone, in the order it has to be: the last first. */
+/** The leases that still need healing, newest first. */
 export function openLeases({ leases }: JournalState): JournalLease[] {
   return leases.filter(({ phase }) => !['requested', 'cancelled', 'proven-healed'].includes(phase)).reverse()
 }
 
-/** Everything that is open, one line each. */
+/** Everything that still needs cleaning up, one line each. */
 export function leftOpen(state: JournalState): string[] {
   return [
     ...openLeases(state).map(({ fault }) => fault.title),
     ...state.processes.filter(({ ended }) => !ended).map(({ what }) => what),
-    ...state.made.map(prefix => `what is called ${prefix}…`),
+    ...state.made.map(prefix => `test records named ${prefix}…`),
   ]
 }
 
@@ -227,7 +221,7 @@ function readEntry(line: string): JournalEntry | undefined {
   }
 }
 
-/** A writer that was killed may have left half a line: the next one must not be glued to it. */
+/** A killed writer may have left half a line, which the next entry must not continue. */
 function endsInNewline(file: number): boolean {
   const { size } = fstatSync(file)
   if (size === 0) return true

@@ -1,4 +1,4 @@
-// Faults are leases: on disk before they are done, proven before anybody builds on them, and healed whatever happens.
+// Manages the life of each fault: it is journalled, injected, proven, and then healed however the scenario ends.
 import { messageOf } from '../text/error-text.ts'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -14,25 +14,35 @@ import type { Ownership } from './ownership.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
 
-/** The guardian comes after the harness, and what was armed on the node after the guardian. In ms. */
+/**
+ * If a fault outlasts its deadline, the guardian (the cleanup process) waits this long before it heals the fault. The
+ * timer on the node waits `nodeGraceMs` longer still.
+ */
 export const guardianGraceMs = 5000
 const nodeGraceMs = 10_000
 
-/** The fault did not bite, or did not last as long as it should have: whatever was seen meanwhile says nothing. */
+/** The fault had no effect or ended too early, so the run is inconclusive. */
 export class NotProven extends Error {
   override name = 'NotProven'
 }
 
-/** An injected fault. It lasts until `heal()` is called or its `await using` block ends. */
+/**
+ * The handle of an injected fault. The fault lasts until `heal()` is called or the `await using` block ends.
+ *
+ * ```ts
+ * await using lease = await t.cluster.inject(powerOff(node))
+ * await lease.hold('30s', t.signal)
+ * ```
+ */
 export interface Lease extends AsyncDisposable {
   readonly id: string
   readonly fault: Fault
-  /** what the product printed when the fault was done, and when it was undone */
+  /** what the product printed when the fault was injected (`said`) and healed (`saidAtHeal`) */
   readonly said: string
   readonly saidAtHeal: string
-  /** Keeps the fault in force until that long after it was proven. */
+  /** Waits until `length` has passed since the fault was proven. */
   hold(length: Duration, signal: AbortSignal): Promise<void>
-  /** Undoes it and proves that. Any number of calls heal once; after a failure the next call tries again. */
+  /** Undoes the fault and verifies that it is gone. Repeated calls heal it once; a call after a failure retries. */
   heal(): Promise<void>
 }
 
@@ -41,40 +51,40 @@ export interface LeaseOptions {
   journal: Journal
   history: HistoryWriter
   kinds: Readonly<Record<string, FaultKind>>
-  /** where several machines share the cluster */
+  /** set if several test hosts share the cluster */
   ownership?: Ownership
-  /** for people who follow the scenario, and may hold it up before each fault and each heal */
+  /** lets a presenter pause the scenario before each fault and each heal */
   pace?: LeasePace
 }
 
 export interface LeasePace {
-  /** how long a fault may last when nobody says, while people talk */
+  /** the default deadline of a fault, long enough to allow for pauses */
   readonly usualLength: Duration
   before(next: {
     does: 'fault' | 'heal'
     id?: string
     fault: Fault
-    /** until a fault in force reaches its limit */
+    /** the time until the first active fault reaches its deadline */
     leftMs: number
-    /** aborted when everything is healed: nobody is waited for then */
+    /** aborted when all faults are being healed, which ends the pause */
     signal?: AbortSignal
   }): Promise<void>
 }
 
 export interface InjectOptions {
-  /** how long it may last; more than the usual where it is meant to */
+  /** the fault's deadline, after which it is undone automatically; set it if the default is too short */
   for?: Duration
-  /** this very moment is the point: nobody who follows the scenario is waited for */
+  /** never pause for a presenter before this fault, because its timing matters */
   atOnce?: boolean
 }
 
-/** Owns the faults of a scenario. */
+/** Injects the faults of one scenario, and tracks them until they are healed. */
 export class Leases {
   readonly #options: LeaseOptions
-  /** in the order in which they were asked for */
+  /** in the order of injection */
   readonly #open = new Set<OpenLease>()
   readonly #injecting = new Set<Promise<unknown>>()
-  /** all that were asked for */
+  /** every fault requested so far, including healed ones */
   readonly #all: Fault[] = []
   #over = new AbortController()
   #healing = 0
@@ -84,12 +94,12 @@ export class Leases {
     this.#options = options
   }
 
-  /** How many faults there are, or may be. */
+  /** The number of faults that are or may be active. */
   get open(): number {
     return this.#open.size
   }
 
-  /** Longest that healing all of them may take, in ms. */
+  /** The timeout for healing all open faults. */
   get healingLimitMs(): number {
     const { kinds, access } = this.#options
     return healingLimitMs(
@@ -98,31 +108,29 @@ export class Leases {
     )
   }
 
-  /**
-   * From now on nothing is injected any more: a body that outlives its limit must not begin anew what has just been
-   * healed.
-   */
+  /** Refuses further faults, so that a scenario that runs past its timeout cannot break a healed cluster again. */
   close(): void {
     this.#closed = true
   }
 
-  /** Does the fault and proves it. Rejects with NotProven, and nothing is left of it, when that fails. */
+  /** Injects the fault and proves that it took effect. If that fails, undoes it and rejects with `NotProven`. */
   async inject(fault: Fault, { for: length, atOnce = false }: InjectOptions = {}): Promise<Lease> {
     if (!atOnce) await this.#waited({ does: 'fault', fault })
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
-    if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because everything is being healed`)
-    // By its rehearsal the scenario breaks one node at a time; with other roles than there it may not.
+    if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
+    // The dry run checked this too, but the real run may find the roles on other nodes.
     const broken = nodesBrokenBy([...[...this.#open].map(lease => lease.fault), fault], this.#options.kinds)
     if (this.#options.access.target.mayLose === 'one node' && broken.length > 1)
       throw new Error(
-        `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, and the target may lose only one node at a time`,
+        `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, ` +
+          'and the target may lose only one node at a time',
       )
     const effect = this.#options.kinds[fault.kind]?.effect(fault.parameters) ?? 'unharmed'
     const { access, pace } = this.#options
     const usual = effect === 'unharmed' || !pace ? usualLength(effect, access.target) : pace.usualLength
     const lease = new OpenLease(fault, milliseconds(length ?? usual), this.#options, {
       closed: () => this.#open.delete(lease),
-      // A pause that cannot be written down must not keep the fault in force.
+      // Heal the fault even if the pause cannot be recorded.
       beforeHeal: id => this.#waited({ does: 'heal', id, fault }).catch(() => undefined),
     })
     this.#open.add(lease)
@@ -137,14 +145,14 @@ export class Leases {
     return lease
   }
 
-  /** Nobody is waited for while something is being done, or once the scenario is over. */
+  /** Pauses for the presenter, unless a fault is being injected or healed or the scenario is over. */
   async #waited(next: { does: 'fault' | 'heal'; id?: string; fault: Fault }): Promise<void> {
     if (this.#closed || this.#healing > 0 || this.#injecting.size > 0) return
     const leftMs = Math.min(...[...this.#open].map(lease => lease.leftMs))
     await this.#options.pace?.before({ ...next, leftMs, signal: this.#over.signal })
   }
 
-  /** After `healAll`, for a scenario that was cut off: what it would have done so that the undoing is in force. */
+  /** After `healAll` on an aborted scenario: runs the actions, such as a restart, that a heal needs to take effect. */
   putInForce(signal?: AbortSignal): Promise<string[]> {
     const act = async (fault: Fault, until: AbortSignal): Promise<void> => {
       const lengthMs = milliseconds(usualLength('off', this.#options.access.target))
@@ -156,13 +164,13 @@ export class Leases {
   }
 
   /**
-   * Heals everything that is open, the last first, and goes on past what cannot be healed: that is in `left`, with how
-   * to undo it by hand. In `lapsed`: what others had undone too early.
+   * Heals all open faults, newest first, and continues past errors. `left` lists the faults that could not be healed,
+   * with manual instructions. `lapsed` lists those that had ended too early.
    */
   async healAll(signal?: AbortSignal): Promise<{ left: string[]; lapsed: string[] }> {
     this.#healing += 1
     try {
-      this.#over.abort(new Error('everything is being healed'))
+      this.#over.abort(new Error('all faults are being healed'))
       await Promise.allSettled(this.#injecting)
       const left: string[] = []
       const lapsed: string[] = []
@@ -184,7 +192,7 @@ export class Leases {
 
 interface LeaseHooks {
   closed(): void
-  /** before the scenario itself heals it */
+  /** called before a proven fault is healed */
   beforeHeal?(id: string): Promise<void>
 }
 
@@ -198,7 +206,7 @@ class OpenLease implements Lease {
   readonly #hooks: LeaseHooks
   readonly #requestedAtMs = performance.now()
   #provenAtMs = 0
-  /** from when on the node may have undone it by itself */
+  /** the earliest time at which the node's own timer may undo the fault */
   #nodeUndoesAtMs = Infinity
   #healed: Promise<void> | undefined
 
@@ -209,7 +217,7 @@ class OpenLease implements Lease {
     this.#hooks = hooks
   }
 
-  /** until it has reached its limit */
+  /** The time left until the fault's deadline. */
   get leftMs(): number {
     return this.#requestedAtMs + this.#lengthMs - performance.now()
   }
@@ -218,7 +226,7 @@ class OpenLease implements Lease {
     const { journal, access, kinds } = this.#options
     const { id, fault } = this
     const kind = kinds[fault.kind]
-    if (!kind) throw new Error(`no fault is called ${fault.kind}; there are: ${Object.keys(kinds).join(', ')}`)
+    if (!kind) throw new Error(`unknown fault ${fault.kind}; the faults are: ${Object.keys(kinds).join(', ')}`)
     using limit = limited(faultLimitMs(access.target) + (kind.lastsMs ?? 0), over)
     const context: FaultContext = {
       access,
@@ -228,7 +236,7 @@ class OpenLease implements Lease {
       armed: detail => journal.append({ type: 'lease', id, phase: 'armed', by: 'harness', detail }),
     }
     const owner = identityOf(process.pid)
-    if (!owner) throw new Error('this process is not to be found in /proc; Haywire needs Linux')
+    if (!owner) throw new Error('cannot find this process in /proc; Haywire needs Linux')
     this.#nodeUndoesAtMs = performance.now() + context.deadlineMs
     try {
       journal.append(
@@ -244,14 +252,14 @@ class OpenLease implements Lease {
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }
       journal.append({ type: 'lease', id, phase: 'injecting', by: 'harness', parameters }, { durable: true })
-      // The last thing before the fault: with what has just been written, another machine can undo it.
+      // Confirm last: with the journal entry above, another test host can undo the fault.
       await this.#options.ownership?.confirm()
     } catch (cause) {
-      // Nothing was done yet, so there is nothing to undo.
+      // The node is unchanged so far, so there is nothing to undo.
       this.#hooks.closed()
       noted(() => journal.append({ type: 'lease', id, phase: 'cancelled', by: 'harness', detail: messageOf(cause) }))
       noted(() => {
-        for (const phase of ['healed', 'proven-healed'] as const) this.#tell(phase, 'it was never done')
+        for (const phase of ['healed', 'proven-healed'] as const) this.#tell(phase, 'it was never injected')
       })
       throw new NotProven(`${fault.title}: not injected: ${messageOf(cause)}`, { cause })
     }
@@ -264,7 +272,7 @@ class OpenLease implements Lease {
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
       this.#tell('proven', proof.evidence)
     } catch (cause) {
-      const unproven = new NotProven(`${fault.title}: not proven, so nothing can be concluded: ${messageOf(cause)}`, {
+      const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
         cause,
       })
       try {
@@ -311,15 +319,16 @@ class OpenLease implements Lease {
     this.#hooks.closed()
     if (undoneBy)
       throw new NotProven(
-        `${this.fault.title}: it had lasted ${sayMs(this.#lengthMs)} and was undone by ${undoneBy}; what was seen after that says nothing. Give it longer: inject(…, { for: … })`,
+        `${this.fault.title}: it reached its deadline of ${sayMs(this.#lengthMs)} and was undone by ${undoneBy}, ` +
+          'so later observations prove nothing. Set a longer deadline: inject(…, { for: … })',
       )
     if (endedEarly !== undefined)
       throw new NotProven(
-        `${this.fault.title}: it may have ended before it was undone (${endedEarly}), so what was seen meanwhile proves nothing`,
+        `${this.fault.title}: it may have ended before it was healed (${endedEarly}), so the result is inconclusive`,
       )
   }
 
-  /** Why it may have ended before anybody undid it. */
+  /** Why the fault may have ended before it was healed, or undefined if it is still active. */
   async #endedEarly(signal: AbortSignal | undefined): Promise<string | undefined> {
     const { access, kinds } = this.#options
     const { id, fault } = this

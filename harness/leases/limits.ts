@@ -1,23 +1,23 @@
-// How long a node may take to come back, and with that, how long whoever heals it waits.
+// Timeouts for booting a node and for injecting and healing faults.
 import type { Duration } from '../time/duration.ts'
 import type { FaultKind } from '../fault.ts'
 import type { Effect } from '../history/history.ts'
 import type { Target } from '../target.ts'
 
 /**
- * From power on to an SSH server that answers, in ms. Containers start at once, also on a slow machine; servers count their
- * memory first, and products take some five minutes.
+ * The timeout from power-on until SSH answers. Containers start quickly even on a slow host. Servers run a memory test
+ * first, and the products take about five minutes.
  */
 export function bootLimitMs({ power }: Pick<Target, 'power'>): number {
   return power?.driver === 'engine' ? 150_000 : 900_000
 }
 
-/** Longest that doing or undoing one fault and proving it may take, in ms: a boot, and what is done before and after it. */
+/** The timeout for injecting or healing one fault and proving it: one boot, plus the work around it. */
 export function faultLimitMs(target: Pick<Target, 'power'>): number {
   return bootLimitMs(target) + 30_000
 }
 
-/** Longest that undoing faults of these kinds may take, one after the other, in ms. */
+/** The timeout for healing faults of these kinds one after another. */
 export function healingLimitMs(
   kinds: readonly (Pick<FaultKind, 'lastsMs'> | undefined)[],
   target: Pick<Target, 'power'>,
@@ -26,17 +26,16 @@ export function healingLimitMs(
 }
 
 /**
- * Longest that the look may take whether a fault is still in force, in ms: it must not keep a cluster broken. A management
- * controller answers after some seconds.
+ * The timeout for checking that a fault is still active. It is short because it delays the heal, but a BMC needs
+ * several seconds to answer.
  */
 export function inspectionTimeoutMs({ power }: Pick<Target, 'power'>): number {
   return power?.driver === 'engine' ? 5000 : 25_000
 }
 
 /**
- * How long a fault may last when nobody says: longer than any step of a scenario, so it ends only what hangs. Two servers may
- * boot one after the other meanwhile. What breaks no node, such as a changed setting, may stay for a whole scenario of
- * restarts.
+ * A fault's default deadline. It is longer than any step, including two boots in a row, so it only ends a scenario that
+ * hangs. A fault that breaks no node, such as a changed setting, may stay through many restarts.
  */
 export function usualLength(effect: Effect, { power }: Pick<Target, 'power'>): Duration {
   if (effect === 'unharmed') return '180min'

@@ -1,8 +1,8 @@
-// A cluster that several machines share belongs to one run at a time. Who injects or heals asks first, because a machine may
-// have stood still for a minute without noticing, and somebody else has the cluster since.
+// A shared cluster belongs to one run at a time. A run checks that it still owns the cluster before it injects or
+// heals, because its host may have stalled while another host took over.
 export interface Ownership {
-  /** Rejects where the cluster is not surely this run's. No fault is injected then. */
+  /** Rejects unless this run certainly owns the cluster. The fault is then not injected. */
   confirm(): Promise<void>
-  /** Who has the cluster now, if somebody else has: they have healed it first, and undoing would disturb them. */
+  /** The cluster's new owner, if it has one. The new owner has already healed it, and must not be disturbed. */
   successor(): Promise<string | undefined>
 }

@@ -5,8 +5,8 @@ import { rounded, type Emit } from './samples.ts'
 import type { Tick } from './schedule.ts'
 
 /**
- * How long a server that has accepted the connection may take to answer, in ms. Some 10 ms are usual; the checks count
- * a late answer as late, and only one that never comes as none: a busy host makes healthy servers slow.
+ * How long a server may take to answer after accepting the connection. About 10 ms is normal, but a busy host slows
+ * healthy servers down, and the checks must be able to tell a late answer from none.
  */
 export const answerMs = 5000
 
@@ -15,7 +15,7 @@ export type RequestOutcome = { value: HttpAnswer | Reply } | { error: string }
 /** Sends one request. Never rejects; undefined if the attempt says nothing about the endpoint. */
 export type Ask = () => Promise<RequestOutcome | undefined>
 
-/** A client that keeps its connection open between requests, and is asked only one thing at a time. */
+/** A client that keeps its connection open between requests, and sends one request at a time. */
 export interface KeptClient {
   ask: Ask
   close(): void

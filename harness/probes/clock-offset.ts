@@ -1,5 +1,4 @@
-// How far another machine's clock is from ours, by asking it: what it says was so at some moment between our question
-// and its answer.
+// Measures the offset of another machine's clock. The time that it reports lies between the request and the reply.
 import { quote, type Shell, type StreamHandle } from '../access.ts'
 import { clocksInNs, python } from '../python.ts'
 import { either } from '../time/deadline.ts'
@@ -25,14 +24,12 @@ export function offsetFrom({
   return { offsetNs: theirs - (asked + answered) / 2n, errorNs: (answered - asked) / 2n }
 }
 
-/**
- * The one that is known best. Clocks drift: an estimate that is much older than the others should not be among them.
- */
+/** The estimate with the smallest error. Clocks drift, so pass only estimates of about the same age. */
 export function best(estimates: ClockOffset[]): ClockOffset | undefined {
   return estimates.toSorted((a, b) => (a.errorNs < b.errorNs ? -1 : 1))[0]
 }
 
-/** A question and its answer over a LAN take well under 1 ms once the channel is open; the best of these is taken. */
+/** The number of round trips, of which the best is used. Each takes well under 1 ms on a LAN. */
 const questions = 8
 
 /** Not `for line in sys.stdin`: Python 2 reads ahead there, and would answer late. */
@@ -40,7 +37,7 @@ const answering = `import sys
 ${clocksInNs}
 while sys.stdin.readline(): print(time.monotonic_ns())`
 
-/** Asks the machine behind that shell. Rejects when it does not answer. */
+/** Measures the clock of the machine that `shell` runs on. Rejects if it does not answer. */
 export async function measureClock(shell: Shell, signal: AbortSignal): Promise<ClockOffset> {
   const estimates: ClockOffset[] = []
   const over = new AbortController()

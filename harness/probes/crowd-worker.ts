@@ -1,7 +1,7 @@
-// Once a second: uses a processor for a moment, and tells how long it waited for it meanwhile, in shares of that moment.
+// Uses a little CPU time once a second, and reports the time spent waiting for the CPU as a multiple of the time used.
 import { parentPort } from 'node:worker_threads'
 
-/** In ms. Long enough to be sent back to the queue several times, where there is one. */
+/** Long enough to be preempted several times on a busy host. */
 const trialMs = 10
 const periodMs = 1000
 

@@ -1,33 +1,33 @@
-// How long an ordinary process waits for a processor of this host: a twin's servers do, and our own consoles and pages,
-// while the doors' probes, at a higher priority, are in time. It is tried, since twin and harness outweigh others where they
-// have a share of their own.
+// Measures how long a normal process waits for a CPU on the test host. Such waits delay a twin's servers and Haywire's
+// consoles and pages, even while the high-priority endpoint probes run on time. The system load would not show this,
+// because the twin and Haywire may have their own CPU share.
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { codeEnding } from '../host/code-ending.ts'
 
-/** What a twin's server needs to answer, in ms of processor time: `ha_status`, measured. */
+/** The CPU time that a twin's server needs for one answer, as measured with `ha_status`. */
 const answerMs = 50
 
-/** A burst is soon over: what counts is the mean of so many trials, one a second. */
+/** Average over this many one-second trials, so that a short burst does not count. */
 const trialsKept = 10
 
 export class Crowd {
   readonly #waits: number[] = []
 
-  /** What a trial of crowd-worker.ts told. */
+  /** Adds the result of one trial from crowd-worker.ts. */
   tell(waitShare: number): void {
     this.#waits.push(waitShare)
     if (this.#waits.length > trialsKept) this.#waits.shift()
   }
 
-  /** How much later than alone an answer comes, in ms. */
+  /** How much longer an answer takes than on an idle host. */
   waitMs(): number {
     return (answerMs * this.#waits.reduce((sum, share) => sum + share, 0)) / trialsKept
   }
 }
 
-/** Tries until told to stop. It has to start before this thread raises its priority, which it would inherit. */
+/** Measures until `signal` aborts. Call it before this thread raises its priority, which the worker would inherit. */
 export function watchCrowd(signal: AbortSignal): Crowd {
   const crowd = new Crowd()
   const worker = new Worker(join(import.meta.dirname, `crowd-worker${codeEnding}`))

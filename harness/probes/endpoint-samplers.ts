@@ -1,4 +1,4 @@
-// The probes that watch one endpoint from this host: connections, requests on new connections, and on a kept one.
+// Builds the probes of one endpoint on the test host: TCP connections, and requests on new and keep-alive connections.
 import { isServed, type Endpoint, type EndpointExchange, type HttpAnswer, type Reply } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
@@ -13,7 +13,7 @@ export interface Scheduled {
   look: Sampler
 }
 
-/** The signal closes the kept connection. */
+/** Aborting `signal` closes the keep-alive connection. */
 export function samplersOf(endpoint: Endpoint, recording: Recording, signal: AbortSignal): Scheduled[] {
   const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
   const connection =
@@ -36,9 +36,9 @@ function askBy(endpoint: Endpoint, exchange: EndpointExchange): Ask {
 }
 
 /**
- * The kept connection is asked each time a new one has just been served, so it tells whether old connections work, fail
- * fast or hang once the service is there. A request sent into an outage would be retransmitted at doubling intervals
- * (RFC 6298), and make a healthy failover look up to twice as long.
+ * Sends a request on the keep-alive connection after each successful one on a new connection. This shows whether old
+ * connections work, fail fast or hang once the service is back. A request sent during an outage would be retransmitted
+ * at doubling intervals (RFC 6298), and make a failover seem up to twice as long.
  */
 function followedByKept(endpoint: Endpoint, { clock, emit }: Recording, signal: AbortSignal): Recording {
   const client = keptClientOf(endpoint)

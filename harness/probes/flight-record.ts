@@ -1,5 +1,5 @@
-// The node that nobody can see keeps a record of what it holds; after the heal it is fetched, dated on our clock, and
-// removed.
+// Runs a flight recorder on each node, which logs the node's role even while it is partitioned. After the heal, the
+// record is fetched, converted to the run's clock and deleted.
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../access.ts'
@@ -12,14 +12,14 @@ import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
 
-/** A recorder that nobody stopped ends by itself after that long, in s: no scenario lasts an hour. */
+/** A recorder that is never stopped exits after this time. No scenario lasts an hour. */
 const lifeS = 3600
-/** A node that lost its power comes back without its recorder: it is looked after that often, in ms. */
+/** How often to check that the recorder runs, as a node comes back from a power loss without it. */
 const pollEveryMs = 1000
 const sampleTimeoutMs = 3000
 const startLimitMs = 20_000
 const fetchLimitMs = 60_000
-/** One write to the history holds so many samples. */
+/** The number of samples per write to the history. */
 const batch = 500
 
 interface Recorder {
@@ -28,18 +28,18 @@ interface Recorder {
   ended(): void
 }
 
-/** What each node writes down ten times a second where nobody can cut it off. */
+/** The system-specific part of a flight recorder, which samples its node ten times a second. */
 export interface NodeRecord<T extends Target = Target> {
   /**
-   * path of a Python file that defines `looker(options)`: a function that gives, for the monotonic time in ns, what the
-   * node holds and would serve, as plain data, or None while nothing is known. Its `holds` says whether the node holds the
-   * service, None where it cannot tell: promises on the holder go by that (`checks/analysis/primaries.ts`)
+   * the path of a Python file that defines `looker(options)`. That returns a function from the monotonic time in ns to
+   * the node's state as plain data, or None if unknown. The state's `holds` says whether the node is primary, or is
+   * None if unknown; see `checks/analysis/primaries.ts`
    */
   script: string
   options(target: T): object
 }
 
-/** A system's own part, and then the recorder that uses it. */
+/** The system's script followed by the recorder that calls it. */
 export function recorderScript(path: string): string {
   return `${readFileSync(path, 'utf8')}\n${scriptOnNode('flight-recorder.py')}`
 }
@@ -51,7 +51,7 @@ export class FlightRecorders {
   readonly #context: Pick<RunContext, 'run' | 'target'>
   readonly #record: NodeRecord
   readonly #running = new Map<string, Recorder>()
-  /** by node and boot: a machine's clock starts anew with it */
+  /** by node and boot, as the monotonic clock restarts at each boot */
   readonly #clocks = new Map<string, ClockOffset>()
   readonly #over = new AbortController()
 
@@ -66,7 +66,7 @@ export class FlightRecorders {
     history: HistoryWriter
     journal: Pick<Journal, 'startedProcess'>
     context: Pick<RunContext, 'run' | 'target'>
-    /** what the system looks at */
+    /** the system's part of the recorder */
     record: NodeRecord
   }) {
     this.#access = access
@@ -76,7 +76,7 @@ export class FlightRecorders {
     this.#record = record
   }
 
-  /** On each node, and again on one that lost it with its power, until `remove`. */
+  /** Starts a recorder on each node, and restarts it after a reboot, until `remove()` is called. */
   async start(signal: AbortSignal): Promise<void> {
     const nodes = this.#nodes
     await Promise.all(nodes.map(node => this.ensureRunning(node, signal)))
@@ -112,8 +112,8 @@ export class FlightRecorders {
   }
 
   /**
-   * Appends what every node recorded, dated when it was so. Rejects, naming them, when there are nodes whose record
-   * could not be had; the others' is in the history even then.
+   * Appends each node's record to the history, with the original times. Rejects with the names of the nodes whose
+   * record could not be fetched, after appending the others.
    */
   async fetch(signal: AbortSignal): Promise<void> {
     await this.#onEach('the flight record could not be fetched', async node => {
@@ -131,10 +131,7 @@ export class FlightRecorders {
     })
   }
 
-  /**
-   * Ends the recorders and takes their records away. Rejects, naming them, when there are nodes where that could not be
-   * done.
-   */
+  /** Stops the recorders and deletes their files. Rejects with the names of the nodes where that failed. */
   async remove(signal: AbortSignal): Promise<void> {
     this.#over.abort(new Error('the recorders are being removed'))
     await this.#onEach('the flight recorder could not be removed', async node => {
@@ -153,7 +150,7 @@ export class FlightRecorders {
     return this.#context.target.nodes.map(({ name }) => name)
   }
 
-  /** On the disk: what is written down just before a loss of power has to be there after it. */
+  /** On disk rather than in /run, so that the record survives a power loss. */
   get #folder(): string {
     return `/var/lib/haywire-flight-${this.#context.run.replaceAll(/[^\w.-]/g, '-')}`
   }
@@ -168,8 +165,7 @@ export class FlightRecorders {
   async #keepRunning(node: string): Promise<void> {
     const { signal } = this.#over
     while (!signal.aborted) {
-      // A node that cannot be reached, without power perhaps, is looked at again; what it did not record is missing
-      // from the history.
+      // If the node is unreachable, try again later. The gap shows in the history as missing samples.
       await this.ensureRunning(node, signal).catch(() => undefined)
       await pause(pollEveryMs, undefined, { signal }).catch(() => undefined)
     }
@@ -186,8 +182,8 @@ export class FlightRecorders {
 }
 
 /**
- * A shell condition: that very process is there. Field 22 of its stat is its start time, and Python's name has no space
- * in it.
+ * A shell condition that is true if this exact process exists. Field 22 of its stat is the start time; `cut` works
+ * because Python's process name has no space.
  */
 function isAlive({ pid, startTime }: { pid: number; startTime: string }): string {
   return `[ "$(cut -d' ' -f22 /proc/${pid}/stat 2>/dev/null)" = ${startTime} ]`
@@ -200,7 +196,7 @@ interface Line {
   value: Record<string, unknown>
 }
 
-/** The record as samples; without those that a loss of power tore, or of a boot whose clock nobody knows. */
+/** Parses a record into samples. Skips lines torn by a power loss, and boots whose clock offset is unknown. */
 export function readFlightRecord(
   text: string,
   { node, clock, clockOf }: { node: string; clock: RunClock; clockOf: (boot: string) => ClockOffset | undefined },

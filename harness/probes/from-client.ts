@@ -1,5 +1,5 @@
-// The doors as a client machine sees them: its own connections, and who claims on its wire an address that moves. Nothing
-// is installed or kept there.
+// Probes endpoints from the client machine: connections and requests, and ARP to see which node claims a VIP. Nothing
+// is installed or stored on that machine.
 import { isIPv4 } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, StreamHandle } from '../access.ts'
@@ -10,19 +10,16 @@ import type { Sampling } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded, type Sample } from './samples.ts'
 
-/**
- * A watcher that ended is started again after that long, in ms. What it did not see meanwhile is missing from the
- * history.
- */
+/** The delay before restarting a probe script that has exited. The gap shows in the history as missing samples. */
 const againMs = 1000
-/** How often the other clock is asked, and how many of the last answers count, in ms. */
+/** How often the client's clock is measured, and how many recent measurements are considered. */
 const askClockMs = 2000
 const clockAnswers = 15
 
-/** What a watcher writes, line by line. */
+/** One line of a probe script's output. */
 type Line = { ns: number } & ({ clock: string } | Omit<Sample, 't'>)
 
-/** Watches until told to stop; nothing happens where the target has no client. */
+/** Probes until the signal aborts. Does nothing if the target has no client machine. */
 export function watchFromClient(access: Access, endpoints: Endpoint[], sampling: Sampling): void {
   const { client, nodes } = access.target
   const moving = endpoints.filter(({ node }) => node === undefined)
@@ -32,7 +29,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
   const names = Object.fromEntries(
     nodes.flatMap(({ name, addresses }) => (addresses.public ? [[addresses.public, name]] : [])),
   )
-  // ARP is of IPv4; an owner of an IPv6 address announces itself otherwise.
+  // ARP exists only for IPv4.
   const owned = moving.filter(
     ({ host }, index) => isIPv4(host) && moving.findIndex(other => other.host === host) === index,
   )
@@ -40,7 +37,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
     void keepWatching(access, 'owner-watch.py', { name, address: host, own: client.address, nodes: names }, sampling)
 }
 
-/** The client machine opens TCP connections and sends HTTP requests. Its options are on a command line: no secrets. */
+/** The part of an endpoint that the client machine probes: TCP and HTTP. It goes on a command line, so no secrets. */
 export function forClientMachine({ http, exchange, kept: _, ...endpoint }: Endpoint): Endpoint[] {
   if (exchange?.over === 'udp') return []
   return [http && !http.confidential ? { ...endpoint, http } : endpoint]
@@ -88,7 +85,7 @@ async function watch(
   clearInterval(asking)
 }
 
-/** The client's host samples tell how sure the times of all its samples are. */
+/** Adds the clock's margin of error to the client's `host` samples. It applies to all of the client's samples. */
 function withError(sample: Omit<Sample, 't'>, { errorNs }: ClockOffset): Omit<Sample, 't'> {
   return sample.probe === 'host' && errorNs > 0n
     ? { ...sample, value: { ...(sample.value as object), clockErrorMs: rounded(Number(errorNs) / 1e6) } }

@@ -1,5 +1,4 @@
-// What this host sees: every endpoint, and once a second how late the looks were, and how crowded this host
-// is.
+// Probes every endpoint from the test host, and records once a second how late the probes and the host's CPU were.
 import { loadavg } from 'node:os'
 import type { Endpoint } from '../endpoints/endpoint.ts'
 import type { RunClock } from '../time/clock.ts'
@@ -10,7 +9,7 @@ import { everyPeriod, percentile99, type Punctuality, type Tick } from './schedu
 
 const hostPeriodMs = 1000
 
-/** Looks until told to stop; the promise settles when the last attempt under way has been told. */
+/** Probes until `signal` aborts, and resolves once the last attempt in flight is recorded. */
 export async function watchFromHere({
   doors: endpoints,
   crowd,

@@ -1,4 +1,4 @@
-// One HTTP request within its time limits, read only as far as the endpoint's expectations need.
+// Sends one HTTP request with timeouts, and reads only as much of the response as is needed to judge it.
 import {
   request as httpRequest,
   type Agent,
@@ -21,15 +21,15 @@ export interface Request {
   body: string | undefined
 }
 
-/** `stale`: a connection from an earlier request was closed before any answer came. */
+/** `stale` means that a reused connection was closed before any response arrived. */
 export type Response =
   | { status: number; headers: IncomingHttpHeaders; body: string }
   | { error: string; stale?: boolean }
 
-/** How much of an answer is searched, in characters: who answered is told early, expected text may be anywhere. */
+/** How many characters of the body are searched. The server's name comes early, but expected text may be anywhere. */
 const bodyMax = { server: 64 * 1024, text: 1024 * 1024 }
 
-/** `limitMs` counts from when the connection is there. `keep` leaves the connection to the agent after an answer. */
+/** `limitMs` starts once connected. With `keep`, the connection returns to the agent after the response. */
 export function send(
   request: Request,
   { agent, limitMs, keep }: { agent: Agent; limitMs: number; keep: boolean },
@@ -76,8 +76,8 @@ function begin({ host, port, http, method, path, body }: Request, agent: Agent):
 }
 
 /**
- * With `expect`, an answer that states its length must come whole: otherwise its text is undefined. Of any other answer
- * the text so far counts, and the rest is discarded as it arrives.
+ * With `expect`, a response that has a Content-Length must arrive completely, or its text is undefined. For any other
+ * response the text so far counts, and the rest is discarded.
  */
 function readBody(response: IncomingMessage, { expect, server }: EndpointHttp, then: (text?: string) => void): void {
   const wantsServer = server !== undefined && 'pattern' in server

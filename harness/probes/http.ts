@@ -1,4 +1,4 @@
-// Whether somebody answers by HTTP at a door, who that is, and whether it can prove by its certificate that it may.
+// Probes an endpoint over HTTP: whether it answers, which server does, and whether its certificate is valid.
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { tlsContext } from '../access/tls-context.ts'
@@ -12,7 +12,7 @@ type Place = Pick<Endpoint, 'host' | 'port'>
 /** More redirects than this are a loop. */
 const mostRedirects = 5
 
-/** One request for each tick, on a connection of its own; `settled` is called when it has been told. */
+/** Sends one request per tick, each on a new connection. */
 export function http(
   endpoint: Place & Pick<Endpoint, 'name' | 'node'>,
   request: EndpointHttp,
@@ -65,11 +65,11 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       if ('error' in response) return { error: response.error }
       const { status, body } = response
       if (paths.length > 1 && isElsewhere(http, status)) {
-        // Of several looks under way the first one has told so already.
+        // Several requests may be in flight, and only the first may advance to the next path.
         if (path === paths[0]) paths.shift()
         return undefined
       }
-      // It is here: what this path answers later is the service's own word.
+      // The path exists, so stop trying others: any later error comes from the service itself.
       if (status < 500) paths.splice(0, Infinity, path)
       const next = redirected(request, response)
       if (!next) return { value: answerIn(http, { status, body, host }) }
@@ -83,7 +83,7 @@ function methodOf({ method, post }: EndpointHttp): string {
   return method ?? (post === undefined ? 'GET' : 'POST')
 }
 
-/** Only within the endpoint: its login and headers are not for other servers, nor is the load of a probe. */
+/** Follows redirects only within the endpoint, so that other servers get neither credentials nor probe traffic. */
 function redirected(
   request: Request,
   { status, headers: { location } }: Exclude<Response, { error: string }>,

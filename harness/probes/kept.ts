@@ -1,10 +1,10 @@
-// What a client with a connection pool experiences: it waits on its open connection for as long as that stays open.
+// Models a client with a connection pool, which keeps waiting on an open connection until it closes.
 import { answerMs, type Ask, type KeptClient } from './client.ts'
 import { giveUpAfter } from './schedule.ts'
 
 /**
- * Asks on the client's one connection. While a request hangs there, later ones wait behind it and share its outcome.
- * Each counts as unanswered after the usual time, but the connection is given up only by the client's own timeout.
+ * Sends requests over the client's one connection. While one hangs, later ones queue behind it and share its outcome.
+ * Each counts as unanswered after `answerMs`, but only the client's own timeout closes the connection.
  */
 export function behindOneConnection(client: KeptClient): Ask {
   let pending: ReturnType<Ask> | undefined

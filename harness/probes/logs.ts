@@ -1,5 +1,5 @@
-// What the product itself logged on each node while a scenario ran: bounded, dated on our clock, with the span of time
-// that each log covers.
+// Collects what the product logged on each node during a scenario, with times on the run's clock and the period that
+// each log covers.
 import type { Access, Shell } from '../access.ts'
 import { now, sinceStart, type RunClock } from '../time/clock.ts'
 import { sayMs } from '../time/duration.ts'
@@ -11,27 +11,27 @@ import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
 
-/** Reading takes a tenth of a second; a node that hangs is not waited for, in ms. */
+/** Reading normally takes 0.1 s. This timeout is for a node that hangs. */
 const limitMs = 15_000
-/** So many different lines of a node go into the history; the others are counted, and in the file. */
+/** The most distinct lines per node in the history. The rest are counted, and kept only in the evidence file. */
 const mostTold = 1000
 
-/** What a log holds of the time from `from` to `to` (ms since the run's start). */
+/** The period that one log covers, in ms since the run's start, and its line counts. */
 export interface LogSpan {
   /** `journal`, or the file's path */
   log: string
   from: number
   to: number
   lines: number
-  /** lines that were too many to be fetched, or that the journal itself did not take */
+  /** lines that exceeded the fetch limit, or that journald suppressed */
   dropped: number
-  /** lines a second just before the scenario */
+  /** lines per second just before the scenario */
   usualPerSecond?: number
   /** why it could not be read */
   error?: string
 }
 
-/** The same line again counts as one; `t` is the first, `last` the last. */
+/** A distinct log line. `t` and `last` are the times of its first and last occurrence. */
 export interface ToldLine {
   t: number
   last: number
@@ -43,14 +43,14 @@ export interface ToldLine {
 }
 
 export interface LogSample {
-  /** from when on they ought to have been kept: the scenario's begin */
+  /** the start of the scenario, from which the logs should be complete */
   since: number
-  /** when the machine was started: what it kept in memory only is from then on */
+  /** when the machine booted; logs kept only in memory start there */
   startedAt: number
   logs: LogSpan[]
-  /** errors and worse, and whatever else is bad news */
+  /** lines with priority `err` or worse, and lines that match a fatal pattern */
   told: ToldLine[]
-  /** different ones that are not in `told` any more */
+  /** the number of further distinct lines omitted from `told` */
   more: number
 }
 
@@ -66,7 +66,7 @@ export class ProductLogs {
   readonly #history: HistoryWriter
   readonly #target: Target
   readonly #product: ProductLog
-  /** by node; an error where it could not be asked */
+  /** by node; an error if the node could not be read */
   readonly #marks = new Map<string, { t: number; mark: Mark } | { error: string }>()
 
   constructor({
@@ -86,7 +86,7 @@ export class ProductLogs {
     this.#product = product
   }
 
-  /** From here on the logs are read later. A node that could not be asked has none to show then. */
+  /** Marks the current end of each log, where `collect()` will start. If that fails, the node's logs are unreadable. */
   async mark(signal: AbortSignal): Promise<void> {
     await this.#onEach(async node => {
       const t = now(this.#history.clock)
@@ -100,10 +100,7 @@ export class ProductLogs {
     })
   }
 
-  /**
-   * A sample of each node, an error in its place where its logs could not be read; and all lines as evidence, kept by
-   * that function.
-   */
+  /** Records one sample per node, or an error if its logs could not be read. Passes all lines to `keep` as evidence. */
   async collect(
     signal: AbortSignal,
     keep: (title: string, text: string) => Evidence,
@@ -136,7 +133,7 @@ export class ProductLogs {
   async #sample(node: string, signal: AbortSignal): Promise<{ sample: LogSample; lines: DatedLine[] }> {
     const since = this.#marks.get(node)
     if (!since || 'error' in since)
-      throw new Error(`it was not known where they stood when the scenario began: ${since?.error ?? 'nobody asked'}`)
+      throw new Error(`their position at the start of the scenario is unknown: ${since?.error ?? 'it was never read'}`)
     const offset = this.#target.twin ? sharedClock : await measureClock(this.#access.root(node), signal)
     return readLogs(await this.#read(node, { since: since.mark }, signal), {
       product: this.#product,
@@ -173,11 +170,11 @@ interface Header {
 
 interface DatedLine extends LogLine {
   log: string
-  /** that of the line before where it says none itself */
+  /** the time of the previous line if this one has none */
   t: number
 }
 
-/** What a node told of its logs, with every line dated on the run's clock. */
+/** Parses the output of logs.py, and converts each line's time to the run's clock. */
 export function readLogs(
   text: string,
   {
@@ -205,7 +202,7 @@ export function readLogs(
   )
   const logs = header.logs.map(({ log, dropped, error, firstWallMs, anew }): LogSpan => {
     const own = lines.filter(line => line.log === log)
-    // A file that is another one now begins with its first line; a journal with its first entry of all.
+    // A replaced file starts at its first line, and a journal at its oldest entry.
     const begins = anew ? (own[0]?.t ?? readAt) : typeof firstWallMs === 'number' ? fromWall(firstWallMs) : since
     const suppressed = own.reduce((sum, line) => sum + suppressedBy(line), 0)
     return {
@@ -239,7 +236,7 @@ function datedLines(
   since: number,
 ): DatedLine[] {
   const lines: DatedLine[] = []
-  /** by who writes it: a traceback goes on until a line that is not indented, and others write in between */
+  /** open tracebacks by process: each continues until an unindented line, while other processes write in between */
   const tracebacks = new Map<string, DatedLine>()
   for (const line of raw) {
     const read = product.understand(line)
@@ -262,7 +259,7 @@ function datedLines(
   return lines
 }
 
-/** journald's own words for a unit that logged more than it takes (RateLimitBurst=). */
+/** Parses journald's message about a unit that exceeded its rate limit (RateLimitBurst=). */
 function suppressedBy({ program, text }: LogLine): number {
   return program === 'systemd-journald' ? Number(/^Suppressed (\d+) messages? from /.exec(text)?.[1] ?? 0) : 0
 }
@@ -290,5 +287,6 @@ function sayOf({ log, from, to, lines, dropped, error }: LogSpan): string {
 const words = ['emergency', 'alert', 'critical', 'error', 'warning', 'notice', 'info', 'debug']
 
 function lineOf({ t, program, pid, priority, text }: DatedLine): string {
-  return `${(t / 1000).toFixed(3).padStart(10)}  ${words[priority] ?? priority}  ${program}${pid === null ? '' : `[${pid}]`}: ${text}\n`
+  const writer = pid === null ? program : `${program}[${pid}]`
+  return `${(t / 1000).toFixed(3).padStart(10)}  ${words[priority] ?? priority}  ${writer}: ${text}\n`
 }

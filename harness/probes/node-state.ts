@@ -1,5 +1,4 @@
-// What a node looks like before the first fault and after the last heal: everything that a fault of ours could leave
-// behind.
+// Records each node's state before the first fault and after the last heal, to detect anything that a fault leaked.
 import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import type { Access, Shell } from '../access.ts'
@@ -10,55 +9,55 @@ import type { Target } from '../target.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
 
-/** Of the product, on each node: nothing in them comes or goes for good by a failure. */
+/** The product's folders on each node. A failure must not permanently add or remove an entry in them. */
 export interface Folders {
   paths: string[]
-  /** names of entries that may */
+  /** the names of entries that may appear or disappear */
   mayChange: string[]
 }
 
-/** What of the product itself has to be on a node as it was: a system's own part of the survey. */
+/** A system's additions to the node state: what the product itself must leave unchanged. */
 export interface ProductNodeState<T extends Target = Target> {
   folders: Folders
-  /** By name, shell commands that print lines, and fail where they could not look. */
+  /** Shell commands by section name. Each prints lines, and fails if it cannot read the state. */
   sections(target: T): Record<string, string>
-  /** The fields that the audit has of them; `lines` throws for a section that could not be looked at. */
+  /** Turns the sections into fields of the node state. `lines` throws for a section whose command failed. */
   read(lines: (section: string) => string[], target: T): Record<string, unknown>
 }
 
 export interface NodeState {
   at: 'before' | 'after'
-  /** tables, files and timers of ours; there should be none */
+  /** Haywire's own tables, files and timers; there should be none */
   ours: string[]
-  /** every firewall table with a fingerprint of its rules; null where there is no nft */
+  /** every firewall table with a fingerprint of its rules; null without nft */
   nft: string | null
   addresses: string[]
-  /** those that the kernel does not make by itself from addresses and links */
+  /** routes other than those that the kernel derives from addresses and links */
   routes: string[]
-  /** what is in use on each of its disks, in MiB, by mount point; files that were deleted and are held open count */
+  /** disk usage in MiB by mount point, including deleted files that are still open */
   usedMb: Record<string, number>
-  /** units that a boot starts; null where there is no systemd */
+  /** units enabled at boot; null without systemd */
   enabledUnits: string[] | null
-  /** what lies in the product's own folders, by path; and those that are not there */
+  /** the paths of the entries in the product's folders, and of any missing folders */
   files: string[]
-  /** of the time of day, against the harness's; 0 within what the question itself took */
+  /** the wall clock's offset from the test host's; 0 if within the measurement error */
   clockOffsetMs: number
   clockErrorMs: number
   power: string
-  /** those that were told to stop (T), by name */
+  /** the names of processes in state T */
   stoppedProcesses: string[]
-  /** the system's own */
+  /** the system's own fields */
   [field: string]: unknown
 }
 
 const limitMs = 15_000
-/** After the path of a folder. */
+/** Printed after the path of a missing folder. */
 const notThere = 'is not there'
 
 /**
- * Shell commands: KiB in use and the mount point, for each disk. The containers of a twin share the disk of their host, so
- * what theirs have of their own is counted file by file, which would take a real server's disks minutes. What is mounted
- * on a file is no disk of the node's.
+ * Shell commands that print the KiB in use and the mount point of each disk, ignoring mounts on single files. A twin's
+ * containers share the host's disk, so their own usage is counted file by file, which would take minutes on a real
+ * server.
  */
 export const room = ({ twin }: Pick<Target, 'twin'>): string => `${disks}
 ${twin ? ownFiles : ''}
@@ -72,8 +71,7 @@ const ownFiles = `if [ "$(stat -f -c %T /)" = overlayfs ]; then
 fi`
 
 /**
- * Each section begins with its name in a line of its own. A command that is not there leaves its section without the
- * line `ok`.
+ * The script that reads a node's state. Each section starts with its name, and ends with `ok` if its command worked.
  */
 const survey = (
   target: Pick<Target, 'twin'>,
@@ -92,7 +90,7 @@ ${Object.entries(own)
   .map(([name, command]) => `section ${name}; { ${command}; } && echo ok\n`)
   .join('')}section stopped; grep -hs '' /proc/[0-9]*/stat; echo ok`
 
-/** A sample of each node; an error in its place where it could not be looked at. */
+/** Records one sample per node, or an error if its state could not be read. */
 export async function recordNodeState({
   access,
   history,
@@ -128,7 +126,7 @@ export async function recordNodeState({
         productState.folders,
         productState.sections(target),
       ),
-      // The product's own console is asked, too, and a real one may take its time.
+      // The script also queries the product's console, which may be slow on a real cluster.
       { signal, timeoutMs: target.twin ? limitMs : 4 * limitMs },
     )
     const clock = await timeOfDay(shell, signal)
@@ -139,7 +137,7 @@ export async function recordNodeState({
   }
 }
 
-/** Throws when a section is missing: what was not looked at is not the same as nothing. */
+/** Throws if a section is missing, so that a failed command is not mistaken for an empty result. */
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
@@ -158,14 +156,14 @@ export function readSurvey(
   )
   const lines = (name: string): string[] => {
     const found = sections.get(name) ?? []
-    if (found.pop() !== 'ok') throw new Error(`${name} could not be looked at`)
+    if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
   const tables = sections.get('nft')?.at(-1) === 'ok' ? tablesOf(lines('nft')) : null
   return {
     ours: [
       ...[...(tables?.keys() ?? [])].filter(name => / haywire_/.test(name)),
-      // What is left of a lease or a recorder; a unit that belongs to a twin itself (haywire-boot) is none of it.
+      // Count only what a lease or recorder left, not a twin's own units such as haywire-boot.
       ...(sections.get('ours') ?? []).filter(
         name => name.startsWith('/') || name.startsWith('HAYWIRE_') || /^haywire-[0-9a-f]{8}\./.test(name),
       ),
@@ -190,13 +188,12 @@ export function readSurvey(
   }
 }
 
-/** iptables also creates FORWARD and its like when a rule is first added to them, and leaves them behind. */
+/** iptables creates base chains such as FORWARD when the first rule is added, and leaves them behind. */
 const emptyBaseChain = /^\s*chain \S+ \{\n\s*type \S+ hook .*policy accept;\n\s*\}\n/gm
 
 /**
- * The rules of each table, without those of Docker's own name service: their ports change with each start of a
- * container. iptables makes tables when it is first asked, and leaves them: one without a single rule lets everything
- * pass, as none does.
+ * The rules of each table. Docker's DNS rules are ignored, as their ports change whenever a container starts. So are
+ * tables without rules, which iptables creates on first use and which filter nothing.
  */
 function tablesOf(lines: string[]): Map<string, string> {
   const tables = new Map<string, string>()
@@ -216,7 +213,7 @@ function tablesOf(lines: string[]): Map<string, string> {
   )
 }
 
-/** Without those of link-local and announced networks, which come and go by themselves. */
+/** Ignores link-local and router-advertised routes, which change by themselves. */
 function routesOf(lines: string[]): string[] {
   return readRoutes(lines.join('\n'))
     .filter(route => !/ (?:table local|proto (?:kernel|ra))\b/.test(` ${route}`))
@@ -236,7 +233,7 @@ async function timeOfDay(shell: Shell, signal: AbortSignal): Promise<{ clockOffs
   const asked = Date.now()
   const { stdout } = await shell.run('date +%s%N', { signal, timeoutMs: limitMs })
   const answered = Date.now()
-  // Our own clock is read in whole milliseconds.
+  // Add 1 ms, as `Date.now()` has only that resolution.
   const errorMs = (answered - asked) / 2 + 1
   const offsetMs = Number(BigInt(stdout.trim()) / 1000n) / 1000 - (asked + answered) / 2
   return { clockOffsetMs: Math.abs(offsetMs) <= errorMs ? 0 : rounded(offsetMs), clockErrorMs: errorMs }

@@ -1,5 +1,4 @@
-// Programs of ours that run on other machines: sent with the command that starts them, so nothing has to be installed
-// or cleared away.
+// Runs Haywire's Python scripts on other machines by sending them over stdin, so that nothing has to be installed.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../access.ts'
@@ -9,12 +8,9 @@ export function scriptOnNode(name: string): string {
   return readFileSync(join(import.meta.dirname, 'on-node', name), 'utf8')
 }
 
-/**
- * A shell command that reads that script from its standard input and becomes it; what follows there is the script's own
- * input.
- */
+/** A shell command that reads `script` from stdin and runs it. Any further input goes to the script. */
 export function runFromStdin(script: string, name: string, options: object): string {
-  // Exactly its length and not through Python's buffer, which would swallow what follows.
+  // Read exactly the script's length, unbuffered, as Python's buffer would swallow the input that follows.
   const reader = `import os
 ${clocksInNs}
 code, left = b'', ${Buffer.byteLength(script)}

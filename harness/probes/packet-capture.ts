@@ -1,16 +1,11 @@
-// What passed on the clients' network while a scenario ran, as tcpdump wrote it down on the client machine: kept where
-// the scenario did not pass, thrown away where it did.
+// Captures packets with tcpdump on the client machine during a scenario. They are kept only if it does not pass.
 import { quote, type Access, type Shell, type StreamHandle } from '../access.ts'
 import { limited } from '../time/deadline.ts'
 
-/**
- * The newest packets are kept: so many files of so many million bytes, each packet up to that many bytes (headers, and
- * the beginning of a page).
- */
+/** A ring buffer keeps the newest packets. Each is truncated to its headers and the start of its payload. */
 const files = 4
 const megabytes = 4
 const bytesOfEach = 256
-/** Longest that starting it, and fetching a file, may take, in ms. */
 const startLimitMs = 5_000
 const fetchLimitMs = 60_000
 
@@ -25,7 +20,7 @@ export class PacketCapture {
     this.#folder = `/tmp/haywire-packets-${run.replaceAll(/[^\w.-]/g, '-')}`
   }
 
-  /** Rejects where the target's client has no tcpdump; undefined where the target has no client. */
+  /** Returns undefined if the target has no client machine. Rejects if that machine has no tcpdump. */
   static async start({
     access,
     run,
@@ -49,7 +44,7 @@ export class PacketCapture {
       said.push(line)
       if (line.includes('listening on')) started.resolve()
     }
-    // It ends, and takes its files away, when our end of its standard input does: whatever becomes of us.
+    // The script stops tcpdump and deletes its files when stdin closes, even if Haywire is killed.
     const script = `set -e
 device=$(ip -o -4 address show | awk -v own=${quote(address)} '{ split($4, part, "/"); if (part[1] == own) print $2 }')
 rm -rf ${quote(this.#folder)}; mkdir -m 700 ${quote(this.#folder)}
@@ -60,20 +55,21 @@ rm -rf ${quote(this.#folder)}`
     this.#handle = await this.#client.stream(script, { onLine, signal: this.#over.signal })
     const ended = this.#handle.ended.then(({ code }) => {
       throw new Error(
-        `the packets of the clients' network cannot be written down: tcpdump on the client ended with ${code ?? 'a signal'}${said.length > 0 ? `: ${said.join('; ')}` : ''}`,
+        `cannot capture packets: tcpdump on the client exited with ${code ?? 'a signal'}` +
+          (said.length > 0 ? `: ${said.join('; ')}` : ''),
       )
     })
     ended.catch(() => undefined)
     using limit = limited(startLimitMs, signal)
     const late = new Promise<never>((_, reject) => {
-      limit.signal.addEventListener('abort', () => reject(new Error('tcpdump on the client did not begin')), {
+      limit.signal.addEventListener('abort', () => reject(new Error('tcpdump on the client did not start')), {
         once: true,
       })
     })
     await Promise.race([started.promise, ended, late])
   }
 
-  /** What there is, as pcap files, the oldest packets first. */
+  /** The capture so far as pcap files, oldest first. */
   async fetch(signal: AbortSignal): Promise<Uint8Array[]> {
     const names = (await this.#run(`ls -tr ${quote(this.#folder)}`, signal)).split('\n').filter(line => line !== '')
     const fetched: Uint8Array[] = []
@@ -82,14 +78,14 @@ rm -rf ${quote(this.#folder)}`
     return fetched
   }
 
-  /** Ends it and throws its files away. */
+  /** Stops the capture and deletes its files. */
   stop(): void {
     this.#over.abort(new Error('the packets are not needed any more'))
   }
 
   async #run(command: string, signal: AbortSignal): Promise<string> {
     const { code, stdout, stderr } = await this.#client.run(command, { signal, timeoutMs: fetchLimitMs })
-    if (code !== 0) throw new Error(`the packets of the clients' network cannot be fetched: ${stderr.trim()}`)
+    if (code !== 0) throw new Error(`cannot fetch the packet capture: ${stderr.trim()}`)
     return stdout
   }
 }

@@ -1,11 +1,11 @@
-// Samples on their way to the history: gathered for a moment and written in one piece, without ever holding up a probe.
+// Writes samples to the history in batches, without ever blocking a probe.
 import { appendFile } from 'node:fs/promises'
 import { historyLine, type SampleEvent } from '../history/history.ts'
 
 export type Sample = Omit<SampleEvent, 'type'>
 export type Emit = (sample: Sample) => void
 
-/** Longest that a sample waits for others, in ms: whoever follows the file learns of a change within that. */
+/** The longest that a sample is buffered, and so the delay with which readers of the file see a change. */
 const gatherMs = 50
 
 export class SampleWriter {
@@ -23,7 +23,7 @@ export class SampleWriter {
     this.#timer ??= setTimeout(() => this.#write(), gatherMs)
   }
 
-  /** Settles when everything so far is in the file; rejects when it could not be written. */
+  /** Resolves when all samples so far are in the file. Rejects if they could not be written. */
   flush(): Promise<void> {
     this.#write()
     return this.#writing
@@ -35,16 +35,16 @@ export class SampleWriter {
     if (this.#waiting.length === 0) return
     const lines = this.#waiting.join('')
     this.#waiting = []
-    // Not synchronously: a disk that is busy with the cluster's own writes would make every probe late.
+    // Write asynchronously, as a disk that is busy with the cluster's writes would make every probe late.
     this.#writing = this.#writing.then(() => appendFile(this.#path, lines))
-    // Samples that cannot be kept are worth nothing: let the process end, and the run be inconclusive.
+    // Probing is pointless without a history, so let the process crash, which makes the run inconclusive.
     this.#writing.catch((error: Error) => {
       throw new Error(`the history cannot be written: ${error.message}`, { cause: error })
     })
   }
 }
 
-/** Milliseconds as they are written down: a hundredth is finer than any of this can measure. */
+/** Rounds to 0.01 ms, which is finer than any probe can measure. */
 export function rounded(ms: number): number {
   return Math.round(ms * 100) / 100
 }

@@ -1,5 +1,4 @@
-// Looks that take their time (a console, a page): one after the other, on a fixed schedule, each with its error in a
-// few words.
+// Runs slow probes, such as a console command or a page load, one sample at a time on a fixed schedule.
 import { AccessError } from '../access.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
@@ -13,8 +12,8 @@ export interface Sampling {
 }
 
 /**
- * Looks every period, or more often while it fails; while one look lasts, those that are due are left out: its length
- * is in its `tookMs`.
+ * Takes a sample every `periodMs`, or every `whileFailingMs` after an error. Samples that fall due while one is still
+ * running are skipped; its `tookMs` shows the gap.
  */
 export function sampleEvery(
   periodMs: number,
@@ -32,9 +31,9 @@ export function sampleEvery(
       busy = true
       const tell = (seen: { value: unknown } | { error: string }): void => {
         busy = false
-        // Half a tick early, so that no tick is missed by a hair.
+        // Aim half a tick early, so that timer jitter cannot skip a tick.
         due = 'error' in seen ? t : t + periodMs - whileFailingMs / 2
-        // A look that we broke off ourselves says nothing.
+        // Discard a sample that Haywire itself aborted.
         if (!signal.aborted) emit({ t, ...who, tookMs: rounded(now(clock) - t), slipMs: rounded(slipMs), ...seen })
       }
       sample(signal).then(
@@ -57,7 +56,7 @@ const kinds: Record<AccessError['kind'], string> = {
   question: 'unexpected question',
 }
 
-/** An error as a sample tells it: one line. */
+/** An error in one line, as a sample records it. */
 export function shortly(error: unknown): string {
   if (error instanceof AccessError) return kinds[error.kind]
   return wireWord(error).split('\n')[0] ?? ''

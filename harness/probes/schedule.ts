@@ -1,24 +1,24 @@
-// Looks are launched at fixed times, whatever became of the looks before; how late each was is part of what it says.
+// Launches samples on a fixed schedule, regardless of earlier ones, and records how late each launch was.
 import { now, type RunClock } from '../time/clock.ts'
 
-/** One moment to look. */
+/** One scheduled launch. */
 export interface Tick {
-  /** when the look begins, in ms since the run's start */
+  /** when the sample begins, in ms since the run's start */
   t: number
   /** how late that is */
   slipMs: number
 }
 
-/** How punctual a probe was, for whoever asks the next time. */
+/** How punctual the probes have been since these figures were last reset. */
 export interface Punctuality {
   slipsMs: number[]
-  /** looks that were due while this process could not run: they are missing, nobody makes up for them */
+  /** samples that were skipped because this process could not run when they were due */
   missed: number
 }
 
 /**
- * Launches a look at each multiple of the period until told to stop. The launch must not wait for anything.
- * A timer that comes late does not move those that follow.
+ * Calls `launch` at each multiple of the period until `signal` aborts. `launch` must not block. A late timer does not
+ * shift later ones.
  */
 export function everyPeriod(
   periodMs: number,
@@ -36,7 +36,7 @@ export function everyPeriod(
       punctuality.slipsMs.push(slipMs)
       punctuality.missed += missed
     }
-    // Armed before the launch: what the launch costs is then not added to the next delay.
+    // Set the timer first, so that the cost of the launch does not delay the next tick.
     timer = setTimeout(sample, Math.max(0, due - now(clock)))
     launch({ t, slipMs })
   }
@@ -44,10 +44,7 @@ export function everyPeriod(
   signal.addEventListener('abort', () => clearTimeout(timer), { once: true })
 }
 
-/**
- * When the look after this one is due, and how many were due in between. A timer may come a fraction of a millisecond
- * early: that is no slip.
- */
+/** When the next tick is due, how late this one was, and how many were missed. A slightly early timer has no slip. */
 export function afterTick(due: number, t: number, periodMs: number): { next: number; slipMs: number; missed: number } {
   const slipMs = Math.max(0, t - due)
   const missed = Math.floor(slipMs / periodMs)
@@ -55,8 +52,8 @@ export function afterTick(due: number, t: number, periodMs: number): { next: num
 }
 
 /**
- * Calls `then` after that long unless it is told to stop. What came in time while this process could not run is read
- * first: an answer that waited for us is none that did not come.
+ * Calls `then` after `ms`, unless the returned function cancels it. Pending I/O is handled first, so that an answer
+ * that arrived while this process was stalled does not count as a timeout.
  */
 export function giveUpAfter(ms: number, then: () => void): () => void {
   let afterReading: NodeJS.Immediate | undefined
@@ -69,7 +66,7 @@ export function giveUpAfter(ms: number, then: () => void): () => void {
   }
 }
 
-/** The value that 99 of 100 do not exceed; 0 where there are none. */
+/** The 99th percentile, or 0 for an empty list. */
 export function percentile99(values: number[]): number {
   return values.toSorted((a, b) => a - b)[Math.ceil(values.length * 0.99) - 1] ?? 0
 }

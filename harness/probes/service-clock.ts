@@ -9,7 +9,7 @@ import { everyPeriod } from './schedule.ts'
 
 const periodMs = 2000
 
-/** Samples until the signal is aborted. Settles when the first request to each endpoint has ended. */
+/** Samples until the signal aborts. Resolves when the first request to each endpoint has finished. */
 export async function watchServiceClocks(endpoints: Endpoint[], { clock, emit, signal }: Sampling): Promise<void> {
   const watch = async (endpoint: Endpoint): Promise<void> => {
     if (!endpoint.http) return
@@ -27,7 +27,7 @@ export async function watchServiceClocks(endpoints: Endpoint[], { clock, emit, s
   await Promise.all(endpoints.map(watch))
 }
 
-/** How far the service's clock is ahead of ours at the moment `t` of the run. */
+/** How far the service's clock is ahead of the test host's, at time `t` of the run. */
 function clockAheadMs({ date = '', age }: IncomingHttpHeaders, clock: RunClock, t: number): number | undefined {
   // A cache repeats the date of the response that it stored (RFC 9111, 5.1).
   if (age !== undefined || !date.endsWith(' GMT')) return undefined

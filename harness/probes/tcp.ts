@@ -1,5 +1,5 @@
-// Whether a door accepts a TCP connection: the finest measure of an outage, on a fixed schedule that no silence can hold
-// up.
+// Probes whether an endpoint accepts TCP connections. This is the most precise measure of an outage, because attempts
+// start on schedule even while earlier ones hang.
 import { connect, type Socket } from 'node:net'
 import { closedAtOnce, type Endpoint } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
@@ -9,19 +9,19 @@ import { rounded } from './samples.ts'
 import { giveUpAfter } from './schedule.ts'
 
 /**
- * How long a connection may take, in ms. A SYN on a LAN is answered within 1 ms, and one on a busy host or a slow way
- * in its own time: none of them is a refusal. The first retransmission comes after 1 s (RFC 6298), and would only tell
- * what later attempts tell sooner.
+ * The connect timeout. A SYN on a LAN is answered within 1 ms, but a busy host or a slow path must not count as an
+ * outage. It ends before the first retransmission at 1 s (RFC 6298), which would only repeat what later attempts show.
  */
 export const connectMs = 900
 
 /**
- * How long a connection has to stay open, beyond two round trips, in ms. Usually it is released before the next one is
- * opened. At first and after a failure it takes longer to convince: one late close must not cut an outage in two.
+ * How long a connection must stay open, in addition to two round trips. Normally it is closed before the next one
+ * opens. The first attempt, and any after a failure, must last longer, so that one late close cannot split an outage in
+ * two.
  */
 const staysOpenMs = { usually: 75, inDoubt: 500 }
 
-/** One attempt for each tick, on a socket of its own; `settled` is called when it has been told. */
+/** Makes one attempt per tick, each on a new socket. */
 export function tcp(
   { name, node, host, port, mustStayOpen }: Pick<Endpoint, 'name' | 'node' | 'host' | 'port' | 'mustStayOpen'>,
   { clock, emit }: Recording,
@@ -46,7 +46,7 @@ export function tcp(
       connectedMs = now(clock) - t
       stopWaiting()
       stopWaiting = giveUpAfter(staysOpenMs[inDoubt ? 'inDoubt' : 'usually'] + 2 * connectedMs, () => end())
-      // A server that greets has taken the connection, whatever it does next.
+      // A server that sends a greeting has accepted the connection, whatever it does next.
       socket.once('data', () => end()).once('end', () => end(closedAtOnce))
     })
     socket.once('error', error => end(connectedMs === undefined ? wireWord(error) : closedAtOnce))

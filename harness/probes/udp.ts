@@ -9,7 +9,7 @@ import { giveUpAfter } from './schedule.ts'
 
 type Place = Pick<Endpoint, 'host' | 'port'>
 
-/** Each request has a socket of its own, so a late reply is never taken for that of a later request. */
+/** Each request has its own socket, so that a late reply is never mistaken for the reply to a later request. */
 export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = '' }: EndpointExchange): Ask {
   return () =>
     new Promise(resolve => {
@@ -35,7 +35,7 @@ export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = ''
 
 const dnsErrors: Record<string, string> = { ENOTFOUND: 'NXDOMAIN', ESERVFAIL: 'SERVFAIL', EREFUSED: 'REFUSED' }
 
-/** Each lookup has a resolver of its own, and so no cache. */
+/** Each lookup has its own resolver, so nothing is cached. */
 export function dnsLookup({ host, port }: Place, { name, address }: NonNullable<EndpointExchange['lookup']>): Ask {
   const family = isIPv6(address ?? '') ? 'ipv6' : 'ipv4'
   const expected = address === undefined ? undefined : new SocketAddress({ address, family }).address

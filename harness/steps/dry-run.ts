@@ -1,4 +1,4 @@
-// Tells what a scenario would do, step by step, and touches nothing.
+// Runs a scenario as a dry run: it reports each step and fault, and touches no cluster.
 import type { Duration } from '../time/duration.ts'
 import { nodesBrokenBy, type Fault, type FaultKind } from '../fault.ts'
 import type { InjectOptions, Lease } from '../leases/lease.ts'
@@ -53,7 +53,7 @@ export class RehearsedLeases {
   readonly #target: Target
   readonly #tell: Tell
   readonly #inForce = new Set<Fault>()
-  /** nodes that were broken at the same time, where those were most */
+  /** the largest set of nodes that were broken at the same time */
   mostAtOnce: readonly string[] = []
 
   constructor(kinds: Readonly<Record<string, FaultKind>>, target: Target, tell: Tell) {

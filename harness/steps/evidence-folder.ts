@@ -1,12 +1,12 @@
-// The evidence of one scenario: a file for each thing that was seen, and no more than a long series of runs can hold.
+// Saves the evidence files of one scenario, within size limits that keep a long series of runs small.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Evidence, Outcome } from '../history/history.ts'
 import type { Note } from './notes.ts'
 
-/** Of a step that reads more, the last ones. */
+/** If a step takes more notes than this, only the last ones are kept. */
 const mostNotes = 8
-/** What steps have read may take so much of a run's folder; pictures of steps that passed are the first to be left out. */
+/** The size budget for a scenario's notes. Screenshots of passed steps are the first to be dropped. */
 const notesBytes = 6_000_000
 const passedPicturesBytes = 2_000_000
 
@@ -28,7 +28,7 @@ export class EvidenceFolder {
     this.#folder = join(folder, this.#name)
   }
 
-  /** `called`: what the file's name says, which nobody can redact */
+  /** Saves one file. `called` goes into the file name, where secrets cannot be redacted. */
   keep(step: number, called: string, { title, content, contentType, ending }: File): Evidence {
     mkdirSync(this.#folder, { recursive: true })
     this.#files += 1
@@ -38,7 +38,7 @@ export class EvidenceFolder {
     return { title, path: join('evidence', this.#name, name), contentType }
   }
 
-  /** What a step has read; with pictures where pages are all that it has read, or where something is wrong. */
+  /** Saves a step's notes. Screenshots are included if the step did not pass, or if it read only web pages. */
   async keepNotes(step: number, called: string, notes: Note[], outcome: Outcome): Promise<Evidence[]> {
     const last = notes.slice(-mostNotes)
     const isPictured = outcome !== 'pass' || last.every(({ picture }) => picture)

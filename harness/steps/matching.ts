@@ -1,12 +1,12 @@
-// Compares what was seen with the part of it that was promised, and says the difference in one line.
+// Compares an observed value with the expected part of it, and describes the difference in one line.
 import type { PollResult } from '../time/eventually.ts'
 
 /** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
 export type Partially<T> = T extends object ? { [K in keyof T]?: Partially<T[K]> | undefined } : T | RegExp
 
 /**
- * Satisfied when every promised field is as promised (a RegExp must match); the observation shows just those fields, as
- * they are.
+ * A poll result that is satisfied if every expected field matches. A RegExp matches a string. The `observed` text shows
+ * the fields that differ, or all expected fields if none does.
  */
 export function shows<T>(value: T, expected: Partially<NoInfer<T>>): PollResult<T> {
   const differences = differencesOf(value, expected, '')
@@ -17,7 +17,7 @@ export function shows<T>(value: T, expected: Partially<NoInfer<T>>): PollResult<
   return { value, satisfied: differences.length === 0, observed }
 }
 
-/** What was promised, with what was seen in the place of each pattern. */
+/** The expected value, with each RegExp replaced by the string that it matched. */
 function seenOf(value: unknown, expected: unknown): unknown {
   if (expected instanceof RegExp) return value
   if (typeof expected !== 'object' || expected === null) return expected
@@ -64,7 +64,7 @@ function flat(value: object, prefix = ''): Record<string, unknown> {
   )
 }
 
-/** What was seen, where it is not as promised. */
+/** A poll result that is not satisfied, with a description of what was observed. */
 export function unlike<T>(value: T, observed: string): PollResult<T> {
   return { value, satisfied: false, observed }
 }

@@ -1,29 +1,29 @@
-// What is read while a step goes on, word for word: the step's evidence, which no scenario has to name. Whatever reads a
-// console, a page or an API takes a note of it; where no step is under way, that does nothing.
+// Collects what a step reads, verbatim, as its evidence. Code that reads a console, page or API calls `note()`, which
+// does nothing outside a step.
 import { AsyncLocalStorage } from 'node:async_hooks'
 
 export interface Note {
-  /** for people: where it was read, and what was asked there */
+  /** where it was read, and the command or request */
   title: string
-  /** written only when it is kept, and without secrets */
+  /** Called only if the note is kept. Must not contain secrets. */
   text(): string
-  /** how a page looks by now; undefined where nothing can be shown */
+  /** A screenshot of the page as it is now, or undefined if there is none. */
   picture?(): Promise<Uint8Array | undefined>
 }
 
 const underWay = new AsyncLocalStorage<Notes>()
 
-/** Of each place the last note counts: a command on a node, a browser's tab. */
+/** Adds a note to the current step. It replaces any earlier note for the same `place`, such as a browser tab. */
 export function note(place: unknown, taken: Note): void {
   underWay.getStore()?.take(place, taken)
 }
 
-/** A page that is given up stays open for its picture, until the step has ended; else it is closed at once. */
+/** Closes a page. If the current step has a note of it, the page stays open for a screenshot until the step ends. */
 export async function giveUpPage(page: unknown, close: () => Promise<void>): Promise<void> {
   if (!underWay.getStore()?.holds(page, close)) await close()
 }
 
-/** The notes of one look, or of a whole step. */
+/** The notes of one poll, or of a step that does not poll. */
 class Notes {
   readonly #byPlace = new Map<unknown, Note>()
   #givenUp: { page: unknown; close: () => Promise<void> } | undefined
@@ -34,7 +34,7 @@ class Notes {
   }
 
   take(place: unknown, taken: Note): void {
-    // What was begun in a step may outlive it.
+    // Work that a step started may outlive the step.
     if (this.#isOver) return
     this.#byPlace.delete(place)
     this.#byPlace.set(place, taken)
@@ -42,7 +42,7 @@ class Notes {
 
   holds(page: unknown, close: () => Promise<void>): boolean {
     if (this.#isOver || !this.#byPlace.has(page)) return false
-    // The last one alone: a step may give up many.
+    // Keep only the last page open, as a step may abandon many.
     this.#closeGivenUp()
     this.#givenUp = { page, close }
     return true
@@ -63,7 +63,7 @@ class Notes {
   }
 }
 
-/** Takes the notes of a step that looks again and again, and keeps those of the last look that read something. */
+/** Collects the notes of a polling step, and keeps those of the last poll that read anything. */
 export class NoteTaker implements Disposable {
   #last = new Notes()
 
@@ -77,7 +77,7 @@ export class NoteTaker implements Disposable {
     try {
       return await underWay.run(own, observe)
     } finally {
-      // A wait that has run out looks once more, and reads nothing.
+      // After a timeout, the final poll may have read nothing.
       const [kept, dropped] = own.all.length > 0 ? [own, this.#last] : [this.#last, own]
       this.#last = kept
       dropped.end()

@@ -1,5 +1,4 @@
-// What a scenario tells while it runs: steps, and expectations with expected, observed and evidence, all written to the
-// history.
+// Runs the steps and assertions of a scenario, and records each in the history with its evidence.
 import { textOf } from '../text/error-text.ts'
 import type { Duration } from '../time/duration.ts'
 import { always, eventually, NotObserved, observeOnce, type PollResult } from '../time/eventually.ts'
@@ -11,37 +10,34 @@ import { NoteTaker } from './notes.ts'
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
 export interface Expectation<T> {
-  /** the promise this assertion speaks for; its verdict is the worst of its assertions */
+  /** the check that this assertion counts toward; a check's verdict is the worst outcome of its assertions */
   check: string
-  /** acceptance rows that this very assertion proves */
+  /** the ids of the requirements that this assertion proves */
   rows?: string[]
-  /** readings without which nobody can see it: where one of them cannot be read, nothing is asserted */
+  /** the readings that it depends on; if one is unavailable on this cluster, the step is reported as not checked */
   needs?: string[]
-  /** for people */
+  /** the expected state in words, for the report */
   expected: string
   look(signal: AbortSignal): Promise<PollResult<T>>
-  /** it will become true */
+  /** passes as soon as the condition holds within this time */
   within?: Duration
-  /** it stays true; without `within` and `for` it must be true now */
+  /** passes if the condition holds for this long; without `within` and `for`, it must hold now */
   for?: Duration
   every?: Duration
-  /**
-   * looking does something that the scenario goes on from: it is done where the check is taken out, too, whatever comes
-   * of it
-   */
+  /** `look` has a side effect that later steps need, so it runs once even if the check is left out */
   acts?: boolean
-  /** what it does, for checks that must tell that from what the cluster does by itself */
+  /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
   action?: StepEvent['action']
-  /** taken right after the last look, whichever way it went, in the place of what that has read */
+  /** collects evidence after the last poll, whatever the outcome, instead of keeping what that poll read */
   evidence?: (signal: AbortSignal) => Promise<Evidence[]>
 }
 
-/** An assertion that did not hold; it has been written to the history already. */
+/** A failed assertion. It is already recorded in the history. */
 export class ExpectationFailed extends Error {
   override name = 'ExpectationFailed'
 }
 
-/** What an assertion that passed has observed, with how long it waited. */
+/** The `observed` text of an assertion that passed, with the time it took. */
 export function observedAfter(seen: NestedText, tookMs: number): string {
   return message('reason.observed-after', '{seen} (after {number} ms)', { seen, number: Math.round(tookMs) })
 }
@@ -67,8 +63,8 @@ export class Story {
     evidenceDir: string
     signal: AbortSignal
     without: string[]
-    /** settles when a probe has seen a fact change */ changed?: (signal: AbortSignal) => Promise<void>
-    /** why something of that cannot be read on this cluster, if so */
+    /** resolves when a probe sees a fact change */ changed?: (signal: AbortSignal) => Promise<void>
+    /** why one of these readings is unavailable on this cluster, if any is */
     unwatched?: (needs: string[]) => string | undefined
   }) {
     this.#scenario = options.scenario
@@ -80,17 +76,17 @@ export class Story {
     this.#unchecked = options.unwatched ?? (() => undefined)
   }
 
-  /** Expectations that were never awaited: a test that ends with one has asserted nothing. */
+  /** The titles of assertions that have not finished. If any remain at the end, the scenario forgot an `await`. */
   get unsettled(): string[] {
     return [...this.#unsettled]
   }
 
-  /** From here on the scenario is in that stage of the arc. */
+  /** Sets the stage under which the following steps are recorded. */
   stage(stage: Stage): void {
     this.#stage = stage
   }
 
-  /** Something that is done, with its beginning and its end. */
+  /** Runs `body` as a step, and records when it began and ended. */
   async step<T>(title: string, body: () => Promise<T>): Promise<T> {
     const step = this.#next()
     const common = { type: 'step' as const, step, title, stage: this.#stage }
@@ -108,15 +104,15 @@ export class Story {
     }
   }
 
-  /** Something that is measured on a node, for checks to judge: a sample of that probe. */
+  /** Takes one measurement on a node, and records it as a sample of `probe` for the checks. */
   async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {
     const value = await observe()
     this.#history.append({ type: 'sample', probe, node, value })
   }
 
   /**
-   * An assertion. Rejects with ExpectationFailed after writing what was expected and what was seen; taken out, it
-   * asserts nothing and says so.
+   * Asserts a condition, and records what was expected and observed. Rejects with `ExpectationFailed` if it does not
+   * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing.
    */
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
     const { check, expected, rows, within, for: duration, needs = [], action } = expectation
@@ -143,8 +139,8 @@ export class Story {
         step,
         phase: 'end',
         title: takenOut
-          ? message('step.taken-out', '{step} (not looked at: {check} is taken out)', { step: nested(title), check })
-          : message('step.not-checked', '{step} (not watched)', { step: nested(title) }),
+          ? message('step.taken-out', '{step} (not checked: {check} is left out)', { step: nested(title), check })
+          : message('step.not-checked', '{step} (not checked)', { step: nested(title) }),
         stage: this.#stage,
         ...(unwatched === undefined ? {} : { check, unwatched }),
       })
@@ -179,7 +175,7 @@ export class Story {
     }
   }
 
-  /** Keeps a text as evidence, under a name that says what it is. */
+  /** Saves a text file as evidence, named after `title`. */
   keepText(title: string, text: string): Evidence {
     return this.keep(title, text, 'text/plain', 'txt')
   }
@@ -193,7 +189,7 @@ export class Story {
     taker: NoteTaker,
     outcome: Outcome,
   ): Promise<Evidence[]> {
-    // What ends a run waits for no picture.
+    // Skip screenshots when the run is aborted, so that they do not delay the cleanup.
     const notes = this.signal.aborted ? taker.notes.map(({ title, text }) => ({ title, text })) : taker.notes
     return this.#evidence.keepNotes(Number(step.split('#').at(-1)), title, notes, outcome)
   }

@@ -1,14 +1,14 @@
-// What an error says: to people, and in files that outlast it.
+// Turns any thrown value into text for the console and for stored files.
 import { AccessError } from '../access.ts'
 
-/** Its own message alone. */
+/** The error's message only. */
 export function textOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-/** With what kind of trouble it was, where a node could not be reached. */
+/** The error's message, prefixed with its kind if it is an `AccessError`. */
 export function messageOf(error: unknown): string {
-  // Of two that came one after the other at the end of a scope, neither says anything by itself.
+  // A SuppressedError (a second error while leaving a `using` scope) has no useful message of its own.
   if (error instanceof SuppressedError) return `${messageOf(error.suppressed)}\n${messageOf(error.error)}`
   return error instanceof AccessError ? `${error.kind}: ${error.message}` : textOf(error)
 }

@@ -1,16 +1,16 @@
-// A file as people save it, back to the text that was printed or typed: encodings, line ends, and what editors make of
-// plain quotes, dashes and blanks.
+// Recovers the original text from a file that someone saved, undoing encodings, line endings and an editor's
+// typographic quotes, dashes and spaces.
 
 /**
- * The text of a file, as far as it can be told: one reading where the file has a mark, looks like UTF-16 or is UTF-8.
- * Else several, the likeliest first: UTF-8 with some bytes that are none, then what Windows writes in China and in the
- * West. Throws RangeError for a named encoding that is not known.
+ * The possible texts of a file. There is one if it has a byte order mark, looks like UTF-16 or is valid UTF-8.
+ * Otherwise there are three, most likely first: damaged UTF-8, GB18030 and Windows-1252. Throws a RangeError if
+ * `encoding` is unknown.
  */
 export function decodingsOf(bytes: Uint8Array, encoding?: string): string[] {
   return decoded(bytes, encoding).map(asPrinted)
 }
 
-/** The same, as it was saved: with the quotes and dashes that it has. */
+/** The possible texts of a file, with its typographic quotes and dashes unchanged. */
 export function decoded(bytes: Uint8Array, encoding?: string): [string, ...string[]] {
   const [likeliest, ...guesses] = encodingsOf(bytes, encoding)
   const decode = (name: string): string => new TextDecoder(name).decode(bytes)
@@ -30,7 +30,7 @@ const marks = [
   { mark: [0xfe, 0xff], encoding: 'utf-16be' },
 ]
 
-/** Without a mark, blanks and line ends still have their zero on the one side or the other. */
+/** Detects UTF-16 without a byte order mark: spaces and line endings have a zero byte, always on the same side. */
 function utf16Of(bytes: Uint8Array): string | undefined {
   const start = bytes.subarray(0, 4096)
   const even = start.filter((byte, index) => byte === 0 && index % 2 === 0).length
@@ -49,7 +49,7 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-/** Plain text alone: no product prints these characters itself, save in a name that somebody gave: there the plain one stands, too. */
+/** Replaces typographic characters with ASCII. Products print them only inside names that a user chose. */
 export function asPrinted(text: string): string {
   const lines = text.includes('\n') ? text : text.replaceAll('\r', '\n')
   const plain = lines
@@ -57,6 +57,6 @@ export function asPrinted(text: string): string {
     .replace(/[\u00ad\u2010-\u2015\u2212]/g, '-')
     .replace(/[\u2018-\u201b]/g, "'")
     .replace(/[\u200b-\u200f\u2060\ufeff]/g, '')
-  // Beside plain quotes they are part of a text.
+  // If the text also has plain quotes, the typographic ones are content.
   return plain.includes('"') ? plain : plain.replace(/[\u201c-\u201f]/g, '"')
 }

@@ -1,8 +1,8 @@
 // One monotonic clock for every process of a run: milliseconds since the run's start.
 
 /**
- * A run's clock. `startNs` is CLOCK_MONOTONIC at the start of the run, so any process on this host, and any container
- * on it, can place its own readings on the same axis. `startUtc` is only for people.
+ * A run's clock. `startNs` is CLOCK_MONOTONIC at the start of the run, which all processes and containers on this host
+ * share. `startUtc` is only for display.
  */
 export interface RunClock {
   startNs: bigint
@@ -18,7 +18,7 @@ export function now(clock: RunClock): number {
   return sinceStart(clock, process.hrtime.bigint())
 }
 
-/** A CLOCK_MONOTONIC reading in nanoseconds, placed on the run's axis. */
+/** Converts a CLOCK_MONOTONIC value in nanoseconds to milliseconds since the run's start. */
 export function sinceStart(clock: RunClock, monotonicNs: bigint): number {
   return Number(monotonicNs - clock.startNs) / 1e6
 }

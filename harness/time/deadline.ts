@@ -1,20 +1,20 @@
-// Time limits that are kept. Node from 24.16 on may lose what AbortSignal.any() and AbortSignal.timeout() give to the
-// garbage collector before it aborts (nodejs/node issues 57736 and 65995): a wait that nothing ends. These are held by
-// a timer and by listeners until they are released.
+// Reliable timeouts and combined abort signals. Since 24.16, Node may garbage-collect the signals of AbortSignal.any()
+// and AbortSignal.timeout() before they abort, so that a wait never ends (nodejs/node#57736 and #65995). The signals
+// here are held by a timer and by listeners until they are disposed.
 import { longestMs, sayMs } from './duration.ts'
 
 export interface Deadline extends Disposable {
   readonly signal: AbortSignal
-  /** whether the time ended it */
+  /** true if the time ran out */
   readonly expired: boolean
-  /** Its time stands still until that is released. */
+  /** Pauses the countdown until the returned value is disposed. */
   stopClock(): Disposable
 }
 
-/** Aborts after that many ms with a TimeoutError, or with the first of the signals, for its reason. */
+/** A signal that aborts after `ms` with a TimeoutError, or as soon as one of `signals` does, with its reason. */
 export function limited(ms: number, ...signals: (AbortSignal | undefined)[]): Deadline {
   const joined = joinedSignals(signals)
-  // Sums of a target's bounds, and what is in proportion to them, may be longer than a timer can be.
+  // A timeout derived from a target's limits may exceed the maximum of Node's timers.
   const length = Math.min(ms, longestMs)
   let expired = false
   const end = (): void => {
@@ -47,7 +47,7 @@ export function limited(ms: number, ...signals: (AbortSignal | undefined)[]): De
   }
 }
 
-/** Aborts with the first of the signals, for its reason. */
+/** A signal that aborts as soon as one of `signals` does, with its reason. */
 export function either(...signals: (AbortSignal | undefined)[]): Disposable & { readonly signal: AbortSignal } {
   return joinedSignals(signals)
 }

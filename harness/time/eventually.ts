@@ -1,33 +1,33 @@
-// The one place that waits by polling: `within` = it will become true, `for` = it stays true. It logs what it saw and
-// can be told to stop.
+// All waiting by polling: `eventually` waits for a condition to become true, and `always` checks that it stays true.
+// Both log what they observe, and can be aborted.
 import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
 import { milliseconds, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
 
-/** What a look found: whether it satisfies, and how to say it. */
+/** The result of one poll: the value, whether it meets the condition, and a description for the report. */
 export type PollResult<T> = { value: T; satisfied: boolean; observed: string }
 
 export interface WaitOptions {
-  /** ends the wait at once with its reason */
+  /** aborts the wait, which then rejects with the signal's reason */
   signal: AbortSignal
-  /** between two looks; 50 ms unless the look itself is costly */
+  /** the interval between polls; default: 50 ms */
   every?: Duration
-  /** settles whenever a fact may have changed: the next look is then taken at once */
+  /** resolves when the state may have changed, which triggers the next poll immediately */
   changed?: (signal: AbortSignal) => Promise<void>
 }
 
-/** One line of what a wait saw: from when to when, in ms since its start, it was seen in a row. */
+/** A run of equal poll results, with its start and end in ms since the wait began. */
 export type PollEntry = { fromMs: number; toMs: number; observed: string }
 
-/** It did not become true, or did not stay so. The message says what was seen over time. */
+/** A condition did not become true, or did not stay true. The message lists the observations over time. */
 export class NotObserved extends Error {
   override name = 'NotObserved'
   readonly observations: PollEntry[]
-  /** why the last look saw nothing: whoever could not look knows nothing of the product */
+  /** set if the last poll failed because of Haywire's own access, which says nothing about the product */
   readonly blind: AccessError | undefined
-  /** whether the last look saw nothing at all: a page that did not come, an answer that nobody understands */
+  /** the last poll threw, for example because a page did not load or an answer could not be parsed */
   readonly unseen: boolean
 
   constructor(message: string, observations: PollEntry[], error: unknown) {
@@ -40,8 +40,8 @@ export class NotObserved extends Error {
 }
 
 /**
- * Waits until a look satisfies; rejects with NotObserved when `within` has passed. An error thrown by the look counts
- * as seen, not as an end.
+ * Polls until the condition holds, and rejects with `NotObserved` after `within`. If a poll throws, the error is logged
+ * and polling continues.
  */
 export async function eventually<T>(
   what: string,
@@ -58,14 +58,14 @@ export async function eventually<T>(
     signal.throwIfAborted()
     const tookMs = performance.now() - started
     const late = found.satisfied && (limit.expired || tookMs > limitMs)
-    // A look that the limit itself broke off, or this host, adds nothing to those before it.
+    // Ignore a poll that the timeout or the test host aborted, unless there is no other.
     const brokenOff = found.error !== undefined && (limit.expired || byThisHost(found.error))
     if (!brokenOff || log.entries.length === 0) {
       log.saw(late ? `${found.observed}, too late` : found.observed)
       lastError = found.error
     }
     if (found.satisfied && !late) return { value: found.value as T, tookMs, observed: found.observed }
-    // A timer may be a fraction of a millisecond early; a look with a signal that has ended would hang.
+    // Check both, as a timer may fire slightly early. A poll with an aborted signal would hang.
     if (limit.expired || tookMs >= limitMs)
       throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
     await nextPoll(milliseconds(every), limit.signal, changed)
@@ -73,7 +73,7 @@ export async function eventually<T>(
   }
 }
 
-/** Looks once, now; rejects with NotObserved when it does not satisfy. */
+/** Polls once, and rejects with `NotObserved` unless the condition holds. */
 export async function observeOnce<T>(
   what: string,
   observe: (signal: AbortSignal) => Promise<PollResult<T>>,
@@ -84,10 +84,10 @@ export async function observeOnce<T>(
   signal.throwIfAborted()
   const tookMs = performance.now() - started
   if (found.satisfied) return { value: found.value as T, tookMs, observed: found.observed }
-  throw new NotObserved(`not so now: ${what}`, [{ fromMs: 0, toMs: tookMs, observed: found.observed }], found.error)
+  throw new NotObserved(`not true now: ${what}`, [{ fromMs: 0, toMs: tookMs, observed: found.observed }], found.error)
 }
 
-/** Watches for the whole of `for`; rejects with NotObserved at the first look that does not satisfy. */
+/** Polls for the duration `for`, and rejects with `NotObserved` as soon as the condition does not hold. */
 export async function always<T>(
   what: string,
   observe: (signal: AbortSignal) => Promise<PollResult<T>>,
@@ -102,7 +102,11 @@ export async function always<T>(
     log.saw(found.observed)
     const tookMs = performance.now() - started
     if (!found.satisfied)
-      throw new NotObserved(`not for ${duration}, but broken after ${sayMs(tookMs)}: ${what}`, log.entries, found.error)
+      throw new NotObserved(
+        `not true for ${duration}, failed after ${sayMs(tookMs)}: ${what}`,
+        log.entries,
+        found.error,
+      )
     if (tookMs >= lengthMs) return { value: found.value as T, tookMs, observed: found.observed }
     await nextPoll(milliseconds(every), signal, undefined)
   }
@@ -117,7 +121,7 @@ async function attempt<T>(
   } catch (error) {
     return {
       satisfied: false,
-      observed: `could not look: ${textOf(error)}`,
+      observed: `could not check: ${textOf(error)}`,
       error,
     }
   }
@@ -160,5 +164,5 @@ function describe(observations: PollEntry[]): string {
   const lines = observations
     .slice(-shownObservations)
     .map(({ fromMs, toMs, observed }) => `  ${sayMs(fromMs)} – ${sayMs(toMs)}: ${observed}`)
-  return [...(left > 0 ? [`  (${left} earlier observations left out)`] : []), ...lines].join('\n')
+  return [...(left > 0 ? [`  (${left} earlier observations omitted)`] : []), ...lines].join('\n')
 }

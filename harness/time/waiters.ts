@@ -1,9 +1,9 @@
-// Who waits for something to happen, and is woken when it does.
+// Lets callers wait for an event, and wakes them when it happens.
 
 export class Waiters<Event> {
   readonly #waiting = new Set<(event: Event) => void>()
 
-  /** Settles at the first event that is meant; rejects with the signal's reason. */
+  /** Resolves at the first event that `isMeant` accepts. Rejects with the signal's reason. */
   wait(signal: AbortSignal, isMeant: (event: Event) => boolean = () => true): Promise<void> {
     return new Promise((resolve, reject) => {
       const observe = (event: Event): void => {

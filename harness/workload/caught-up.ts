@@ -1,9 +1,9 @@
-// Reads a replica's records once it has caught up, or once its time for that is over.
+// Reads a replica's records once it has caught up, or once the wait has timed out.
 import type { Duration } from '../time/duration.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import type { StoredRecord } from './workload.ts'
 
-/** What `node` has in the end. It waits only for the names: a check judges the rest. */
+/** The final records on `node`. It waits only for the names to match; a check compares the contents. */
 export async function caughtUp(
   read: (signal: AbortSignal) => Promise<StoredRecord[]>,
   { node, wanted, within, signal }: { node: string; wanted: StoredRecord[]; within: Duration; signal: AbortSignal },

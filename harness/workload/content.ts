@@ -1,9 +1,9 @@
-// The text that a record holds: punctuation, other scripts and long values in an order of its own, so that a replica
-// that escapes, recodes, sorts or truncates it no longer matches.
+// Generates the text of a test record. It mixes punctuation, non-Latin scripts and long values, so that a replica that
+// escapes, re-encodes, sorts or truncates it no longer matches.
 
 /** What a product accepts in the field that holds the text. */
 export interface ContentField {
-  /** in UTF-16 code units, which no product counts as fewer than its characters */
+  /** the maximum length in UTF-16 code units; a product that counts characters never counts more */
   longest: number
   /** matches text that the product does not accept */
   excluded?: RegExp
@@ -11,7 +11,7 @@ export interface ContentField {
 
 /** Most records are this short, so that the workload stays light. */
 const usualLength = 96
-/** The first record, and one in so many after it, fills the field. */
+/** Every 20th record, starting with the first, fills the whole field. */
 const longEvery = 20
 
 /** None is a command or a redirection to a file, in case a user's script lets a shell interpret it. */
@@ -29,7 +29,7 @@ const samples = [
   '😀',
   'user@example',
   '100%20%',
-  // The accent is a character of its own, which Unicode normalization would merge with its letter.
+  // A combining accent, which Unicode normalization would merge with its letter.
   'cafe\u0301',
   'wait!',
   '{é:[2,1]}',
@@ -39,7 +39,7 @@ const samples = [
   'العربية',
 ]
 
-/** One line without spaces at its ends. The same number gives the same text. */
+/** One line with no leading or trailing spaces. The same number always gives the same text. */
 export function contentOf(number: number, { longest, excluded }: ContentField): string {
   const allowed = samples.filter(sample => !excluded?.test(sample))
   const isLong = number % longEvery === 1

@@ -2,7 +2,7 @@
 import { messageOf } from '../text/error-text.ts'
 import type { Held } from './held.ts'
 
-/** How a product's clients log in. It has one session at a time. */
+/** Logs in to a product as its clients do, with one session at a time. */
 export interface Login {
   /** `lastsMs`: how long the product says that the session is valid */
   open(signal: AbortSignal): Promise<{ lastsMs?: number }>
@@ -14,7 +14,7 @@ export interface Login {
 export interface LoginState {
   /** `ended`: the product asks for a new login. `broken`: it neither serves the request nor asks for one. */
   state: 'works' | 'ended' | 'broken'
-  /** the product's answer, for people */
+  /** the product's answer, for the report */
   observed: string
 }
 
@@ -35,7 +35,7 @@ export function heldLogin(login: Login): Held {
     async revisit(signal): Promise<LoginState> {
       const old = await login.use(signal)
       if (old.state !== 'ended') return old
-      // A session that has ended must not keep its user from logging in again.
+      // An expired session must not keep its user from logging in again.
       try {
         await login.open(signal)
         return old

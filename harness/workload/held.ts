@@ -1,4 +1,4 @@
-// What exists before the first fault and is looked at again once the cluster is healthy: a login, a call, a disk.
+// Tracks things that are created before the first fault and checked after recovery, such as a login, a call or a disk.
 import { textOf } from '../text/error-text.ts'
 import type { HistoryWriter } from '../history/history.ts'
 
@@ -7,12 +7,12 @@ export interface Held {
   name: string
   /** the node that it belongs to, if it belongs to one */
   node?: string
-  /** It is only taken in a scenario that is judged by one of these checks. */
+  /** It is created only in scenarios that use one of these checks. */
   checks: string[]
-  /** Both return what they saw, for the history. They reject if they saw nothing. */
+  /** `take` creates it and `revisit` checks it. Both return an observation for the history, or reject. */
   take(signal: AbortSignal): Promise<unknown>
   revisit(signal: AbortSignal): Promise<unknown>
-  /** Gives back what `take` took, however the scenario ended. */
+  /** Releases what `take` created, however the scenario ended. */
   release?(): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-// Which of the writes that failed are tried again once the cluster is healthy.
+// Selects the failed writes to retry once the cluster is healthy.
 
 /** The check, and the two operations by their names in a history. */
 export const repeats = { check: 'failed-writes-work-when-repeated', write: 'repeat', read: 'read-repeated' } as const
@@ -10,12 +10,12 @@ export interface FailedWrite {
   refused: boolean
 }
 
-/** The first writes to fail were in flight when the fault hit, and are the likeliest to be left half done. */
+/** The first writes to fail were in flight when the fault hit, and are the most likely to be half done. */
 const firstOnes = 3
 
 /**
- * The first few and the last, of the refused writes and of the others. A write that one of the `lists` has is left
- * alone, since repeating it would be a duplicate. Without any list, only a refused write is known to be absent.
+ * Picks the first few and the last write, from both the refused and the indeterminate ones. A write that is in one of
+ * the `lists` is skipped, as a retry would duplicate it. Without a list, only refused writes are known to be absent.
  */
 export function worthRepeating<T extends FailedWrite>(failed: readonly T[], lists: readonly string[][]): T[] {
   const stored = new Set(lists.flat())

@@ -1,5 +1,4 @@
-// Clients that make numbered things in the product all the time, and tell apart what was acknowledged, refused, or is
-// unknown.
+// Runs clients that keep writing numbered records, and logs each write as acknowledged, refused or indeterminate.
 import { textOf } from '../text/error-text.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
@@ -15,16 +14,16 @@ import { repeats, worthRepeating, type FailedWrite } from './repeats.ts'
 import { Waiters } from '../time/waiters.ts'
 
 /**
- * `ok` only on the product's own word; `fail` only where it provably took no effect: nothing was sent, or the product
- * said no.
- * Everything else, a time-out, a reset or a 5xx after sending, is `info`: nobody knows.
+ * The result of a write. `ok`: the product acknowledged it. `fail`: it provably had no effect, because nothing was sent
+ * or the product refused it. `info`: indeterminate, such as a timeout, reset or 5xx after sending.
  */
 export type CreateAnswer = { phase: 'ok'; node?: string } | { phase: 'fail' | 'info'; error: string }
 
+/** One place from which records can be read back. */
 export interface RecordReader {
-  /** whose word it is: a node's, or that of the door where clients read */
+  /** the node or endpoint that it reads from */
   node: string
-  /** clients read there, too */
+  /** this is the endpoint that clients use */
   forClients?: true
   read: (prefix: string, signal: AbortSignal) => Promise<string[]>
   /** The same with each record's content, in the product's order. It replaces `read` in the final read-back. */
@@ -37,7 +36,7 @@ export interface StoredRecord {
   content?: string
 }
 
-/** A reader of names and contents alike. */
+/** Builds a reader from a function that returns names with their contents. */
 export function readerOf(node: string, readContent: NonNullable<RecordReader['readContent']>): RecordReader {
   return {
     node,
@@ -46,49 +45,46 @@ export function readerOf(node: string, readContent: NonNullable<RecordReader['re
   }
 }
 
-/** What a workload makes in the product, as a client and as an auditor reach it. */
+/** Creates, reads back and deletes the workload's records in one product. */
 export interface Writer {
-  /** characters that a name may have; absent where the product takes any */
+  /** the maximum length of a name; absent if unlimited */
   longestName?: number
   writes: Writes
   logIn(signal: AbortSignal): Promise<void>
-  /** how many more the product takes, as it was at the log-in; absent where it takes any number */
+  /** how many more records the product accepted at login; absent if unlimited */
   readonly room?: number
-  /** where a record holds text, as known after the log-in; absent if records are only names */
+  /** the field that holds a record's text, known after the login; absent if records have only names */
   readonly field?: ContentField | undefined
-  /**
-   * One attempt, never a second one: with a time limit of its own, and never rejecting for what network or product do.
-   */
+  /** Tries one write, with its own timeout and no retry. Network and product errors are results, not rejections. */
   create(name: string, content?: string): Promise<CreateAnswer>
   /**
-   * Every place where what was created can be read back: through the VIP, and in each node's database once it has
-   * caught up.
+   * Every place where records can be read back: through the VIP, and from each node's database once it has caught up.
    */
   readers(access: Access): RecordReader[]
   /**
-   * Removes everything whose name begins so, once each, and says how many are gone and how many left, and why; rejects
-   * when the product does not answer. `gone` is called for each as it goes: thousands may take an hour.
+   * Tries once to delete each record whose name starts with `prefix`. Rejects if the product does not answer. `gone` is
+   * called after each deletion to show progress, as thousands may take an hour.
    */
   remove(
     prefix: string,
     signal: AbortSignal,
     gone?: () => void,
   ): Promise<{ removed: number; left: number; why?: string }>
-  /** After the last removal: gives back what it took. */
+  /** Releases its resources after the last removal. */
   close?(): Promise<void>
 }
 
-/** One that has ended, as evidence of a step that waits for it. */
+/** A finished write, kept as evidence for a step that waits for one. */
 interface Attempt {
   invokedT: number
   acknowledged: boolean
-  /** who asked for what and when, the answer, and what was read for it */
+  /** The client, record, time and answer, with the notes taken during the write. */
   text(): string
 }
 
 /**
- * So many attempts can be under way at once. At ten a second all of them wait once writes have waited for 2.4 s: more
- * than a dozen connections or workers could carry.
+ * The number of concurrent writes. At 10 writes per second, all clients are blocked after a stall of 2.4 s. A dozen
+ * would block too early.
  */
 const usualClients = 24
 
@@ -126,12 +122,12 @@ export class Workload {
     history: HistoryWriter
     journal: Journal
     writer: Writer
-    /** default: as the target says */ perSecond?: number | undefined
+    /** default: the target's rate */ perSecond?: number | undefined
     clients?: number
-    /** how long it may run: where the product has room for so many, that has to last */
+    /** the longest that it may run, over which a product's limited capacity is spread */
     lastsMs?: number
   }) {
-    if (!target.workload || perSecond === undefined) throw new Error(`the target ${target.name} allows no workload`)
+    if (!target.workload || perSecond === undefined) throw new Error(`the target ${target.name} has no workload`)
     this.#writer = writer
     this.#history = history
     this.#journal = journal
@@ -139,21 +135,21 @@ export class Workload {
     this.#clients = clients
     this.#lastsMs = lastsMs
     this.#remove = target.workload.cleanUp === 'remove'
-    // Each workload of a run has names of its own: it reads back what it created, and nothing else.
+    // Each workload of a run has its own prefix, so that it reads back only its own records.
     const begun = Math.round(now(history.clock)).toString(36)
     const room = (writer.longestName ?? 120) - `${target.workload.prefix}--${begun}-000000`.length
     this.#prefix = `${target.workload.prefix}-${run.replaceAll(/[^\w.-]/g, '-').slice(0, Math.min(80, room))}-${begun}-`
   }
 
   /**
-   * Rejects when the product does not let us in. From then on it runs until `stop`, whatever becomes of the signal:
-   * healing is watched too.
+   * Logs in and starts the clients. Rejects if the login fails. The clients run until `stop()` even if `signal` aborts,
+   * so that the heal is observed too.
    */
   async start(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted()
     await this.#writer.logIn(signal)
     signal.throwIfAborted()
-    // If this process dies, the guardian deletes them.
+    // Journal the prefix, so that the guardian can delete the records if this process dies.
     if (this.#remove)
       this.#journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: this.#prefix }, { durable: true })
     this.#running = Array.from({ length: this.#clients }, (_, index) =>
@@ -162,8 +158,8 @@ export class Workload {
   }
 
   /**
-   * Between two attempts, in ms. Half of the product's room is used at the usual pace: most scenarios are over by then. The
-   * other half lasts for as long as the longest may.
+   * The interval between writes. If the product's capacity is limited, the first half is used at the normal rate, which
+   * is enough for most scenarios. The second half is spread over the longest possible run.
    */
   get everyMs(): number {
     const { room = Infinity } = this.#writer
@@ -171,7 +167,7 @@ export class Workload {
     return this.#created < room / 2 ? usual : Math.max(usual, (2 * this.#lastsMs) / room)
   }
 
-  /** Settles when one that was asked for after this call has been acknowledged. The last of them is the step's evidence. */
+  /** Resolves when a write that began after this call is acknowledged. The last such write is the step's evidence. */
   async acknowledgedOnce(signal: AbortSignal): Promise<void> {
     const since = now(this.#history.clock)
     let last: Attempt | undefined
@@ -183,13 +179,16 @@ export class Workload {
       })
     } finally {
       const { clients, thing } = this.#writer.writes
-      note(this, { title: `${thing} of ${clients}`, text: last?.text ?? (() => '(no attempt since then has ended)') })
+      note(this, {
+        title: `${thing} of ${clients}`,
+        text: last?.text ?? (() => '(no write has finished since the step began)'),
+      })
     }
   }
 
   /**
-   * Those that were acknowledged before this call, and which of them the product does not list where clients read. Rejects when
-   * it shows no list.
+   * Counts the writes acknowledged so far, and lists those missing at the clients' endpoint. Rejects if the records
+   * cannot be read.
    */
   async unlisted({
     access,
@@ -200,19 +199,19 @@ export class Workload {
   }): Promise<{ acknowledged: number; missing: string[] }> {
     const expected = [...this.#promised]
     const endpoint = this.#clientsReader(access)
-    if (!endpoint) throw new Error('what was made cannot be read where clients read')
+    if (!endpoint) throw new Error('the workload has no reader for the endpoint that clients use')
     const listed = new Set(await endpoint.read(this.#prefix, signal))
     return { acknowledged: expected.length, missing: expected.filter(name => !listed.has(name)) }
   }
 
-  /** No more attempts; settles when those under way have ended, each within its own limit. */
+  /** Stops the clients, and resolves when the writes in flight have finished or timed out. */
   async stop(signal: AbortSignal): Promise<void> {
     this.#over.abort(new Error('the workload is over'))
     await Promise.all(this.#running)
     signal.throwIfAborted()
   }
 
-  /** What is there in the end, by every reader; a read that was not possible is told as that. */
+  /** Reads the final records from every reader. A failed read is recorded as indeterminate. */
   async readBack({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
     await Promise.all(
       this.#writer.readers(access).map(({ node, read, readContent }) =>
@@ -229,7 +228,7 @@ export class Workload {
     )
   }
 
-  /** After `readBack`, on a healthy cluster: repeats some failed writes, and looks for them where clients read. */
+  /** After `readBack`, on a healthy cluster: retries some failed writes, and reads them at the clients' endpoint. */
   async repeatFailed({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
     const chosen = worthRepeating(this.#failed, this.#lists)
     const client = `${this.#writer.writes.clients}-1`
@@ -270,10 +269,7 @@ export class Workload {
     return { answer, invokedT, endedT }
   }
 
-  /**
-   * One client: attempt after attempt, no more often than its share of the rate; what it could not do in time it does
-   * not make up for.
-   */
+  /** The loop of one client. It writes at its share of the rate, and skips the time slots that it missed. */
   async #create(client: string, index: number): Promise<void> {
     const { clock } = this.#history
     const { signal } = this.#over
@@ -306,14 +302,14 @@ export class Workload {
     const { notes } = taker
     const text = (): string =>
       [
-        `${client} asked for ${value} at ${sayMs(invokedT)} of the run\n${saidOf(answer)} after ${sayMs(endedT - invokedT)}`,
+        `${client} asked for ${value} at ${sayMs(invokedT)} of the run\n` +
+          `${saidOf(answer)} after ${sayMs(endedT - invokedT)}`,
         ...notes.map(({ title, text }) => `${title}\n${text()}`),
       ].join('\n\n')
     this.#ended.wake({ invokedT, acknowledged, text })
   }
 }
 
-/** For people. */
 function saidOf(answer: CreateAnswer): string {
   if (answer.phase === 'ok') return `acknowledged${answer.node === undefined ? '' : ` by ${answer.node}`}`
   return `${answer.phase === 'fail' ? 'refused' : 'no clear answer'} (${answer.error})`

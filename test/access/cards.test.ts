@@ -136,9 +136,9 @@ test.each([
   [
     'a way out through another card',
     { elsewhere: 'default via 10.1.0.254 dev eth1 \n' },
-    'the way out is default via 10.1.0.254 dev eth1, and was default via 10.0.0.1 dev eth0',
+    'the default route is default via 10.1.0.254 dev eth1, and was default via 10.0.0.1 dev eth0',
   ],
-  ['other names', { hosts: 'nobody\n' }, '/etc/hosts is not as it was'],
+  ['other names', { hosts: 'nobody\n' }, '/etc/hosts has changed'],
   ['no card with the address', { device: undefined }, 'no network card of node has the address 10.0.0.5'],
 ])('%s is not as it was', async (_how, change, why) => {
   const { now, containers } = machine()

@@ -170,7 +170,7 @@ test('of several things that say the same, none is pressed', () => {
     ...(url ? { url } : {}),
   })
   expect(() => new Seen([button('e1'), button('e2')]).button('Restart')).toThrow(
-    'the page has 2 things to press that say Restart',
+    'the page has 2 buttons or links labelled Restart',
   )
   expect(new Seen([button('e1', '/restart'), button('e2', '/restart')]).button('Restart')?.ref).toBe('e1')
 })

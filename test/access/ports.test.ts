@@ -36,12 +36,12 @@ test.each([
   [
     'refuses',
     { cut: 'echo wrong community >&2; exit 3' },
-    'the network command for node-1 on public ended with 3: echo wrong community >&2; exit 3\nwrong community',
+    'the network command for node-1 on public exited with 3: echo wrong community >&2; exit 3\nwrong community',
   ],
   [
     'lies',
     { cut: 'echo done' },
-    /^the network command for node-1 on public ended well and printed "done" \(echo done\), but not within 5s: it is cut\n.*: its status is up$/,
+    /^the network command for node-1 on public succeeded and printed "done" \(echo done\), but not within 5s: it is cut\n.*: its status is up$/,
   ],
   [
     'prints something else',
@@ -51,7 +51,7 @@ test.each([
   [
     'hangs',
     { cut: 'echo password:; sleep 60' },
-    /^the network command for node-1 on public \(echo password:; sleep 60\) did not end within [\d.]+ s, and had printed "password:"$/,
+    /^the network command for node-1 on public \(echo password:; sleep 60\) did not exit within [\d.]+ s, and had printed "password:"$/,
   ],
 ])('one that %s', async (how, commands, message) => {
   const soon = AbortSignal.timeout(how === 'hangs' ? 5000 : 60_000)

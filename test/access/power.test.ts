@@ -84,7 +84,7 @@ test('a container is installed anew, and then it is started; one that cannot be 
     },
   })
   await expect(enginePower(installing(127), 'node').reinstall?.(untilEnd())).rejects.toThrow(
-    'node could not be installed anew: no such file',
+    'node could not be reinstalled: no such file',
   )
   expect(log).toEqual(['reinstall'])
   await enginePower(installing(0), 'node').reinstall?.(untilEnd())
@@ -112,7 +112,7 @@ test('a container is mute before it is frozen, and speaks again once it goes on;
     enginePower({ ...containers, execute: async () => ({ code: 1, output: 'no nft' }) }, 'node').freezer?.freeze(
       untilEnd(),
     ),
-  ).rejects.toThrow('node cannot be frozen, because it cannot be silenced: no nft')
+  ).rejects.toThrow('node cannot be frozen, because its packets cannot be dropped: no nft')
   expect(log.filter(what => what === 'freeze')).toHaveLength(1)
 })
 
@@ -133,7 +133,7 @@ test('a frozen container is thawed before it loses its power: nothing can be run
 test('a container whose first process survives is not off', async () => {
   const { containers } = container()
   await expect(enginePower({ ...containers, kill: async () => undefined }, 'node').off(untilEnd())).rejects.toThrow(
-    `node: its first process ${process.pid} is still there after SIGKILL`,
+    `node: its first process ${process.pid} survived SIGKILL`,
   )
 })
 
@@ -143,7 +143,7 @@ test('a container that could not be silenced is dead even so, but that is no pow
     enginePower({ ...containers, state: async () => ({ running: true, frozen: false, pid: 4_194_305 }) }, 'node').off(
       untilEnd(),
     ),
-  ).rejects.toThrow('node: it was killed, but not silent before: no ip command')
+  ).rejects.toThrow('node: it was killed with its links still up: no ip command')
   expect(log).toEqual(['links down', 'kill'])
 })
 
@@ -164,7 +164,7 @@ test('commands of the user are run with the node in HAYWIRE_NODE', async () => {
   )
   expect(await power.status(untilEnd())).toBe('on')
   await power.on(untilEnd())
-  await expect(power.off(untilEnd())).rejects.toThrow('the power command for primary-node ended with 7: exit 7')
+  await expect(power.off(untilEnd())).rejects.toThrow('the power command for primary-node exited with 7: exit 7')
 })
 
 test('a status that is neither on nor off is none', async () => {
@@ -195,7 +195,7 @@ test('a freezer is commands of the user as well', async () => {
     'the freezer command for primary-node must print frozen or running, but printed "asleep": echo asleep',
   )
   await expect(freezer('')?.thaw(untilEnd())).rejects.toThrow(
-    'the freezer command for primary-node ended with 7: exit 7',
+    'the freezer command for primary-node exited with 7: exit 7',
   )
 })
 

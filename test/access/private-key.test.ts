@@ -60,22 +60,17 @@ test("OpenSSH's own format with a passphrase: it is that key", () => {
 })
 
 const unsaid =
-  '/key cannot be used: it has a passphrase: say where that is, with `passphrase: env:NAME` beside it, or use an SSH agent that holds the key, with `agent: true` in its place'
+  '/key cannot be used: it has a passphrase: add `passphrase: env:NAME`, or load the key into an SSH agent and use `agent: true` instead'
 
 test.each([
   ['a passphrase that is not said', ofOpenSsh.private, {}, unsaid],
   ['the same of PKCS#8', ed.privateKey.export(pem('pkcs8', encrypted)), {}, unsaid],
-  [
-    'another passphrase',
-    ofOpenSsh.private,
-    { passphrase: 'env:HOME' },
-    '/key cannot be used: its passphrase is another',
-  ],
+  ['another passphrase', ofOpenSsh.private, { passphrase: 'env:HOME' }, '/key cannot be used: the passphrase is wrong'],
   [
     'the same of PKCS#8',
     rsa.privateKey.export(pem('pkcs8', encrypted)),
     { passphrase: 'env:HOME' },
-    '/key cannot be used: its passphrase is another',
+    '/key cannot be used: the passphrase is wrong',
   ],
   [
     'the public key',
@@ -87,19 +82,19 @@ test.each([
     'one on a security key',
     onSecurityKey(),
     {},
-    '/key cannot be used: it lies on a security key, which has to be touched for each login: use a key without one',
+    '/key cannot be used: it is on a hardware security key, which must be touched for each login: use a key file instead',
   ],
   [
     "PuTTY's newest",
     'PuTTY-User-Key-File-3: ssh-ed25519\nEncryption: none\n',
     {},
-    '/key cannot be used: PuTTY writes it in a newer format: puttygen KEY -O private-openssh -o NEW-KEY',
+    '/key cannot be used: it is in a newer PuTTY format; convert it: puttygen KEY -O private-openssh -o NEW-KEY',
   ],
   [
     'no key at all',
     'sesame',
     {},
-    "/key cannot be used: Unsupported key format. OpenSSH's own format is read: ssh-keygen -p -f KEY writes a key anew in it",
+    "/key cannot be used: Unsupported key format. Convert the key to OpenSSH's format: ssh-keygen -p -f KEY",
   ],
 ])('%s', (_, text, more, message) => {
   expect(refusal(text, more)).toBe(message)
@@ -132,5 +127,5 @@ test('a passphrase that makes no key of the file, but decrypts it, is another on
   let tried = 0
   while (!garbles(`wrong ${tried}`)) tried += 1
   vi.stubEnv('KEY_PASSPHRASE', `wrong ${tried}`)
-  expect(refusal(key, { passphrase: 'env:KEY_PASSPHRASE' })).toBe('/key cannot be used: its passphrase is another')
+  expect(refusal(key, { passphrase: 'env:KEY_PASSPHRASE' })).toBe('/key cannot be used: the passphrase is wrong')
 })

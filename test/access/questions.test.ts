@@ -127,14 +127,14 @@ describe('at a console that asks', () => {
     await using server = await startSshServer({ banner: 'x', prompt: 'Choose wisely' })
     const shell = promptShell(new SshConnection('node', server.to), { entry: 'product-console', prompt: '>>' })
     // A busy host may need longer to log in.
-    let message = 'did not end'
-    for (let timeoutMs = 700; message.includes('did not end'); timeoutMs *= 2)
+    let message = 'did not finish'
+    for (let timeoutMs = 700; message.includes('did not finish'); timeoutMs *= 2)
       message = await shell.run('ha_status', { timeoutMs }).then(
         () => 'it worked',
         (error: Error) => error.message,
       )
     expect(message).toBe(
-      'root@node: the console waits after "Choose wisely". Where that is its prompt, the target file has to say so: console: { prompt: … }',
+      'root@node: the console waits after "Choose wisely". If that is its prompt, set it in the target file: console: { prompt: … }',
     )
     expect(server.typed).toEqual([])
   })

@@ -66,7 +66,7 @@ test.each([
     "root's password, wrong or not",
     ['password'],
     {},
-    'wrong password, or root may not log in by password (PermitRootLogin prohibit-password, as is usual): log in with a key',
+    'wrong password, or root may not log in by password (default: PermitRootLogin prohibit-password): log in with a key',
   ],
   ["another user's wrong password", ['password'], { user: 'admin' }, 'wrong password'],
   [
@@ -118,10 +118,7 @@ test.skipIf(noSudo)(
 )
 
 test.each([
-  [
-    'sudo: a password is required',
-    'it asks for a password, and nobody is there to type it. Allow it without one: NOPASSWD in the sudoers file',
-  ],
+  ['sudo: a password is required', 'it asks for a password. Allow passwordless sudo with NOPASSWD in the sudoers file'],
   ['sudo: sorry, you must have a tty to run sudo', 'sudo: sorry, you must have a tty to run sudo'],
 ])('a sudo that refuses is told: %s', async (said, why) => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sudo-'))
@@ -132,7 +129,7 @@ test.each([
   const shell = rootShell(new SshConnection('node', { ...server.to, user: 'admin' }), { sudo: true })
   expect(await failure(shell.run('id'))).toEqual({
     kind: 'refused-login',
-    message: `admin@node may not become root by sudo: ${why}`,
+    message: `admin@node cannot become root with sudo: ${why}`,
   })
 })
 
@@ -143,7 +140,7 @@ test('an SSH agent that is not there is said before anything is dialled', async 
   expect(await failure(root({ ...to, agent: true }).run('true'))).toEqual({
     kind: 'missing',
     message:
-      'root@node: the target wants a key of your SSH agent, but SSH_AUTH_SOCK names none: eval "$(ssh-agent)"; ssh-add KEY',
+      'root@node: the target uses your SSH agent, but SSH_AUTH_SOCK is not set. Run: eval "$(ssh-agent)"; ssh-add KEY',
   })
   vi.stubEnv('SSH_AUTH_SOCK', '/nowhere/agent')
   expect(await failure(root({ ...to, agent: true }).run('true'))).toEqual({
@@ -173,7 +170,7 @@ test('another host key than the target has is refused, before any password is se
   const { kind, message } = await failure(root({ ...server.to, hostKey: 'ecdsa-sha2-nistp256 AAAAold' }).run('true'))
   expect(kind).toBe('changed-host-key')
   expect(message.split('\n')).toEqual([
-    'root@node (HOST) shows another host key than the target has:',
+    'root@node (HOST) has a different host key than the target file:',
     '  expected ecdsa-sha2-nistp256 AAAAold',
     `  shown    ${server.to.hostKey}`,
   ])
@@ -184,7 +181,7 @@ test('a host key of another type is a changed one', async () => {
   await using server = await startSshServer()
   expect(await failure(root({ ...server.to, hostKey: 'ssh-rsa AAAA' }).run('true'))).toEqual({
     kind: 'changed-host-key',
-    message: 'root@node (HOST) has no host key of the type ssh-rsa that the target has',
+    message: 'root@node (HOST) has no host key of the expected type ssh-rsa',
   })
 })
 
@@ -210,7 +207,7 @@ test('a server that accepts and says nothing is a time-out of the command that w
   })
   expect(await failure(rootShell(connection).run('ha_status', { timeoutMs: 200 }))).toEqual({
     kind: 'timeout',
-    message: 'root@node: "ha_status" did not end within 200 ms',
+    message: 'root@node: "ha_status" did not exit within 200 ms',
   })
   connection.close()
 })
@@ -277,7 +274,7 @@ test('a command that hangs is given up, and the next one is not answered by it',
   await shell.run('true')
   expect(await failure(shell.run('sleep 5; echo late', { timeoutMs: 100 }))).toEqual({
     kind: 'timeout',
-    message: 'root@node: "sleep 5; echo late" did not end within 100 ms',
+    message: 'root@node: "sleep 5; echo late" did not exit within 100 ms',
   })
   expect((await shell.run('echo next')).stdout).toBe('next\n')
 })

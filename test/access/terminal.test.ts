@@ -50,7 +50,7 @@ test('a command that is not answered in time is given up, and the next one has i
   const console = consoleAt(server)
   await expect(console.run('silence', { timeoutMs: 200 })).rejects.toMatchObject({
     kind: 'timeout',
-    message: 'root@node: "silence" did not end within 200 ms',
+    message: 'root@node: "silence" did not exit within 200 ms',
   })
   expect((await console.run('Alarm')).stdout).toMatch(/\*s Alarm/)
 })
@@ -60,7 +60,7 @@ test('a console that ends breaks the command, and is opened again for the next',
   const console = consoleAt(server)
   await expect(console.run('bye')).rejects.toMatchObject({
     kind: 'broken',
-    message: 'root@node: the console ended before it had answered "bye"',
+    message: 'root@node: the console exited before it answered "bye"',
   })
   expect((await console.run('Alarm')).stdout).toMatch(/\*s Alarm/)
 })

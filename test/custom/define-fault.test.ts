@@ -86,9 +86,9 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
     [{ undo: 'rm "/run/broken' }, /not injected: `undo` exited 2 on primary-node: .*Syntax error/],
     [
       { inject: 'touch /run/broken; false; true' },
-      'not proven, so nothing can be concluded: primary-node: `inject` exited 1',
+      'not proven, so the result is inconclusive: primary-node: `inject` exited 1',
     ],
-    [{ inject: 'true' }, 'not proven, so nothing can be concluded: not within 5000ms: `prove` exits 0'],
+    [{ inject: 'true' }, 'not proven, so the result is inconclusive: not within 5000ms: `prove` exits 0'],
   ])('with %j it is not proven, and nothing is left', async (own, message) => {
     const node = await sandbox()
     await expect(inject(node.access, customKind, changed(own))).rejects.toThrow(message)
@@ -98,7 +98,7 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
   test('an undo that exits 0 but leaves the fault is no heal', async () => {
     const node = await sandbox()
     const lease = await inject(node.access, customKind, changed({ undo: 'true' }))
-    await expect(lease.heal()).rejects.toThrow('is not healed: it was undone, but its end is not proven')
+    await expect(lease.heal()).rejects.toThrow('is not healed: it was undone, but could not be proven gone')
   })
 
   test('after a failed undo, the printed manual undo works and the next heal accepts it', async () => {
@@ -129,7 +129,7 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
   })
 
   test.each([
-    [false, [expect.stringContaining('it may have ended before it was undone (`prove` exited 1 on primary-node)')]],
+    [false, [expect.stringContaining('it may have ended before it was healed (`prove` exited 1 on primary-node)')]],
     [true, []],
   ])('it ends early, with mayEndByItself: %s', async (mayEndByItself, lapsed) => {
     const node = await sandbox()

@@ -32,18 +32,18 @@ test.each([
   [
     'with user namespaces',
     { ...docker, SecurityOptions: ['name=userns'] },
-    "it maps the users of its containers to others (userns-remap): a twin's nodes need a root who may do everything on them",
+    "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root",
   ],
   [
     'too old',
     { ...podman, ServerVersion: '3.4.4' },
-    'it is Podman 3.4.4, which gives a container no fixed address on its second network: Podman 4 does',
+    'it is Podman 3.4.4, which cannot set a fixed address on a second network: use Podman 4 or newer',
   ],
 ])('an engine that is %s is told apart, with what to do', async (_, info, reason) => {
   const { finding, host } = await check('container engine', info)
   expect(finding).toEqual({
     state: 'missing',
-    what: `the container engine at ${host} (DOCKER_HOST) cannot carry a twin: ${reason}. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this very host as root; with unix:///state/haywire/engine/docker.sock, Haywire starts one of its own`,
+    what: `the container engine at ${host} (DOCKER_HOST) cannot run a twin: ${reason}. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; with unix:///state/haywire/engine/docker.sock, Haywire starts its own`,
     fix: { advice: 'see the message above' },
   })
 })

@@ -56,7 +56,7 @@ test('where the API of an engine builds nothing any more, the docker command doe
   ])
   dockerCommand('echo "no space left" >&2; exit 1')
   await expect(build()).rejects.toThrow(
-    /classic builder was removed. Nor does the docker command: docker build ended with 1: no space left$/,
+    /classic builder was removed. The docker command failed too: docker build exited with 1: no space left$/,
   )
 })
 
@@ -66,6 +66,6 @@ test('an engine whose API builds nothing any more is named, with the command tha
   await expect(
     engine.buildImage('haywire/test:1', folder, { args: { BASE: 'debian' }, content: '1', say: () => undefined }),
   ).rejects.toThrow(
-    `the container engine at ${engine.socket} does not build haywire/test:1: (HTTP code 400) unexpected - the classic builder was removed. By hand it is built with: docker --host unix://${engine.socket} build --network host --build-arg BASE=debian --label io.haywire=image --label io.haywire.content=1 --tag haywire/test:1 ${folder}`,
+    `the container engine at ${engine.socket} cannot build haywire/test:1: (HTTP code 400) unexpected - the classic builder was removed. To build it manually, run: docker --host unix://${engine.socket} build --network host --build-arg BASE=debian --label io.haywire=image --label io.haywire.content=1 --tag haywire/test:1 ${folder}`,
   )
 })

@@ -83,25 +83,25 @@ describe('an engine can carry a twin', () => {
     [
       'Docker Desktop',
       { ...docker, OperatingSystem: 'Docker Desktop' },
-      'it is Docker Desktop, which keeps its containers in a virtual machine of its own: this host cannot reach their addresses',
+      'it is Docker Desktop, whose containers run in a virtual machine where this host cannot reach them',
     ],
     ['Windows containers', { ...docker, OSType: 'windows' }, 'it runs windows containers, not Linux ones'],
     [
       'another machine',
       { ...docker, KernelVersion: '6.6.87-virt' },
-      `its containers run under another kernel (6.6.87-virt) than this host (${kernel}): it is another machine, or a virtual one`,
+      `its kernel (6.6.87-virt) differs from this host's (${kernel}): it is a remote or virtual machine`,
     ],
     ['a rootless Docker', { ...docker, SecurityOptions: ['name=rootless'] }, unreachable],
     ['a rootless Podman, which says so in a way of its own', { ...podman, Rootless: true }, unreachable],
     [
       'a Docker with user namespaces',
       { ...docker, SecurityOptions: [...docker.SecurityOptions, 'name=userns'] },
-      "it maps the users of its containers to others (userns-remap): a twin's nodes need a root who may do everything on them",
+      "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root",
     ],
     [
       'an old Podman',
       { ...podman, ServerVersion: '3.4.4' },
-      'it is Podman 3.4.4, which gives a container no fixed address on its second network: Podman 4 does',
+      'it is Podman 3.4.4, which cannot set a fixed address on a second network: use Podman 4 or newer',
     ],
   ])('not when it is %s', (_, answer, reason) => {
     expect(reasonOf(answer)).toBe(reason)

@@ -35,7 +35,7 @@ test.each([
 test('Docker Desktop is refused with a clear word, and with what to do', async () => {
   const socket = await engineThatSays({ ...docker, OperatingSystem: 'Docker Desktop' })
   await expect(findEngine()).rejects.toThrow(
-    `the container engine at unix://${socket} (DOCKER_HOST) cannot carry a twin: it is Docker Desktop, which keeps its containers in a virtual machine of its own: this host cannot reach their addresses. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this very host as root; with unix://${folder}/haywire/engine/docker.sock, Haywire starts one of its own`,
+    `the container engine at unix://${socket} (DOCKER_HOST) cannot run a twin: it is Docker Desktop, whose containers run in a virtual machine where this host cannot reach them. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; with unix://${folder}/haywire/engine/docker.sock, Haywire starts its own`,
   )
 })
 
@@ -47,13 +47,13 @@ test('our own engine may be named while it does not run: it is started when it i
 test.each(['tcp://127.0.0.1:1', 'ssh://root@elsewhere'])('%s is refused without being asked', async host => {
   vi.stubEnv('DOCKER_HOST', host)
   await expect(findEngine()).rejects.toThrow(
-    `DOCKER_HOST names ${host}, which is not a container engine on this very host: a twin's addresses could not be reached. Set DOCKER_HOST to a local socket, such as unix:///var/run/docker.sock`,
+    `DOCKER_HOST names ${host}, which is not a container engine on this host, so a twin's addresses would be unreachable. Set DOCKER_HOST to a local socket, such as unix:///var/run/docker.sock`,
   )
 })
 
 test('a socket that was named and does not answer is not replaced by another', async () => {
   vi.stubEnv('DOCKER_HOST', `unix://${folder}/nobody.sock`)
   await expect(findEngine()).rejects.toThrow(
-    `DOCKER_HOST names unix://${folder}/nobody.sock, but no container engine answers there: start it, or take the name away to let another be found`,
+    `DOCKER_HOST names unix://${folder}/nobody.sock, but no container engine answers there: start it, or remove that setting so that Haywire finds another`,
   )
 })

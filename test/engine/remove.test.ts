@@ -58,7 +58,7 @@ test('what an engine of somebody else keeps is said, with what mends it', async 
     'lab-b',
   ])
   expect(said).toEqual([
-    `the container engine at ${miscounting.socket} does not remove lab-public and lab-heartbeat: it counts containers there that are gone (moby/moby#42119). Start it anew when no twin is up, then: haywire heal (haywire lab down NAME for a lab that was kept)`,
+    `the container engine at ${miscounting.socket} cannot remove lab-public and lab-heartbeat: it still counts deleted containers there (moby/moby#42119). Restart it when no twin is up, then run: haywire heal (or haywire lab down NAME for a persistent twin)`,
   ])
 })
 

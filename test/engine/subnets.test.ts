@@ -15,7 +15,7 @@ test.each([
 
 test('where nothing is free it says so', () => {
   expect(() => freeSubnets(2, ['0.0.0.0/0'])).toThrow(
-    'no 2 free subnets are left in 10.77.0.0 – 10.92.255.0, 172.28.0.0 – 172.31.255.0, 192.168.128.0 – 192.168.247.0',
+    'fewer than 2 subnets are free in 10.77.0.0 – 10.92.255.0, 172.28.0.0 – 172.31.255.0, 192.168.128.0 – 192.168.247.0',
   )
 })
 

@@ -131,6 +131,6 @@ test.skipIf(why !== undefined)(
         )
       ).stdout
     await expect.poll(left, { timeout: 10_000 }).toBe('')
-    await expect(late.heal()).rejects.toThrow('it may have ended before it was undone')
+    await expect(late.heal()).rejects.toThrow('it may have ended before it was healed')
   },
 )

@@ -33,7 +33,7 @@ describe.skipIf(noSandbox)(`a full disk that is unmounted${noSandbox}`, () => {
     const lease = await inject(access, diskFullKind, diskFull(node))
     await nodes[0].sh(`umount ${path}`)
     await nodes[1].sh(mount)
-    await expect(lease.heal()).rejects.toThrow('it may have ended before it was undone')
+    await expect(lease.heal()).rejects.toThrow('it may have ended before it was healed')
     expect(await nodes[1].sh(`ls ${path}`)).toBe('lost+found')
   })
 

@@ -103,7 +103,7 @@ test('the cluster has time to become whole before a node gets its former version
 test('a command that fails leaves nothing to conclude, and neither does one that installs nothing', async () => {
   const leases = new Leases({ access, ...runFiles(), kinds })
   await expect(leases.inject(upgrade(node, { ...how, command: 'echo no room >&2; exit 3' }))).rejects.toThrow(
-    '`upgrade.command` on primary-node ended with 3: no room',
+    '`upgrade.command` on primary-node exited with 3: no room',
   )
   const limit = limitThatPasses(60_000)
   const looks = join(folder, 'looks')

@@ -85,8 +85,8 @@ test('a line that was cut off is reported, and the next writer begins a new one'
   expect(state.unreadable).toEqual(['{"utc":"2026-11-20T14:25:08.000Z","type":"lease","id":"b","pha'])
   const { left } = await healRun({ access: new MemoryCluster(), ...files, kinds: {}, by: 'heal' })
   expect(left).toEqual([
-    'cut a is not healed: this version of Haywire knows no fault cut\n  by hand: with the version of Haywire that began it',
-    `the journal ${files.journal.path} has a line that cannot be read, so nobody knows what it began: {"utc":"2026-11-20T14:25:08.000Z","type":"lease","id":"b","pha`,
+    'cut a is not healed: this version of Haywire does not know the fault cut\n  by hand: use the version of Haywire that injected it',
+    `the journal ${files.journal.path} has an unreadable line, which may describe an active fault: {"utc":"2026-11-20T14:25:08.000Z","type":"lease","id":"b","pha`,
   ])
 })
 
@@ -105,7 +105,7 @@ test('a process that had ended, or whose number another one has now, is left alo
   files.journal.startedProcess({ id: 'more', pid: process.pid, startTime: 'of another', what: 'another probe process' })
   ended()
   expect(await healRun({ access: new MemoryCluster(), ...files, kinds: {}, by: 'heal' })).toEqual({
-    healed: ['another probe process: had ended'],
+    healed: ['another probe process: had already exited'],
     left: [],
   })
   expect(files.journal.read().processes.map(({ id, ended }) => ({ id, ended }))).toEqual([
@@ -148,7 +148,7 @@ test('a process on a node is ended, and its files go with it, whether it was sti
     files: folders[1] ?? '',
   })
   expect(await healRun({ access, ...files, kinds: {}, by: 'heal' })).toEqual({
-    healed: ['the recorder before: had ended', 'the recorder: was ended'],
+    healed: ['the recorder before: had already exited', 'the recorder: was killed'],
     left: [],
   })
   expect(folders.map(folder => existsSync(folder))).toEqual([false, false])
@@ -180,10 +180,10 @@ test('what the workload made is removed, by whoever comes first, and what cannot
   await until(() => refused > 1)
   limit.now()
   const report = await removing
-  expect(report.healed).toEqual(['41 things that the workload had made were removed: hw-2-…'])
+  expect(report.healed).toEqual(['removed 41 test records of the workload: hw-2-…'])
   expect(report.left).toHaveLength(1)
   expect(report.left[0]).toMatch(
-    /^what the workload made is left: not within 77s: nothing is called hw-3-…\n.*the password was changed\n {2}by hand: delete whatever has a name that begins with hw-3-$/s,
+    /^the workload's test data is left: not within 77s: all records named hw-3-…\n.*the password was changed\n {2}by hand: delete all records whose names begin with hw-3-$/s,
   )
   expect(files.journal.read().made).toEqual(['hw-3-'])
 })
@@ -208,7 +208,7 @@ test('a clean-up of thousands lasts as long as things go', async () => {
     },
   })
   expect(await removeMade({ ...files, writer, by: 'heal' }, { within: '77s', every: '1ms' })).toEqual({
-    healed: ['12 things that the workload had made were removed: hw-5-…'],
+    healed: ['removed 12 test records of the workload: hw-5-…'],
     left: [],
   })
 })
@@ -228,7 +228,7 @@ test('a product that answers, and removes nothing more, is not asked for a quart
   expect(report).toEqual({
     healed: [],
     left: [
-      'what the workload made is left: the product removes none of 3 any more: it is in use\n  by hand: delete whatever has a name that begins with hw-4-',
+      "the workload's test data is left: the product does not delete the remaining 3 records: it is in use\n  by hand: delete all records whose names begin with hw-4-",
     ],
   })
 })

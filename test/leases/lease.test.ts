@@ -109,12 +109,12 @@ test.each([
   [
     'does not bite',
     { prove: 'no packet was counted' },
-    'turn a: not proven, so nothing can be concluded: no packet was counted',
+    'turn a: not proven, so the result is inconclusive: no packet was counted',
   ],
   [
     'breaks half-way',
     { inject: 'nft: syntax error' },
-    'turn a: not proven, so nothing can be concluded: nft: syntax error',
+    'turn a: not proven, so the result is inconclusive: nft: syntax error',
   ],
 ])('a fault that %s is healed at once, and nothing can be concluded', async (_how, broken, message) => {
   const { device, leases, files } = set()
@@ -177,7 +177,7 @@ test('a heal whose end is not proven is no heal', async () => {
   const lease = await leases.inject(turn('a'))
   device.broken = { proveHealed: 'the table is still there' }
   await expect(lease.heal()).rejects.toThrow(
-    `turn a is not healed: it was undone, but its end is not proven: the table is still there\n  by hand: turn a back (${lease.id})`,
+    `turn a is not healed: it was undone, but could not be proven gone: the table is still there\n  by hand: turn a back (${lease.id})`,
   )
 })
 
@@ -202,7 +202,7 @@ test('a fault that is still being done when everything is healed is not forgotte
   }
   const injected = leases.inject(turn('a'))
   const outcome = expect(injected).rejects.toThrow(
-    'turn a: not proven, so nothing can be concluded: everything is being healed',
+    'turn a: not proven, so the result is inconclusive: all faults are being healed',
   )
   await began.promise
   expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
@@ -211,7 +211,7 @@ test('a fault that is still being done when everything is healed is not forgotte
   expect(openLeases(files.journal.read())).toEqual([])
 })
 
-test('nothing is injected while everything is being healed, and again afterwards', async () => {
+test('nothing is injected while all faults are being healed, and again afterwards', async () => {
   const { device, leases, kinds } = set()
   await leases.inject(turn('a'))
   let refused: unknown
@@ -222,7 +222,7 @@ test('nothing is injected while everything is being healed, and again afterwards
     },
   }
   await leases.healAll()
-  expect(refused).toBe('turn b: not injected, because everything is being healed')
+  expect(refused).toBe('turn b: not injected, because all faults are being healed')
   await (await leases.inject(turn('b'))).heal()
 })
 
@@ -232,7 +232,7 @@ test('a fault that the guardian has undone meanwhile makes the scenario inconclu
   await healRun({ access: new MemoryCluster(), ...files, kinds, by: 'guardian' })
   await expect(lease.heal()).rejects.toThrow(
     new NotProven(
-      'turn a: it had lasted 2 s and was undone by the guardian; what was seen after that says nothing. Give it longer: inject(…, { for: … })',
+      'turn a: it reached its deadline of 2 s and was undone by the guardian, so later observations prove nothing. Set a longer deadline: inject(…, { for: … })',
     ),
   )
   expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
@@ -243,7 +243,7 @@ test('a fault that ended by itself is healed all the same, and the scenario is i
   const lease = await leases.inject(turn('a'))
   device.broken = { inForce: 'somebody turned a back' }
   const early = (node: string): string =>
-    `turn ${node}: it may have ended before it was undone (somebody turned ${node} back), so what was seen meanwhile proves nothing`
+    `turn ${node}: it may have ended before it was healed (somebody turned ${node} back), so the result is inconclusive`
   await expect(lease.heal()).rejects.toThrow(new NotProven(early('a')))
   expect(device.log).toEqual(['prepare a', 'inject a', 'prove a', 'heal a', 'proveHealed a'])
   expect(openLeases(files.journal.read())).toEqual([])
@@ -262,7 +262,7 @@ test('that it had not lasted is said once: where it is healed by hand, or else a
     device.broken = { inForce: 'somebody turned a back' }
     await work(lease)
   }
-  const lapsed = /^turn a: it may have ended before it was undone/
+  const lapsed = /^turn a: it may have ended before it was healed/
   await expect(scope(lease => lease.heal())).rejects.toSatisfy(
     (error: Error) => error instanceof NotProven && lapsed.test(error.message),
   )
@@ -323,7 +323,8 @@ test('a scenario that was cut off: what was put back is in force, by whoever hea
   kinds.switch.afterwards = () => Promise.reject(new Error('nobody answers'))
   expect(await leases.putInForce()).toEqual(
     ['a', 'b'].map(
-      node => `turn ${node}: it was undone, and may not be in force: nobody answers\n  by hand: turn ${node} back ()`,
+      node =>
+        `turn ${node}: it was undone, but that may not have taken effect: nobody answers\n  by hand: turn ${node} back ()`,
     ),
   )
 })

@@ -1,4 +1,4 @@
-// What a node looks like, from one shell script's output; a part that could not be looked at is an error, not nothing.
+// What a node looks like, from one shell script's output; a part that could not be read is an error, not nothing.
 import { describe, expect, test } from 'vitest'
 import { readSurvey as readAnySurvey } from '../../harness/probes/node-state.ts'
 import { nodeState } from '../../harness/systems/ssm/node-state.ts'
@@ -92,9 +92,9 @@ test('what ocf:heartbeat:pgsql notes at each promotion is no change', () => {
   ])
 })
 
-test('a part that could not be looked at is no empty one', () => {
-  expect(() => readSurvey(survey({ units: 'sshd.service\n' }))).toThrow('units could not be looked at')
-  expect(() => readSurvey(survey({ files: '' }))).toThrow('files could not be looked at')
+test('a part that could not be read is no empty one', () => {
+  expect(() => readSurvey(survey({ units: 'sshd.service\n' }))).toThrow('units could not be read')
+  expect(() => readSurvey(survey({ files: '' }))).toThrow('files could not be read')
 })
 
 test('a database that is not read has no slots to tell of', () => {
@@ -177,8 +177,6 @@ test('without systemd nothing is known to be started by a boot', () => {
   expect(readSurvey(survey({ units: 'none\n' })).enabledUnits).toBe(null)
 })
 
-test('a part that could not be looked at is an error', () => {
-  expect(() => readSurvey(survey({ cib: '' }))).toThrowErrorMatchingInlineSnapshot(
-    `[Error: cib could not be looked at]`,
-  )
+test('a part that could not be read is an error', () => {
+  expect(() => readSurvey(survey({ cib: '' }))).toThrowErrorMatchingInlineSnapshot(`[Error: cib could not be read]`)
 })

@@ -1,4 +1,4 @@
-// A probe looks at fixed times: a late look does not delay the next, and what could not be looked at is counted, not
+// A probe looks at fixed times: a late look does not delay the next, and what could not be read is counted, not
 // made up for.
 import { describe, expect, test } from 'vitest'
 import { now, startClock } from '../../harness/time/clock.ts'

@@ -112,7 +112,7 @@ test('a check that is taken out asserts nothing, and says so', async () => {
     }),
   ).toBeUndefined()
   expect(steps()).toEqual([
-    expect.objectContaining({ phase: 'end', title: 'the page (not looked at: gui-as-documented is taken out)' }),
+    expect.objectContaining({ phase: 'end', title: 'the page (not checked: gui-as-documented is left out)' }),
   ])
   expect(steps()[0]).not.toHaveProperty('outcome')
 })
@@ -184,7 +184,7 @@ test('what rests on something that cannot be read of the healthy cluster is not 
   expect(steps()).toMatchObject([
     {
       phase: 'end',
-      title: 'the failover is logged (not watched)',
+      title: 'the failover is logged (not checked)',
       check: 'gui-as-documented',
       unwatched: 'it has none',
     },

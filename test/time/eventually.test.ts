@@ -44,7 +44,7 @@ test('a look that throws is seen, and is no end', async () => {
   await eventually('it', observe, { within: '5s', every: '1ms', signal })
   await expect(
     eventually('it', samples(new Error('refused')).look, { within: '20ms', every: '1ms', signal }),
-  ).rejects.toThrow('could not look: refused')
+  ).rejects.toThrow('could not check: refused')
 })
 
 test('at its limit it fails and tells what was seen, in order, each once', async () => {
@@ -102,19 +102,19 @@ test('always watches to the end, and fails at the first look that does not satis
   expect(good.taken()).toBeGreaterThan(1)
   const bad = samples({ satisfied: true }, { observed: 'gone' }, { satisfied: true })
   await expect(always('it', bad.look, { for: '5s', every: '1ms', signal })).rejects.toThrow(
-    /not for 5s, but broken after .*: it\n(.*\n)?.*gone/,
+    /not true for 5s, failed after .*: it\n(.*\n)?.*gone/,
   )
   expect(bad.taken()).toBe(2)
 })
 
 test('always takes a look that throws for broken', async () => {
   await expect(always('it', samples(new Error('refused')).look, { for: '1s', signal })).rejects.toThrow(
-    'could not look: refused',
+    'could not check: refused',
   )
 })
 
 test('once looks once', async () => {
   const { look: observe, taken } = samples({ observed: 'not yet' }, { satisfied: true })
-  await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^not so now: it\n {2}0 ms – .*: not yet$/)
+  await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^not true now: it\n {2}0 ms – .*: not yet$/)
   expect(taken()).toBe(1)
 })

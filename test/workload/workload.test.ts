@@ -196,7 +196,9 @@ describe('the workload', () => {
       expect.stringMatching(/\nrefused \(http 400\) after …\n/),
     ])
     await workload.stop(signal)
-    expect(await evidence(AbortSignal.timeout(1))).toEqual(['account of accounts: (no attempt since then has ended)'])
+    expect(await evidence(AbortSignal.timeout(1))).toEqual([
+      'account of accounts: (no write has finished since the step began)',
+    ])
   })
 
   test('says which of those acknowledged are not listed at the VIP; who was not acknowledged need not be', async () => {

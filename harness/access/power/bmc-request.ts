@@ -1,5 +1,5 @@
-// One HTTP request to a management controller. Its certificate is mostly signed by itself, so it is pinned, or else checked
-// as usual; the password is not sent before that.
+// Sends one HTTP request to a BMC. The password is sent only after the certificate is verified, either as usual or
+// against a pinned fingerprint, as most are self-signed.
 import { once } from 'node:events'
 import { request as plainRequest } from 'node:http'
 import { request } from 'node:https'
@@ -11,28 +11,28 @@ import { sayMs } from '../../time/duration.ts'
 import { limited } from '../../time/deadline.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
 
-/** Slow controllers need seconds for a handshake alone. In ms. */
+/** Slow BMCs need several seconds just for the handshake. */
 const answerLimitMs = 20_000
 
 export interface BmcAnswer {
   status: number
-  /** where it says how far a task has come, or where else to ask */
+  /** the Location header: a task to poll, or a redirect */
   location: string | undefined
-  /** of the session that it has begun */
+  /** the token of a new session */
   token: string | undefined
   body: string
 }
 
 export interface BmcRequest {
-  /** what messages call it */
+  /** the BMC's name in error messages */
   called: string
   authorization?: string
-  /** of a session */
+  /** a session token */
   token?: string
-  /** absent: GET */
+  /** the JSON body of a POST; without it, the method is GET */
   post?: unknown
   method?: 'DELETE'
-  /** SHA-256 of the certificate, in whatever way it is written */
+  /** the pinned SHA-256 fingerprint, in any common notation */
   certificate?: string
   signal: AbortSignal
 }
@@ -68,9 +68,9 @@ export async function askBmc(
     if (limit.expired)
       throw new AccessError('timeout', `${called} did not answer within ${sayMs(answerLimitMs)}`, { cause })
     const word = wireWord(cause)
-    // What was sent on a connection that broke may have arrived.
+    // If an established connection broke, the request may still have arrived.
     throw connected && word !== 'refused' && word !== 'unreachable'
-      ? new AccessError('timeout', `${called} broke off the connection before it answered (${word})`, { cause })
+      ? new AccessError('timeout', `${called} closed the connection before it answered (${word})`, { cause })
       : new AccessError('unreachable', `${called} cannot be reached (${word})`, { cause })
   }
 }
@@ -84,7 +84,7 @@ async function secure(
     host,
     port: Number(port || 443),
     ...(isIP(host) ? {} : { servername: host }),
-    // It is checked below, so that a message can say which certificate was shown.
+    // Verified below instead, so that the error can show the certificate's fingerprint.
     rejectUnauthorized: false,
   })
   try {
@@ -94,8 +94,9 @@ async function secure(
     throw new AccessError(
       'changed-host-key',
       certificate === undefined
-        ? `${called} shows a certificate that cannot be trusted (${String(socket.authorizationError)}); if it is the right one, pin it: certificate: ${shown}`
-        : `${called} shows another certificate than the pinned one: ${shown}`,
+        ? `${called} presents an untrusted certificate (${String(socket.authorizationError)}); ` +
+            `if it is the right one, pin it: certificate: ${shown}`
+        : `${called} presents a certificate that differs from the pinned one: ${shown}`,
     )
   } catch (error) {
     socket.on('error', () => undefined).destroy()
@@ -103,7 +104,7 @@ async function secure(
   }
 }
 
-/** `sha256 Fingerprint=AB:CD…`, as openssl prints it, and `abcd…` are the same. */
+/** Normalizes a fingerprint, so that openssl's `sha256 Fingerprint=AB:CD…` equals `abcd…`. */
 export function plainHex(fingerprint: string): string {
   return fingerprint
     .replace(/^.*=/, '')

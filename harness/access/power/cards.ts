@@ -1,5 +1,5 @@
-// Network cards of a container: the engine takes one away with its network; the new one that it gives back is made what
-// the old one was.
+// Detaches and reattaches a container's network cards. The engine creates a new card on reattaching, so its name and
+// routes are restored.
 import { quote, type NetworkCard, type NetworkCards } from '../../access.ts'
 import type { Containers } from '../../engine/power.ts'
 import { putBackRoutes, readRoutes, showRoutes } from '../../host/routes.ts'
@@ -8,11 +8,11 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
   async function inside(script: string): Promise<string> {
     const { code, output } = await containers.execute(name, ['sh', '-c', script])
     const text = output.replaceAll('\r', '')
-    if (code !== 0) throw new Error(`${name}: ${text.trim() || `ended with ${code}`}`)
+    if (code !== 0) throw new Error(`${name}: ${text.trim() || `exit code ${code}`}`)
     return text
   }
 
-  /** The card that has the address; none is an empty name. */
+  /** The name of the device that has the address, or an empty string. */
   async function deviceWith(address: string): Promise<string> {
     return (
       await inside(
@@ -61,7 +61,7 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
 
     async lacking(card) {
       if (!(await connected(card))) return `${name} is not connected to ${card.network}`
-      // The cards of a machine that is off are made at its next start.
+      // A stopped container gets its cards at the next start.
       if (!(await running())) return undefined
       const device = await deviceWith(card.address)
       if (device !== card.device)
@@ -73,13 +73,13 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
       const missing = card.routes.filter(route => !now.routes.includes(route))
       if (missing.length > 0) return `${device} lacks the route ${missing.join(' and ')}`
       if (now.defaults.join() !== card.defaults.join())
-        return `the way out is ${now.defaults.join(' and ') || 'none'}, and was ${card.defaults.join(' and ') || 'none'}`
-      return now.hosts === card.hosts ? undefined : '/etc/hosts is not as it was'
+        return `the default route is ${sayRoutes(now.defaults)}, and was ${sayRoutes(card.defaults)}`
+      return now.hosts === card.hosts ? undefined : '/etc/hosts has changed'
     },
 
     async takeAway(card) {
       await containers.disconnect(name, card.network)
-      // An engine looks for the name that it gave: one that was put back under its old name it leaves in the machine.
+      // The engine removes a card by the name that it assigned, so it misses one that `putBack` renamed.
       if (await running())
         await inside(`ip link delete dev ${card.device} 2>/dev/null; [ ! -e /sys/class/net/${card.device} ]`)
     },
@@ -92,13 +92,17 @@ export function engineCards(containers: Containers, name: string): NetworkCards 
         throw new Error(
           `${name} is connected to ${card.network}, but has no network card with the address ${card.address}`,
         )
-      // A number for each card that it ever made: the engine calls the new one by the next.
+      // The engine gives each new card the next unused number, so restore the old name.
       if (device !== card.device)
         await inside(
           `ip link set dev ${device} down && ip link set dev ${device} name ${card.device} && ip link set dev ${card.device} up`,
         )
-      // Written over, not replaced: an engine keeps it mounted.
+      // Overwrite /etc/hosts in place, as the engine has it mounted.
       await inside(`${putBackRoutes(card.device, card.routes)}\nprintf %s ${quote(card.hosts)} > /etc/hosts`)
     },
   }
+}
+
+function sayRoutes(routes: string[]): string {
+  return routes.join(' and ') || 'none'
 }

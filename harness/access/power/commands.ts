@@ -1,5 +1,4 @@
-// Power by commands of the user's own: whatever switches their machines, `status` prints `on` or `off`, or what
-// `virsh domstate` prints.
+// The power driver that runs the user's commands. `status` must print `on`, `off`, or the output of `virsh domstate`.
 import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import type { Driver } from './driver.ts'
@@ -47,10 +46,10 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
       ? {}
       : {
           async requireReturn(signal) {
-            // A question of ours, not theirs: where it has no answer, nothing is known against it.
+            // This query is Haywire's guess, not the user's command, so ignore it if it fails.
             const told = await sh('power', dominfo, signal).catch(() => '')
             signal.throwIfAborted()
-            requireDefined(told, `what \`${commands.off}\` switches off for ${node}`, 'virsh')
+            requireDefined(told, `the machine that \`${commands.off}\` powers off for ${node}`, 'virsh')
           },
         }),
     ...(freezer === undefined ? {} : { freezer: commandFreezer(freezer, node, sh) }),
@@ -64,7 +63,7 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
   }
 }
 
-/** Where a single `virsh destroy` switches it off: the same words ask virsh about that domain. */
+/** If `off` is a single `virsh destroy`, returns the matching `virsh dominfo` command. */
 function dominfoFor(off: string): string | undefined {
   if (!/^[^;&|\n]*\bvirsh\b[^;&|\n]*\sdestroy\b[^;&|\n]*$/.test(off)) return undefined
   return off.replace(/\sdestroy\b/, ' dominfo').replace(/\s--graceful\b/, '')
@@ -82,7 +81,8 @@ function commandFreezer(
     if (printed === 'frozen' || domainStates.has(printed)) return ['frozen', 'paused'].includes(printed)
     throw new AccessError(
       'broken',
-      `the freezer command for ${node} must print frozen or running, but printed ${JSON.stringify(printed)}: ${commands.status}`,
+      `the freezer command for ${node} must print frozen or running, ` +
+        `but printed ${JSON.stringify(printed)}: ${commands.status}`,
     )
   }
 
@@ -97,7 +97,7 @@ function commandFreezer(
   }
 }
 
-/** Also as `ipmitool power status` has it. Only a machine that is off is off: one on its way there may still write. */
+/** Also accepts the output of `ipmitool power status`. A machine that is still shutting down counts as on. */
 function stateIn(printed: string): PowerState | undefined {
   const word = /^(?:Chassis Power is )?(on|off)$/i.exec(printed)?.[1]?.toLowerCase() ?? domainStates.get(printed)
   return word === undefined || word === 'off' ? word : 'on'

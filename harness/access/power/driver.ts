@@ -1,15 +1,15 @@
-// What a way to switch machines has to say of itself; each is a file beside this one, and a line in index.ts.
+// The interface of a power driver. To add one, put its file in this folder and list it in index.ts.
 import type { z } from 'zod'
 import type { Power } from '../../access.ts'
 
-/** What it can do besides on and off, by the names of capabilities that scenarios may need. */
+/** What a driver can do besides on and off, named like the capabilities that scenarios need. */
 export type PowerAbility = 'freezer' | 'reinstall'
 
 export interface Driver<Settings extends { driver: string }> {
-  /** what a target file says of it */
+  /** its settings in a target file */
   schema: z.ZodType<Settings>
   can(settings: Settings): PowerAbility[]
-  /** what it switches for that node, as messages call it; undefined where the settings name nothing */
+  /** The machine that it controls for a node, as named in messages; undefined if the settings have none. */
   machineOf(settings: Settings, node: string): string | undefined
   open(settings: Settings, node: string): Power
 }

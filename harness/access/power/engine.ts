@@ -1,5 +1,4 @@
-// Power of a container that stands for a machine: off is silence on every link first, then every process at once; the
-// disk stays.
+// The power driver for containers. Powering off takes all links down and then kills every process; the disk is kept.
 import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { AccessError, type Freezer, type Power } from '../../access.ts'
@@ -8,21 +7,17 @@ import { identityOf } from '../../host/process-identity.ts'
 import { engineCards } from './cards.ts'
 import type { Driver } from './driver.ts'
 
-/**
- * A kernel that kills a container's processes needs some 80 ms; one that needs longer than this has a process that
- * cannot die.
- */
+/** Killing a container's processes takes about 80 ms. After this long, one of them is unkillable. */
 const deathLimitMs = 10_000
 
-/** What each twin's machine has for it. */
+/** Every twin's node provides this command. */
 const reinstallCommand = '/usr/lib/haywire/reinstall'
 
 const eachLink = 'for link in /sys/class/net/*; do name=${link##*/}; [ "$name" = lo ] && continue;'
-// A closed connection would tell the peers at once; a machine without power just falls silent.
+// Take the links down first: killed processes would close their connections, which a real power loss does not do.
 const silence = `${eachLink} ip link set dev "$name" down || exit 1; done`
 const anyLinkDown = `${eachLink} [ $(($(cat "$link/flags") & 1)) = 0 ] && exit 1; done; exit 0`
-// Whose processes stand still has a kernel that goes on: the host's. Without this it would still answer for the VIP, as
-// no frozen machine does.
+// A frozen container shares the host's running kernel, which would still answer for the VIP. So drop all its packets.
 const muteTable = 'netdev haywire_frozen'
 const mute = `set -e; nft add table ${muteTable}; ${eachLink} for hook in ingress egress; do nft "add chain ${muteTable} ${'$'}{hook}_$name { type filter hook $hook device \\"$name\\" priority -600; policy drop; }"; done; done`
 const unmute = `nft delete table ${muteTable} 2>/dev/null; exit 0`
@@ -58,7 +53,7 @@ export function enginePower(containers: Containers, name: string): Power {
     if (await containers.fleeting(name))
       throw new AccessError(
         'missing',
-        `the container ${name} was started with --rm: switched off, it would be gone for good. Start it without`,
+        `the container ${name} was started with --rm, so powering it off would delete it. Start it without --rm`,
       )
   }
 
@@ -66,21 +61,22 @@ export function enginePower(containers: Containers, name: string): Power {
     const { running, frozen, pid } = await containers.state(name)
     if (!running) return
     signal.throwIfAborted()
-    // Nothing can be run in a frozen container, not even what takes its links down.
+    // Thaw first, as a frozen container cannot run the command that takes its links down.
     if (frozen) await containers.thaw(name)
     const silenced = await containers.execute(name, ['sh', '-c', silence])
-    // Once the links are down only the end of it all leads back to a machine that can be switched on again.
+    // Do not abort from here on: with its links down, the container recovers only by being killed and restarted.
     const noted = containers.kill(name)
     await Promise.race([noted, untilGone(pid)])
     noted.catch(() => undefined)
-    if (identityOf(pid) !== undefined) throw new Error(`${name}: its first process ${pid} is still there after SIGKILL`)
-    if (silenced.code !== 0) throw new Error(`${name}: it was killed, but not silent before: ${silenced.output.trim()}`)
+    if (identityOf(pid) !== undefined) throw new Error(`${name}: its first process ${pid} survived SIGKILL`)
+    if (silenced.code !== 0)
+      throw new Error(`${name}: it was killed with its links still up: ${silenced.output.trim()}`)
   }
 
   async function on(): Promise<void> {
     const { running, pid } = await containers.state(name)
     if (running && identityOf(pid) !== undefined) {
-      // Half switched off (the links are down, the processes live): whoever did that died in between. Finish it first.
+      // If the links are down but the processes run, an earlier power-off died halfway. Finish it first.
       if ((await containers.execute(name, ['sh', '-c', anyLinkDown])).code === 0) return
       await containers.kill(name)
     }
@@ -90,7 +86,7 @@ export function enginePower(containers: Containers, name: string): Power {
 
   async function reinstall(signal: AbortSignal): Promise<void> {
     const { code, output } = await containers.execute(name, [reinstallCommand])
-    if (code !== 0) throw new Error(`${name} could not be installed anew: ${output.trim()}`)
+    if (code !== 0) throw new Error(`${name} could not be reinstalled: ${output.trim()}`)
     signal.throwIfAborted()
     await off(signal)
     await on()
@@ -100,7 +96,8 @@ export function enginePower(containers: Containers, name: string): Power {
     frozen: async () => (await containers.state(name)).frozen,
     async freeze() {
       const { code, output } = await containers.execute(name, ['sh', '-c', mute])
-      if (code !== 0) throw new Error(`${name} cannot be frozen, because it cannot be silenced: ${output.trim()}`)
+      if (code !== 0)
+        throw new Error(`${name} cannot be frozen, because its packets cannot be dropped: ${output.trim()}`)
       await containers.freeze(name)
     },
     async thaw() {

@@ -1,4 +1,4 @@
-// Every way to switch machines, by the name that a target file gives it.
+// Lists the power drivers by their names in a target file.
 import { z } from 'zod'
 import type { Power } from '../../access.ts'
 import type { PowerDriver } from '../../target.ts'
@@ -9,7 +9,7 @@ import { ipmi } from './ipmi.ts'
 import { libvirt } from './libvirt.ts'
 import { redfish } from './redfish.ts'
 
-/** Each knows its own settings; its schema has seen to them. */
+/** The cast is safe because each driver's schema has validated its settings. */
 const drivers = { engine, commands, ipmi, redfish, libvirt } as unknown as Record<string, Driver<PowerDriver>>
 
 export const powerSchema = z.discriminatedUnion('driver', [
@@ -37,13 +37,13 @@ export function powerCan(settings: PowerDriver | undefined, ability: PowerAbilit
   return settings !== undefined && driverOf(settings).can(settings).includes(ability)
 }
 
-/** What is switched for that node; undefined where the settings name nothing for it. */
+/** The machine that is controlled for a node, or undefined if the settings have none. */
 export function machineOf(settings: PowerDriver, node: string): string | undefined {
   return driverOf(settings).machineOf(settings, node)
 }
 
 function driverOf({ driver }: PowerDriver): Driver<PowerDriver> {
   const found = drivers[driver]
-  if (!found) throw new Error(`no power driver is called ${driver}; there are: ${Object.keys(drivers).join(', ')}`)
+  if (!found) throw new Error(`unknown power driver ${driver}; the drivers are: ${Object.keys(drivers).join(', ')}`)
   return found
 }

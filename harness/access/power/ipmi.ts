@@ -1,4 +1,4 @@
-// Power by IPMI 2.0: a BMC is asked by `ipmitool`.
+// The power driver for IPMI 2.0, which controls a BMC with `ipmitool`.
 import { z } from 'zod'
 import { AccessError, type Power } from '../../access.ts'
 import { readSecret, secretRef } from '../secrets.ts'
@@ -12,10 +12,10 @@ const schema = z.strictObject({
   driver: z.literal('ipmi'),
   username: z.string().min(1),
   password: secretRef,
-  /** absent: 3, and 17 where the BMC refuses that */
+  /** default: 3, or 17 if the BMC refuses 3 */
   cipherSuite: z.int().min(1).max(17).optional(),
   settleMs,
-  /** node → its BMC, with a login of its own where it has one */
+  /** each node's BMC, optionally with its own credentials */
   bmcs: z.record(
     z.string(),
     z.strictObject({
@@ -28,8 +28,7 @@ const schema = z.strictObject({
 })
 
 /**
- * Asked for which suites it has, many a BMC is silent for 10 s, so ipmitool is told one. Most BMCs have 3; some have
- * dropped it for 17.
+ * Many BMCs hang for 10 s when asked for their cipher suites, so ipmitool is given one. Most support 3; some only 17.
  */
 const usualSuites = [3, 17]
 
@@ -66,7 +65,7 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
     const secret = readSecret(password)
     const to = ['-I', 'lanplus', '-H', host, '-p', String(port), '-U', username, '-C', String(suite)]
     const { code, killedBy, stdout, stderr } = await runProgram(
-      // An operator may switch power, so the login need not be an administrator's. Only -v tells why there is no session.
+      // The operator role is enough to control power. Only -v prints why a session could not be opened.
       ['ipmitool', ...to, '-L', 'OPERATOR', '-E', '-v', 'chassis', 'power', command],
       { called, env: { LC_ALL: 'C', IPMI_PASSWORD: secret, IPMITOOL_PASSWORD: secret }, signal },
     )
@@ -85,7 +84,7 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
       )
     throw new AccessError(
       lostReply.test(said) ? 'timeout' : 'broken',
-      `${called}: ipmitool chassis power ${command} ended with ${code ?? killedBy}: ${said || 'it says nothing'}`,
+      `${called}: ipmitool chassis power ${command} exited with ${code ?? killedBy}: ${said || 'no output'}`,
     )
   }
 
@@ -106,8 +105,7 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
 
 class SuiteRefused extends AccessError {}
 
-// The words for each answer of a BMC that gives no session: ipmitool, src/plugins/lanplus/lanplus_strings.c; older
-// versions have others for some.
+// ipmitool's messages for a refused session, from src/plugins/lanplus/lanplus_strings.c and from older versions.
 const suiteRefused =
   /(invalid|no matching) (authentication|integrity|confidentiality) (algorithm|payload)|no (matching )?cipher suite/i
 
@@ -115,7 +113,7 @@ const suiteRefused =
 const silence =
   /^(?:Get Auth Capabilities error|Error issuing Get Channel Authentication Capabilities request|Error: Unable to establish IPMI.*)$/
 
-/** The BMC answered at first, and a later reply got lost: asking again may help. */
+/** The BMC answered at first but a later reply was lost, so a retry may help. */
 const lostReply = /no response from|Timeout in open session response/i
 
 const reasons: {
@@ -131,21 +129,21 @@ const reasons: {
   {
     says: /unauthorized name|invalid name length/,
     kind: 'refused-login',
-    means: username => `refuses the login: it knows no user ${username}, or none who may use IPMI`,
+    means: username => `refuses the login: the user ${username} does not exist or may not use IPMI`,
   },
   {
     says: /unauthorized role|invalid role/,
     kind: 'refused-login',
-    means: username => `refuses the login: ${username} may not switch power, which takes an operator`,
+    means: username => `refuses the login: ${username} needs the operator role to control power`,
   },
   {
     says: /insufficient resources/,
     kind: 'broken',
-    means: () => 'has no session left: others use all that it has, until they log out or some minutes have passed',
+    means: () => 'has no free session: wait a few minutes, or until other users log out',
   },
 ]
 
-/** Lines of `-v` that come with every call. */
+/** Removes the lines that `-v` prints on every call. */
 function withoutNoise(text: string): string {
   return text
     .split('\n')

@@ -1,4 +1,4 @@
-// Power of virtual machines by libvirt: whatever hypervisor `virsh` reaches with its connection URI.
+// The power driver for virtual machines on any hypervisor that `virsh` can connect to.
 import { z } from 'zod'
 import { AccessError, type Power } from '../../access.ts'
 import type { Driver } from './driver.ts'
@@ -9,7 +9,7 @@ const schema = z.strictObject({
   driver: z.literal('libvirt'),
   /** as `virsh --connect` takes it: qemu:///system, qemu+ssh://root@host/system */
   uri: z.string().min(1),
-  /** node → domain, with a URI of its own where another host has it */
+  /** each node's domain, with its own URI if it is on another host */
   domains: z.record(
     z.string(),
     z.union([z.string().min(1), z.strictObject({ domain: z.string().min(1), uri: z.string().min(1) })], {
@@ -19,14 +19,14 @@ const schema = z.strictObject({
 })
 
 /**
- * Why a machine that loses its power is lost, by what `virsh dominfo` prints: one that was made by `virsh create` has no
- * configuration on its host, and is forgotten once it stops.
+ * Throws if `virsh dominfo` shows a transient domain. Such a domain, made by `virsh create`, is deleted when it stops.
  */
 export function requireDefined(dominfo: string, called: string, virsh: string): void {
   if (!/^Persistent:\s*no$/m.test(dominfo)) return
   throw new AccessError(
     'missing',
-    `${called} is a transient domain: switched off, it would be gone for good. Define it first, which changes nothing else: ${virsh} dumpxml DOMAIN > domain.xml; ${virsh} define domain.xml`,
+    `${called} is a transient domain, so powering it off would delete it. ` +
+      `Define it first, which changes nothing else: ${virsh} dumpxml DOMAIN > domain.xml; ${virsh} define domain.xml`,
   )
 }
 
@@ -59,21 +59,21 @@ function libvirtPower({ uri, domain }: { uri: string; domain: string }, node: st
   async function virsh(command: string, signal: AbortSignal): Promise<string> {
     const { code, killedBy, stdout, stderr } = await runProgram(
       ['virsh', '--quiet', '--connect', uri, command, '--domain', domain],
-      // The names of states are translated.
+      // virsh would otherwise translate the names of states.
       { called, env: { LC_ALL: 'C' }, signal },
     )
     if (code === 0) return stdout.trim()
     const says = (stderr || stdout).trim().replaceAll(/^error: /gm, '')
     throw new AccessError(
       'broken',
-      `${called}: virsh ${command} ended with ${code ?? killedBy}: ${says || 'it says nothing'}`,
+      `${called}: virsh ${command} exited with ${code ?? killedBy}: ${says || 'no output'}`,
     )
   }
 
   async function domainState(signal: AbortSignal): Promise<string> {
     const printed = await virsh('domstate', signal)
     if (!domainStates.has(printed))
-      throw new AccessError('broken', `${called}: virsh domstate printed ${JSON.stringify(printed)}, which is no state`)
+      throw new AccessError('broken', `${called}: virsh domstate printed the unknown state ${JSON.stringify(printed)}`)
     return printed
   }
 

@@ -1,15 +1,15 @@
-// Commands of the user's own, whatever they switch: each is run by `sh -c`, and where it fails, what it printed is told.
+// Runs the user's power and network commands with `sh -c`, and reports their output if they fail.
 import { z } from 'zod'
 import { AccessError } from '../../access.ts'
 import { runProgram } from './program.ts'
 
-/** Where they are run: the harness has several processes, and `haywire heal` comes from anywhere. */
+/** Their working directory. It is stored because other processes, such as `haywire heal`, may start elsewhere. */
 export const folder = z
   .string()
   .min(1)
   .default(() => process.cwd())
 
-/** `called` is what messages call it: `the power command for node-1`. Gives what it printed. */
+/** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
 export async function ownCommand(
   command: string,
   {
@@ -21,16 +21,16 @@ export async function ownCommand(
 ): Promise<string> {
   const { code, killedBy, stdout, stderr } = await runProgram(['sh', '-c', command], {
     called: `${called} (${command})`,
-    // The names of a domain's states are translated.
+    // virsh would otherwise translate the names of states.
     env: { ...env, LC_ALL: 'C' },
     cwd: folder,
     signal,
   })
   if (code === 0) return stdout
-  throw new AccessError('broken', `${called} ended with ${code ?? killedBy}: ${command}\n${(stderr || stdout).trim()}`)
+  throw new AccessError('broken', `${called} exited with ${code ?? killedBy}: ${command}\n${(stderr || stdout).trim()}`)
 }
 
-/** `virsh start` and its like refuse what is so already. */
+/** Ignores a command's failure if the wanted state holds anyway: `virsh start` fails for a running domain. */
 export async function ordered<T>(order: Promise<T>, isSo: () => Promise<boolean>): Promise<T | undefined> {
   try {
     return await order

@@ -1,10 +1,10 @@
-// Runs one program of this host that switches a machine, and everything that it starts ends with it.
+// Runs a power driver's program on the test host, and kills it with all its children on a timeout.
 import { AccessError } from '../../access.ts'
 import { sayMs } from '../../time/duration.ts'
 import { startGroup } from '../../host/process-group.ts'
 import { limited } from '../../time/deadline.ts'
 
-/** A management controller may think for a while; one that needs longer hangs. In ms. */
+/** A BMC can be slow, but one that needs longer than this hangs. */
 const programLimitMs = 60_000
 
 export interface ProgramResult {
@@ -14,10 +14,7 @@ export interface ProgramResult {
   stderr: string
 }
 
-/**
- * `called` is what messages call it. Secrets belong in `env`: every user of this host can read the arguments of a
- * process.
- */
+/** `called` names it in errors. Pass secrets in `env`, as every user of this host can read a process's arguments. */
 export function runProgram(
   command: [string, ...string[]],
   {
@@ -56,7 +53,8 @@ export function runProgram(
       const unended = (): AccessError =>
         new AccessError(
           'timeout',
-          `${called} did not end within ${sayMs(performance.now() - started)}, and had printed ${JSON.stringify((stderr || stdout).trim())}`,
+          `${called} did not exit within ${sayMs(performance.now() - started)}, ` +
+            `and had printed ${JSON.stringify((stderr || stdout).trim())}`,
         )
       if (signal.aborted)
         reject((signal.reason as Error | undefined)?.name === 'TimeoutError' ? unended() : (signal.reason as Error))

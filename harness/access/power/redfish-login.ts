@@ -1,13 +1,13 @@
-// How requests get into a BMC: each with its own Basic login where that is taken, else in a session, which is ended, as a
-// BMC has few. Redirects are followed, within the BMC.
+// Authenticates Redfish requests: with Basic auth if the BMC accepts it, otherwise with a session. Sessions are closed
+// promptly, as a BMC allows few. Redirects are followed only within the BMC.
 import { AccessError } from '../../access.ts'
 import { limited } from '../../time/deadline.ts'
 import { askBmc, type BmcAnswer, type BmcRequest } from './bmc-request.ts'
 
 const sessions = '/redfish/v1/SessionService/Sessions'
-/** Old BMCs of Supermicro and Lenovo want a slash at the end of a path, and some are at another port. */
+/** Old Supermicro and Lenovo BMCs redirect to add a trailing slash, and some redirect to another port. */
 const mostRedirects = 5
-/** Longest that a session's end is waited for, in ms: it also ends by itself after some minutes. */
+/** The timeout for closing a session. It is short because the session also expires after a few minutes. */
 const endLimitMs = 5_000
 
 interface Login {
@@ -20,7 +20,7 @@ interface Login {
 
 export class RedfishLogin {
   readonly #login: Login
-  /** where it says that it is */
+  /** the BMC's origin, updated by redirects */
   #origin: string
   #session: Promise<{ token: string; path: string | undefined } | undefined> | undefined
   #wantsSession = false
@@ -31,7 +31,7 @@ export class RedfishLogin {
     this.#origin = new URL(login.url).origin
   }
 
-  /** What is asked in that work may share one session, which ends with it. */
+  /** Runs `work`, whose requests may share one session, and closes the session afterwards. */
   async during<T>(work: () => Promise<T>): Promise<T> {
     this.#users += 1
     try {
@@ -42,7 +42,7 @@ export class RedfishLogin {
     }
   }
 
-  /** Any answer; 401 where neither way of logging in is taken. */
+  /** Returns the response whatever its status. A 401 means that both login methods were refused. */
   async ask(path: string, signal: AbortSignal, post?: unknown): Promise<BmcAnswer> {
     const { username, password } = this.#login
     if (!this.#wantsSession) {
@@ -54,7 +54,7 @@ export class RedfishLogin {
     const goesOn = this.#session !== undefined
     const answer = await this.#inSession(path, signal, post)
     if (answer.status !== 401 || !goesOn) return answer
-    // It has run out meanwhile.
+    // The session has expired.
     await this.#end()
     return this.#inSession(path, signal, post)
   }
@@ -64,7 +64,8 @@ export class RedfishLogin {
     if (session) return this.#request(path, { token: session.token, post, signal })
     throw new AccessError(
       'refused-login',
-      `${this.#login.called} gives ${this.#login.username} no session any more: others may use all that it has, or the password has changed`,
+      `${this.#login.called} now refuses a session for ${this.#login.username}: ` +
+        'all sessions may be in use, or the password has changed',
     )
   }
 
@@ -101,18 +102,18 @@ export class RedfishLogin {
     for (let left = mostRedirects; ; left -= 1) {
       const answer = await askBmc(to, { ...request, called, ...(certificate === undefined ? {} : { certificate }) })
       if (![301, 302, 307, 308].includes(answer.status) || answer.location === undefined) return answer
-      if (left === 0) throw new AccessError('broken', `${called} redirects from ${path} again and again`)
+      if (left === 0) throw new AccessError('broken', `${called} has a redirect loop at ${path}`)
       to = this.#within(answer.location, to.href)
       this.#origin = to.origin
     }
   }
 
-  /** Another port of the BMC may have its password, where its certificate is checked, too; nobody else. */
+  /** Resolves a URL. The password may go only to the same origin, or to another HTTPS port of the same host. */
   #within(path: string, base: string): URL {
     const to = new URL(path, base)
     const from = new URL(base)
     const stays = to.origin === from.origin || (to.hostname === from.hostname && to.protocol === 'https:')
     if (stays) return to
-    throw new AccessError('broken', `${this.#login.called} refers to ${to.origin}, which is not to have its password`)
+    throw new AccessError('broken', `${this.#login.called} refers to ${to.origin}, which must not get its password`)
   }
 }

@@ -1,4 +1,4 @@
-// Power by Redfish: nothing of a vendor is assumed, neither the id of the system nor what may be asked of it.
+// The power driver for Redfish. It discovers the system's id and the allowed reset types, so it works with any vendor.
 import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import { readSecret, secretRef } from '../secrets.ts'
@@ -12,17 +12,17 @@ const schema = z.strictObject({
   username: z.string().min(1),
   password: secretRef,
   settleMs,
-  /** node → its BMC, with a login of its own where it has one */
+  /** each node's BMC, optionally with its own credentials */
   bmcs: z.record(
     z.string(),
     z.strictObject({
       url: z.url({ protocol: /^https?$/, error: 'must be the address of a BMC, like https://192.0.2.11' }),
-      /** SHA-256 fingerprint; absent: it has to be signed by an authority that Node trusts (NODE_EXTRA_CA_CERTS) */
+      /** SHA-256 fingerprint; if absent, the certificate must come from a CA that Node trusts (NODE_EXTRA_CA_CERTS) */
       certificate: z
         .string()
         .refine(text => plainHex(text).length === 64, 'must be the SHA-256 fingerprint of a certificate: AB:CD:…')
         .optional(),
-      /** which of its systems, where a BMC has more than one */
+      /** the id of the system, if the BMC has more than one */
       system: z.string().min(1).optional(),
       username: z.string().min(1).optional(),
       password: secretRef.optional(),
@@ -63,7 +63,7 @@ const errorAnswer = z.looseObject({
   }),
 })
 
-/** The first that a BMC allows is taken. A graceful shutdown is no loss of power, and a pressed button may do either. */
+/** The first type that the BMC allows is used. GracefulShutdown is not a power loss, and PushPowerButton may not be. */
 const resetTypes: Record<PowerState, string[]> = { on: ['On', 'ForceOn'], off: ['ForceOff'] }
 
 const machineStates: Record<string, MachineState> = {
@@ -81,7 +81,7 @@ export const redfish = {
     const bmc = bmcs[node]
     if (!bmc) return undefined
     const { origin, pathname } = new URL(bmc.url)
-    // One controller may have the systems of a whole chassis.
+    // One BMC may control all systems of a chassis.
     return `BMC ${origin}${pathname.replace(/\/$/, '')}${bmc.system === undefined ? '' : `, system ${bmc.system}`}`
   },
   open: redfishPower,
@@ -102,10 +102,11 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
     if (answer.status === 401)
       throw new AccessError(
         'refused-login',
-        `${called} refuses the login of ${username}: the user or the password is wrong; Redfish does not say which (${says})`,
+        `${called} refuses the login of ${username}: ` +
+          `the user or the password is wrong; Redfish does not say which (${says})`,
       )
     if (answer.status === 403)
-      throw new AccessError('refused-login', `${called} does not allow that to ${username} (${says})`)
+      throw new AccessError('refused-login', `${called} denies permission to ${username} (${says})`)
     throw new AccessError(
       'broken',
       `${called} refuses ${post === undefined ? `to show ${path}` : JSON.stringify(post)}: ${says}`,
@@ -118,7 +119,7 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
     if (parsed.success) return parsed.data
     throw new AccessError(
       'broken',
-      `${called} answers ${path} with what Redfish does not have there: ${z.prettifyError(parsed.error)}`,
+      `${called} returns invalid Redfish data for ${path}: ${z.prettifyError(parsed.error)}`,
     )
   }
 
@@ -130,10 +131,9 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
     const found = bmc?.system === undefined ? 0 : ids.indexOf(bmc.system)
     const path = paths[found]
     if (path !== undefined && (bmc?.system !== undefined || paths.length === 1)) return path
-    throw new AccessError(
-      'missing',
-      `${called} has ${bmc?.system === undefined ? 'not one system' : `no system ${bmc.system}`}, but ${ids.join(', ') || 'none'}${ids.length > 1 ? ': say which in `system`' : ''}`,
-    )
+    const problem = bmc?.system === undefined ? 'does not have exactly one system' : `has no system ${bmc.system}`
+    const advice = ids.length > 1 ? '. Choose one with `system`' : ''
+    throw new AccessError('missing', `${called} ${problem}; its systems: ${ids.join(', ') || 'none'}${advice}`)
   }
 
   async function system(signal: AbortSignal): Promise<z.infer<typeof systemAnswer>> {
@@ -141,13 +141,13 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
     return read(systemPath, systemAnswer, signal)
   }
 
-  /** The request that does it, from among those that the BMC allows. */
+  /** The reset request for the wanted state, using a type that the BMC allows. */
   async function resetFor(
     wanted: PowerState,
     signal: AbortSignal,
   ): Promise<{ target: string; post: { ResetType: string } }> {
     const reset = (await system(signal)).Actions?.['#ComputerSystem.Reset']
-    if (!reset) throw new AccessError('broken', `${called} offers no way to switch its system`)
+    if (!reset) throw new AccessError('broken', `${called} offers no reset action for its system`)
     const info = reset['@Redfish.ActionInfo']
     const allowed =
       reset['ResetType@Redfish.AllowableValues'] ??
@@ -159,7 +159,8 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
     if (type !== undefined) return { target: reset.target, post: { ResetType: type } }
     throw new AccessError(
       'broken',
-      `${called} cannot switch it ${wanted}: it allows ${allowed?.join(', ') || 'nothing'}, not ${resetTypes[wanted].join(' or ')}`,
+      `${called} cannot switch it ${wanted}: ` +
+        `it allows ${allowed?.join(', ') || 'nothing'}, not ${resetTypes[wanted].join(' or ')}`,
     )
   }
 
@@ -191,7 +192,7 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
   }
 }
 
-/** What a BMC says in words or by a message's id; vendors fill in the one or the other. */
+/** The error in a response body. Some vendors fill in the message, others only its id. */
 function saidIn(body: string): string {
   const parsed = errorAnswer.safeParse(jsonIn(body))
   if (!parsed.success) return ''

@@ -1,5 +1,5 @@
-// Switches a machine through its controller, and believes the state that it reads back, not the answer: some
-// controllers say yes and do nothing, others refuse because it is done already.
+// Powers a machine on or off through its controller, and trusts only the state that it reads back. Some controllers
+// accept a command and do nothing; others refuse one because the state is already reached.
 import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import { longestMs, sayMs, tooLong } from '../../time/duration.ts'
@@ -8,17 +8,17 @@ import { eventually, NotObserved, type PollResult } from '../../time/eventually.
 export type MachineState = PowerState | 'switching on' | 'switching off'
 
 export interface Controller {
-  /** what messages call it: `the BMC of node-1 at 192.0.2.11` */
+  /** its name in error messages: `the BMC of node-1 at 192.0.2.11` */
   called: string
   state(signal: AbortSignal): Promise<MachineState>
-  /** resolves with what it answered, and rejects with an AccessError where it refused */
+  /** Resolves with the controller's answer, or rejects with an AccessError if it refuses. */
   order(wanted: PowerState, signal: AbortSignal): Promise<string>
 }
 
-/** How long a machine may take until its controller says the new state: one server took 46 s to be on. In ms. */
+/** How long a controller may take to report the new state. One server took 46 s to report that it was on. */
 export const usualSettleMs = 90_000
 
-/** The same as a target file may have it. */
+/** The schema of this setting in a target file. */
 export const settleMs = z.int().positive().max(longestMs, tooLong).default(usualSettleMs)
 
 export function switchedBy({ called, state, order }: Controller, settleMs: number): Power {
@@ -31,12 +31,12 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
       const now = await state(signal)
       seen = now
       if (now === wanted) return true
-      // An order to switch on is refused or lost while the machine is still going off.
+      // A power-on command is refused or lost while the machine is still powering off.
       if (answer !== undefined || (wanted === 'on' && now === 'switching off')) return false
       try {
         answer = await order(wanted, signal)
       } catch (error) {
-        // Refused, perhaps because somebody else was quicker.
+        // The refusal is harmless if the machine is already changing to the wanted state.
         const since = await state(signal).catch(() => now)
         if (since !== wanted && since !== `switching ${wanted}`) throw error
         answer = (error as Error).message
@@ -48,11 +48,11 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
       try {
         return { value: undefined, satisfied: await reached(signal), observed: seen }
       } catch (error) {
-        // What the end of the wait broke off says nothing new.
+        // An error caused by the end of the wait adds no information.
         if (signal.aborted) throw error
         trouble = (error as Error).message
         seen = `unknown (${trouble})`
-        // Some controllers are silent for a moment after each order: the next one is sent again if it had no answer.
+        // Some controllers stop responding briefly after each command. Rethrow, so that an unanswered one is retried.
         if (answer !== undefined || (error instanceof AccessError && error.kind === 'timeout')) throw error
         return { value: error, satisfied: true, observed: seen }
       }
@@ -67,12 +67,14 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
       throw answer === undefined
         ? new AccessError(
             'timeout',
-            `${called} took no order to switch it ${wanted} within ${sayMs(settleMs)}: ${trouble ?? `its power is ${seen}`}`,
+            `${called} did not accept the command to switch it ${wanted} within ${sayMs(settleMs)}: ` +
+              (trouble ?? `its power is ${seen}`),
             { cause },
           )
         : new AccessError(
             'broken',
-            `${called} was told to switch it ${wanted} and answered ${answer}, but ${sayMs(settleMs)} later its power is ${seen}`,
+            `${called} was told to switch it ${wanted} and answered ${answer}, ` +
+              `but ${sayMs(settleMs)} later its power is ${seen}`,
             { cause },
           )
     })
@@ -80,7 +82,7 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
   }
 
   return {
-    // Only a machine that is off is off: one on its way there may still write.
+    // A machine that is still powering off counts as on, as it may still write.
     status: async signal => ((await state(signal)) === 'off' ? 'off' : 'on'),
     on: signal => switchTo('on', signal),
     off: signal => switchTo('off', signal),

@@ -66,19 +66,19 @@ test.each([
     'an unknown user',
     `RAKP 2 message indicates an error : unauthorized name\n${noSession}`,
     'refused-login',
-    'refuses the login: it knows no user admin, or none who may use IPMI',
+    'refuses the login: the user admin does not exist or may not use IPMI',
   ],
   [
     'a user who may only look',
     `RAKP 2 message indicates an error : unauthorized role requested\n${noSession}`,
     'refused-login',
-    'refuses the login: admin may not switch power, which takes an operator',
+    'refuses the login: admin needs the operator role to control power',
   ],
   [
     'a BMC whose sessions are all in use',
     `Error in open session response message : insufficient resources for session\n\n${noSession}`,
     'broken',
-    'has no session left: others use all that it has, until they log out or some minutes have passed',
+    'has no free session: wait a few minutes, or until other users log out',
   ],
   [
     'a dead BMC',
@@ -90,19 +90,19 @@ test.each([
     'a BMC that answers, and grants no operator session',
     `Set Session Privilege Level to OPERATOR failed: Unknown (0x81)\n${noSession}`,
     'broken',
-    `ipmitool chassis power status ended with 1: Set Session Privilege Level to OPERATOR failed: Unknown (0x81)\n${noSession}`,
+    `ipmitool chassis power status exited with 1: Set Session Privilege Level to OPERATOR failed: Unknown (0x81)\n${noSession}`,
   ],
   [
     'a BMC whose reply gets lost during the login',
     `> Error: no response from RAKP 1 message\n${noSession}`,
     'timeout',
-    `ipmitool chassis power status ended with 1: > Error: no response from RAKP 1 message\n${noSession}`,
+    `ipmitool chassis power status exited with 1: > Error: no response from RAKP 1 message\n${noSession}`,
   ],
   [
     'anything else',
     'Set Chassis Power Control to Down/Off failed: Node busy',
     'broken',
-    'ipmitool chassis power status ended with 1: Set Chassis Power Control to Down/Off failed: Node busy',
+    'ipmitool chassis power status exited with 1: Set Chassis Power Control to Down/Off failed: Node busy',
   ],
 ])('%s is told as such', async (_what, stderr, kind, says) => {
   const { calls } = ipmitool(`*) printf '%s\\n' 'Loading IANA PEN Registry...' '${stderr}' >&2; exit 1;;`)
@@ -175,7 +175,7 @@ test('an order that had no answer is given again', async () => {
   expect(await power.status(untilEnd())).toBe('on')
   const dead = ipmitool(`status) echo 'Chassis Power is off';; on) echo '${noSession}' >&2; exit 1;;`)
   expect(await givenUp(openPower(settings(), 'node-1').on, 'on', dead.calls)).toMatch(
-    /^the BMC of node-1 at 127.0.0.1:623 took no order to switch it on within 77 s: the BMC of node-1 at 127.0.0.1:623 does not answer/,
+    /^the BMC of node-1 at 127.0.0.1:623 did not accept the command to switch it on within 77 s: the BMC of node-1 at 127.0.0.1:623 does not answer/,
   )
 })
 
@@ -240,9 +240,7 @@ mc_enable 0x20
   expect([await power.status(untilEnd()), readFileSync(join(place, 'power'), 'utf8')]).toEqual(['off', '0\n'])
   await power.on(untilEnd())
   expect([await power.status(untilEnd()), readFileSync(join(place, 'power'), 'utf8')]).toEqual(['on', '1\n'])
-  await expect(openPower(settings(port, 'nobody'), 'node-1').status(untilEnd())).rejects.toThrow(
-    'it knows no user nobody',
-  )
+  await expect(openPower(settings(port, 'nobody'), 'node-1').status(untilEnd())).rejects.toThrow('the user nobody')
   vi.stubEnv('BMC_PASSWORD', 'wrong')
   await expect(power.status(untilEnd())).rejects.toThrow('the password of admin is wrong')
 })

@@ -116,7 +116,7 @@ test.each([
   const host = hypervisor('running', { persistent: 'no' })
   const power = openPower(driver, 'node-1')
   await expect(power.requireReturn?.(untilEnd())).rejects.toThrow(why)
-  await expect(power.off(untilEnd())).rejects.toThrow('it would be gone for good. Define it first')
+  await expect(power.off(untilEnd())).rejects.toThrow('powering it off would delete it. Define it first')
   expect([host.state(), host.orders()]).toEqual(['running', []])
 })
 
@@ -148,11 +148,11 @@ test('a domain is frozen and thawed, also twice', async () => {
 test('what cannot be done says why', async () => {
   hypervisor('shut off')
   await expect(openPower(settings, 'node-1').freezer?.freeze(untilEnd())).rejects.toThrow(
-    'libvirt at test:///default with the domain vm-1 of node-1: virsh suspend ended with 1: Requested operation is not valid: domain is not running',
+    'libvirt at test:///default with the domain vm-1 of node-1: virsh suspend exited with 1: Requested operation is not valid: domain is not running',
   )
   const other = { ...settings, domains: { 'node-1': { domain: 'vm-3', uri: 'test:///default' } } }
   await expect(openPower(other, 'node-1').status(untilEnd())).rejects.toThrow(
-    "virsh domstate ended with 1: failed to get domain 'vm-3'",
+    "virsh domstate exited with 1: failed to get domain 'vm-3'",
   )
   expect(() => openPower(settings, 'node-3')).toThrow('the power driver names no domain for node-3')
   vi.stubEnv('PATH', '/nowhere')

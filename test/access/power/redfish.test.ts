@@ -232,7 +232,7 @@ test.each([{}, { sessionsOf: 1000 }])('a BMC that redirects is followed: %j', as
 test('a BMC that redirects elsewhere does not get us to take the password there', async () => {
   const { called, power } = await bmc({ wantsSlash: true, elsewhere: 'localhost' })
   await expect(power().status(untilEnd())).rejects.toThrow(
-    `${called} refers to https://localhost:${called.split(':').at(-1)}, which is not to have its password`,
+    `${called} refers to https://localhost:${called.split(':').at(-1)}, which must not get its password`,
   )
 })
 
@@ -318,10 +318,10 @@ test('no password goes to a BMC with another certificate than the pinned one, or
   const pinned = `sha256 Fingerprint=${fingerprint.toLowerCase()}`
   expect(await power({ certificate: pinned }).status(untilEnd())).toBe('on')
   await expect(power({ certificate: 'ab'.repeat(32) }).status(untilEnd())).rejects.toThrow(
-    `${called} shows another certificate than the pinned one: ${fingerprint}`,
+    `${called} presents a certificate that differs from the pinned one: ${fingerprint}`,
   )
   await expect(power({ certificate: undefined }).status(untilEnd())).rejects.toThrow(
-    `${called} shows a certificate that cannot be trusted (DEPTH_ZERO_SELF_SIGNED_CERT); if it is the right one, pin it: certificate: ${fingerprint}`,
+    `${called} presents an untrusted certificate (DEPTH_ZERO_SELF_SIGNED_CERT); if it is the right one, pin it: certificate: ${fingerprint}`,
   )
   expect(() => power({ certificate: 'ab:cd' })).toThrow('must be the SHA-256 fingerprint of a certificate')
 })

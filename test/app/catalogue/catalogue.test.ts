@@ -234,7 +234,7 @@ test("a twin's timers are the twin's: what nobody states fails no real cluster, 
     boundSources: {
       outageMs: nobodyStates,
       hostLateMs: 'a tenth of T1',
-      loadPerSecond: 'a third of what the workload asks for',
+      loadPerSecond: 'a third of the configured workload rate',
       convergenceMs: 'a slower boot',
     },
   })

@@ -39,7 +39,7 @@ test('if the harness hangs past a deadline, the guardian heals only that fault a
     left: [],
   })
   expect(run.said).toEqual([
-    `past their deadline, and the harness (process ${run.harness.pid}) does nothing: power off primary-node`,
+    `past their deadline, and not healed by the harness (process ${run.harness.pid}): power off primary-node`,
     'healed: power off primary-node: power is on, the SSH port accepts connections',
     `the harness (process ${run.harness.pid}) is gone; left open: power off secondary-node`,
     'healed: power off secondary-node: power is on, the SSH port accepts connections',
@@ -102,7 +102,7 @@ test('a dead guardian is reported at the end of the run, which is then unregiste
   if (!identity) throw new Error('no guardian')
   await killed(identity)
   expect((await guardian.end()).lost).toMatch(
-    /^the guardian \(process \d+\) ended in the middle of the run; its log: .*guardian\.log\. Had Haywire died/,
+    /^the guardian \(process \d+\) exited during the run; its log: .*guardian\.log\. If Haywire had also died/,
   )
   expect(registeredRuns()).toEqual([])
 })
@@ -148,7 +148,7 @@ test('a fault that cannot be healed is reported with manual steps, and retried n
   run.harness.kill('SIGKILL')
   await once(run.harness, 'exit')
   const left = [
-    'power off primary-node is not healed: broken: the power command for primary-node ended with 1: echo "the controller is on fire" >&2; exit 1\nthe controller is on fire\n  by hand: switch primary-node on',
+    'power off primary-node is not healed: broken: the power command for primary-node exited with 1: echo "the controller is on fire" >&2; exit 1\nthe controller is on fire\n  by hand: switch primary-node on',
   ]
   expect((await heal()).report).toEqual({ healed: [], left })
   expect((await heal()).report).toEqual({ healed: [], left })

@@ -17,7 +17,7 @@ test.each([
   [
     'a machine that is gone once it is off',
     { status: 'echo on', off: './virsh destroy vm-1' },
-    /^the power of \S+ must not be switched off \(missing\): what `[^`]+` switches off for \S+ is a transient domain/,
+    /^the power of \S+ must not be switched off \(missing\): the machine that `[^`]+` powers off for \S+ is a transient domain/,
   ],
 ])('%s is told, where it is needed', async (_what, power, says) => {
   vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'right')

@@ -53,7 +53,7 @@ test('a port that says yes and does nothing, and one that is cut already, are to
     ports: [{ network: 'heartbeat', address: '192.168.1.4', answered: true }],
   })
   await expect(isolateKind.inject(found, node, context())).rejects.toThrow(
-    'the network command for primary-node on heartbeat ended well and printed "port 7 is busy" (echo port 7 is busy), but not within 1s: it is cut',
+    'the network command for primary-node on heartbeat succeeded and printed "port 7 is busy" (echo port 7 is busy), but not within 1s: it is cut',
   )
   await expect(isolateKind.prepare(parameters, node, context({ status: 'echo cut' }))).rejects.toThrow(
     'primary-node is cut off from the network heartbeat already, and not by us',

@@ -94,7 +94,7 @@ test.each<[string, ScenarioView, unknown]>([
 test('a run from before endpoints had expectations says how little it checked', () => {
   expect(endpointCaveats(viewOf([])).map(({ says }) => says)).toEqual([
     'endpoint web: only the HTTP status is checked',
-    'endpoint web: kept-alive connections are not watched',
+    'endpoint web: keep-alive connections are not checked',
   ])
 })
 
