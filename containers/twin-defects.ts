@@ -60,7 +60,8 @@ export async function applied(lab: Lab, node: string, expected: number): Promise
     if (done.length >= expected) return
     if (performance.now() > limit)
       throw new DidNotForm(
-        `the planted defects on ${node} were not applied within ${applyLimitMs / 1000} s: ${done.length} of ${expected}`,
+        `the planted defects on ${node} were not applied within ${applyLimitMs / 1000} s: ` +
+          `${done.length} of ${expected}`,
       )
     await pause(200, undefined, { signal: lab.signal })
   }

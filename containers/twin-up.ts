@@ -48,7 +48,7 @@ const memoryMiB = 1024
 /** How often to check whether the cluster has formed. */
 const pollEveryMs = 250
 /** How often to print what the cluster still lacks. Most have formed before the first message. */
-const tellEveryMs = 30_000
+const reportEveryMs = 30_000
 /** How long to wait for a serving twin with a planted defect to become healthy, which it may never do. */
 const defectiveLimitMs = 30_000
 /** The timeout for stopping a node before it is saved as an image. */
@@ -265,7 +265,7 @@ async function formed(
   { defective, say }: { defective: boolean; say(text: string): void },
 ): Promise<void> {
   const started = performance.now()
-  let told = started
+  let reportedAt = started
   let servesSince: number | undefined
   for (;;) {
     lab.signal.throwIfAborted()
@@ -279,9 +279,9 @@ async function formed(
       throw new DidNotForm(
         `the twin ${lab.name} did not form within ${limitMs / 1000} s: expected ${expected}; last seen ${seen}`,
       )
-    if (performance.now() - told > tellEveryMs) {
-      told = performance.now()
-      say(`still forming after ${Math.round((told - started) / 1000)} s: ${stripVTControlCharacters(seen)}`)
+    if (performance.now() - reportedAt > reportEveryMs) {
+      reportedAt = performance.now()
+      say(`still forming after ${Math.round((reportedAt - started) / 1000)} s: ${stripVTControlCharacters(seen)}`)
     }
     await pause(pollEveryMs, undefined, { signal: lab.signal })
   }

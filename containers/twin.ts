@@ -24,8 +24,8 @@ export interface Twin {
    */
   powers?: Readonly<Record<string, (lab: Lab) => PowerDriver>>
   /**
-   * The arguments for `sh tls.sh FOLDER …`, the twin's script that generates certificates and similar files. Absent if
-   * it has no such script.
+   * The arguments for `sh tls.sh FOLDER …`, the twin's script that generates certificates and similar files.
+   * Absent if it has no such script.
    */
   certified?(lab: Lab): string[] | undefined
   node(lab: Lab, name: string): TwinNode

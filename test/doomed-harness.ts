@@ -22,5 +22,5 @@ journal.append({ type: 'lease', id: 'one', phase: 'injecting', by: 'harness', pa
 const end = (): void => void guardian.end().then(() => process.exit(0))
 process.stdin.resume().once('data', end)
 if (process.argv[3] === 'listens') listenForInterrupts().interrupted.addEventListener('abort', end)
-// Whoever reads this may stop it at once.
+// The reader of this line may kill the process immediately.
 process.stdout.write(`${guardian.pid}\n`)

@@ -11,7 +11,7 @@ export interface RunFiles {
   folder: string
   journal: Journal
   history: HistoryWriter
-  /** whose accounts are removed: none of anybody's */
+  /** a mock that deletes no real accounts */
   writer(): Promise<{ remove(): Promise<{ removed: number; left: number }> }>
   /** the fault events so far, as `phase title` */
   phases(): string[]

@@ -1,4 +1,4 @@
-// The workflows of GitHub Actions are checked by actionlint, as nobody can run them here; and what they call is there.
+// The GitHub Actions workflows pass actionlint, as they cannot run here, and the scripts that they call exist.
 import { spawnSync } from 'node:child_process'
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

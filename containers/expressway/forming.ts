@@ -17,11 +17,11 @@ export function forming(lab: Lab): Forming {
     async inspect() {
       const said = await Promise.all(peersOf(lab).map(async peer => [peer, await statusOf(lab, peer)] as const))
       const serve = said.every(([, status]) => status.includes('</Status>'))
-      const whole = said.every(
+      const healthy = said.every(
         ([, status]) => /<Database .*\s*<Status .*>Active</.test(status) && !/<ID item="1">(?!40049<)/.test(status),
       )
       return {
-        state: whole || (scattered && serve) ? 'formed' : serve ? 'serves' : 'forming',
+        state: healthy || (scattered && serve) ? 'formed' : serve ? 'serves' : 'forming',
         seen: said.map(([peer, status]) => `${peer}: ${status}`).join('\n'),
       }
     },

@@ -40,7 +40,10 @@ export function forming(lab: Lab, { kept }: { kept: boolean }): Forming {
       return {
         state:
           loads && active ? (active.standbyStreaming && active.standbyPromotable ? 'formed' : 'serves') : 'forming',
-        seen: `(page ${loads ? 'loads' : 'does not load'}):\n${views.map((view, index) => `${nodeNames[index]}: ${JSON.stringify(view)}`).join('\n')}`,
+        seen: [
+          `(page ${loads ? 'loads' : 'does not load'}):`,
+          ...views.map((view, index) => `${nodeNames[index]}: ${JSON.stringify(view)}`),
+        ].join('\n'),
       }
     },
   }

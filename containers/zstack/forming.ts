@@ -19,8 +19,8 @@ export function forming(lab: Lab): Forming {
     async inspect() {
       if (!(await answers(api, lab.signal))) return { state: 'forming', seen: `no answer from ${api}` }
       const { output } = await lab.execute(first, ['zsha', 'status'])
-      const whole = nodes.every(name => inServices(output, name) && isAlive(output, lab.address(name, 'storage')))
-      return { state: whole ? 'formed' : 'serves', seen: `the API answers; zsha status on ${first}:\n${output}` }
+      const healthy = nodes.every(name => inServices(output, name) && isAlive(output, lab.address(name, 'storage')))
+      return { state: healthy ? 'formed' : 'serves', seen: `the API answers; zsha status on ${first}:\n${output}` }
     },
   }
 }

@@ -83,7 +83,7 @@ export class KeptBrowser {
   }
 }
 
-/** Playwright starts Chromium in a process group of its own. Empty if the browser has died: its next use reports that. */
+/** The browser's process group. Empty if the browser has died, which its next use reports. */
 async function processesOf(browser: Browser): Promise<number[]> {
   try {
     const session = await browser.newBrowserCDPSession()

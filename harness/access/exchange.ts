@@ -58,11 +58,11 @@ export async function exchangeHttp(
   return answered(socket, place, wanted, answerMs, signal)
 }
 
-const toldToStop = 'told to stop'
+const abortedError = 'told to stop'
 
 /** Keeps a response as evidence of the current step. Do not use it for a login, whose response contains the session. */
 export function noteAnswer({ method, path }: Pick<HttpRequest, 'method' | 'path'>, outcome: HttpExchange): void {
-  if ('error' in outcome && outcome.error === toldToStop) return
+  if ('error' in outcome && outcome.error === abortedError) return
   const title = `${method} ${path}`
   const text = (): string =>
     'error' in outcome ? `(${outcome.error})` : `http ${outcome.answer.status}\n\n${inLines(outcome.answer.body)}`
@@ -93,7 +93,7 @@ function connected(
       resolve({ error })
     }
     const limit = setTimeout(() => failed('timeout'), limitMs)
-    const stop = (): void => failed(toldToStop)
+    const stop = (): void => failed(abortedError)
     const settle = (): void => {
       clearTimeout(limit)
       signal?.removeEventListener('abort', stop)
@@ -140,7 +140,7 @@ function answered(
     }
     const failed = (error: string): void => settle({ error, sent: true })
     const limit = setTimeout(() => failed('timeout'), limitMs)
-    const stop = (): void => failed(toldToStop)
+    const stop = (): void => failed(abortedError)
     signal?.addEventListener('abort', stop, { once: true })
     call.once('error', error => failed(wireWord(error)))
     call.once('response', response => {

@@ -21,7 +21,7 @@ export interface Phrase {
 }
 
 export type Told = 'alert' | 'status'
-const tellers: readonly string[] = ['alert', 'status'] satisfies Told[]
+const liveRoles: readonly string[] = ['alert', 'status'] satisfies Told[]
 
 export interface Box {
   x: number
@@ -80,7 +80,7 @@ function* phrasesIn(children: (Node | string)[], around: Around): Generator<Phra
     // Only the outermost element has `cursor`, so children such as menu entries inherit it.
     const hand = node.cursor === 'pointer' || around.hand ? (node.ref ?? around.hand) : undefined
     const ref = fields.includes(role) || pressed.includes(role) ? node.ref : hand
-    const told = tellers.includes(role) ? (role as Told) : around.told
+    const told = liveRoles.includes(role) ? (role as Told) : around.told
     const place = {
       role,
       box,

@@ -32,12 +32,12 @@ function parsed(text: string, passphrase: string | undefined): ParsedKey | Error
   }
 }
 
-const unsaid = /no passphrase given/
+const missingPassphrase = /no passphrase given/
 const wrongPassphrase = /bad passphrase|bad decrypt/i
 
 /** Turns an error of ssh2 or OpenSSL into advice. */
 function reasonOf(message: string, text: string): string {
-  if (unsaid.test(message))
+  if (missingPassphrase.test(message))
     return (
       'it has a passphrase: add `passphrase: env:NAME`, ' +
       'or load the key into an SSH agent and use `agent: true` instead'
@@ -78,20 +78,20 @@ function openSshEd25519(key: KeyObject): string {
   const type = field('ssh-ed25519')
   const secret = Buffer.concat([Buffer.alloc(8), type, field(point), field(Buffer.concat([seed, point])), field('')])
   const padding = Buffer.from([1, 2, 3, 4, 5, 6, 7]).subarray(0, -secret.length & 7)
-  const whole = Buffer.concat([
+  const encoded = Buffer.concat([
     Buffer.from('openssh-key-v1\0'),
     ...['none', 'none', ''].map(field),
     number(1),
     field(Buffer.concat([type, field(point)])),
     field(Buffer.concat([secret, padding])),
   ])
-  return `-----BEGIN OPENSSH PRIVATE KEY-----\n${whole.toString('base64').replaceAll(/.{70}/g, '$&\n')}\n-----END OPENSSH PRIVATE KEY-----`
+  return `-----BEGIN OPENSSH PRIVATE KEY-----\n${encoded.toString('base64').replaceAll(/.{70}/g, '$&\n')}\n-----END OPENSSH PRIVATE KEY-----`
 }
 
 /** Whether the key is encrypted. */
 export function needsPassphrase(place: SecretRef): boolean {
   const key = parsed(readSecret(place), undefined)
-  return key instanceof Error && unsaid.test(key.message)
+  return key instanceof Error && missingPassphrase.test(key.message)
 }
 
 /** Whether the passphrase is wrong for the key. */

@@ -32,18 +32,18 @@ export function unexpected(console: string, asked: string): AccessError {
 
 /** Calls back when a console has been waiting at a question for a few seconds. */
 export class QuestionWatch {
-  readonly #tell: (asked: string) => void
+  readonly #onQuestion: (asked: string) => void
   #timer: NodeJS.Timeout | undefined
 
-  constructor(tell: (asked: string) => void) {
-    this.#tell = tell
+  constructor(onQuestion: (asked: string) => void) {
+    this.#onQuestion = onQuestion
   }
 
   /** Call it with the last line whenever that changes, or with undefined if the question is expected. */
   shows(line: string | undefined): void {
     clearTimeout(this.#timer)
     const asked = line === undefined ? undefined : questionIn(line)
-    if (asked !== undefined) this.#timer = setTimeout(() => this.#tell(asked), standsMs)
+    if (asked !== undefined) this.#timer = setTimeout(() => this.#onQuestion(asked), standsMs)
   }
 
   stop(): void {

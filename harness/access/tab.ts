@@ -118,7 +118,7 @@ export class Tab {
       viewport: { width: 1280, height: 900 },
       reducedMotion: 'reduce',
     })
-    await this.#context.addInitScript(stayAsItIs)
+    await this.#context.addInitScript(preventRefresh)
     await this.#context.addCookies(this.#cookies)
     this.#page = await this.#context.newPage()
     return this.#page
@@ -163,7 +163,7 @@ export async function asLongAsItTakes<T>(ask: (limitMs: number) => Promise<T>): 
  * Runs in the browser, and stops pages such as High Availability Status from refreshing themselves. A refresh during
  * the next navigation would replace the requested page.
  */
-function stayAsItIs(): void {
+function preventRefresh(): void {
   // Wait for `load`, as stopping earlier would also cancel the page's images and styles.
   addEventListener('load', () => {
     if (document.querySelector('meta[http-equiv=refresh i]')) window.stop()

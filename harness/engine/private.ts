@@ -48,7 +48,7 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   say(`starting Haywire's own container engine in ${folder} (\`npx haywire engine stop\` stops it)`)
   writeFileSync(join(folder, 'daemon.json'), `${JSON.stringify(daemonSettings)}\n`)
-  forgetTheDead(folder)
+  removeStalePidFiles(folder)
   const log = openSync(join(folder, 'dockerd.log'), 'a')
   const daemon = spawn(program, daemonArguments(folder), {
     cwd: '/',
@@ -180,7 +180,7 @@ function namedBy(pidFile: string, word: string): ProcessIdentity | undefined {
  * Deletes stale PID files left by a kill or a reboot. dockerd would mistake a process with the reused PID for its
  * containerd, and wait for it forever.
  */
-function forgetTheDead(folder: string): void {
+function removeStalePidFiles(folder: string): void {
   const containerd = join(folder, 'exec', 'containerd')
   if (!runningDaemon()) rmSync(join(folder, 'pid'), { force: true })
   if (!namedBy(join(containerd, 'containerd.pid'), join(containerd, 'containerd.toml')))

@@ -32,9 +32,9 @@ export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Fa
   const samples = new Map<string, number>()
   const answers = new Map<string, number>()
   const waiting = new Waiters<void>()
-  takeNews()
+  readChanges()
   const watcher = watch(historyPath, () => {
-    if (takeNews()) waiting.wake()
+    if (readChanges()) waiting.wake()
   })
   return {
     changed: signal => waiting.wait(signal),
@@ -46,7 +46,7 @@ export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Fa
     },
   }
 
-  function takeNews(): boolean {
+  function readChanges(): boolean {
     const events = history.read()
     for (const event of events) {
       if (event.type !== 'sample') continue

@@ -121,7 +121,7 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     for (const { id } of overdue) tried.add(id)
     const titles = overdue.map(({ fault }) => fault.title).join('; ')
     note(`past their deadline, and not healed by the harness (process ${harness.pid}): ${titles}`)
-    tell(await healOpenLeases(healing, { only: ({ id }) => overdue.some(lease => lease.id === id) }))
+    noteReport(await healOpenLeases(healing, { only: ({ id }) => overdue.some(lease => lease.id === id) }))
   }
 
   async function finish(why: string): Promise<HealReport> {
@@ -129,12 +129,12 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     if (left.length === 0) say(`${why}; nothing is left to heal`)
     else note(`${why}; left open: ${left.join('; ')}`)
     const report = await healRun(healing)
-    tell(report)
+    noteReport(report)
     if (report.left.length === 0) unregisterRun({ run, contextPath })
     return report
   }
 
-  function tell({ healed, left }: HealReport): void {
+  function noteReport({ healed, left }: HealReport): void {
     for (const text of healed) note(`healed: ${text}`)
     for (const text of left) note(`LEFT: ${text}`)
   }

@@ -15,7 +15,7 @@ import { isAlive } from '../host/process-identity.ts'
 import type { Writer } from '../workload/workload.ts'
 
 /** Give up deleting test data after this many passes in a row that delete nothing. */
-const inVain = 10
+const maxIdlePasses = 10
 /** The timeout for killing one leftover process. */
 const endLimitMs = 20_000
 
@@ -156,18 +156,18 @@ async function removeCalled(
   using ended = either(signal, stuck.signal)
   let removed = 0
   /** deleted in the current pass, which may be aborted */
-  let going = 0
+  let deletedInPass = 0
   let left = Infinity
-  let without = 0
+  let idlePasses = 0
   const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
     const pass = await making.remove(prefix, until, () => {
-      going += 1
+      deletedInPass += 1
     })
     removed += pass.removed
-    going = 0
-    without = pass.left < left ? 0 : without + 1
+    deletedInPass = 0
+    idlePasses = pass.left < left ? 0 : idlePasses + 1
     left = pass.left
-    if (without === inVain)
+    if (idlePasses === maxIdlePasses)
       stuck.abort(
         new Error(`the product does not delete the remaining ${left} records${pass.why ? `: ${pass.why}` : ''}`),
       )
@@ -179,8 +179,8 @@ async function removeCalled(
       await eventually(`all records named ${prefix}… are deleted`, observe, { within, every, signal: ended.signal })
       return removed
     } catch (error) {
-      removed += going
-      going = 0
+      removed += deletedInPass
+      deletedInPass = 0
       if (removed === before || !(error instanceof NotObserved)) throw error
     }
   }
@@ -246,18 +246,21 @@ export async function healLease(
   const started = performance.now()
   try {
     if (!kind) throw new Error(`this version of Haywire does not know the fault ${fault.kind}`)
-    const { said, proof } = await reaching(context.signal, async (): Promise<{ said: string; proof: Proof }> => {
-      // Check on every attempt: another test host may have taken over the cluster while the node was unreachable.
-      const successor = await ownership?.successor()
-      if (successor !== undefined) {
-        const evidence = `left to ${successor}, who has the cluster now and healed it first`
-        note('healed', evidence)
-        return { said: '', proof: { proven: true, evidence } }
-      }
-      const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
-      note('healed', `after ${sayMs(performance.now() - started)}`)
-      return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
-    })
+    const { said, proof } = await retryWhileUnreachable(
+      context.signal,
+      async (): Promise<{ said: string; proof: Proof }> => {
+        // Check on every attempt: another test host may have taken over the cluster while the node was unreachable.
+        const successor = await ownership?.successor()
+        if (successor !== undefined) {
+          const evidence = `left to ${successor}, who has the cluster now and healed it first`
+          note('healed', evidence)
+          return { said: '', proof: { proven: true, evidence } }
+        }
+        const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
+        note('healed', `after ${sayMs(performance.now() - started)}`)
+        return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
+      },
+    )
     if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
     note('proven-healed', proof.evidence)
     return { said, evidence: proof.evidence }
@@ -269,7 +272,7 @@ export async function healLease(
 }
 
 /** Retries while the node is unreachable, as a watchdog or its peers may have rebooted it. */
-async function reaching<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+async function retryWhileUnreachable<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
   for (;;)
     try {
       return await work()

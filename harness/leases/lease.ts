@@ -115,7 +115,7 @@ export class Leases {
 
   /** Injects the fault and proves that it took effect. If that fails, undoes it and rejects with `NotProven`. */
   async inject(fault: Fault, { for: length, atOnce = false }: InjectOptions = {}): Promise<Lease> {
-    if (!atOnce) await this.#waited({ does: 'fault', fault })
+    if (!atOnce) await this.#pause({ does: 'fault', fault })
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
     if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
     // The dry run checked this too, but the real run may find the roles on other nodes.
@@ -131,7 +131,7 @@ export class Leases {
     const lease = new OpenLease(fault, milliseconds(length ?? usual), this.#options, {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.
-      beforeHeal: id => this.#waited({ does: 'heal', id, fault }).catch(() => undefined),
+      beforeHeal: id => this.#pause({ does: 'heal', id, fault }).catch(() => undefined),
     })
     this.#open.add(lease)
     this.#all.push(fault)
@@ -146,7 +146,7 @@ export class Leases {
   }
 
   /** Pauses for the presenter, unless a fault is being injected or healed or the scenario is over. */
-  async #waited(next: { does: 'fault' | 'heal'; id?: string; fault: Fault }): Promise<void> {
+  async #pause(next: { does: 'fault' | 'heal'; id?: string; fault: Fault }): Promise<void> {
     if (this.#closed || this.#healing > 0 || this.#injecting.size > 0) return
     const leftMs = Math.min(...[...this.#open].map(lease => lease.leftMs))
     await this.#options.pace?.before({ ...next, leftMs, signal: this.#over.signal })
@@ -243,7 +243,7 @@ class OpenLease implements Lease {
         { type: 'lease', id, phase: 'requested', by: 'harness', owner, fault, ...this.#deadline() },
         { durable: true },
       )
-      this.#tell('requested', fault.title, {
+      this.#record('requested', fault.title, {
         limitMs: this.#lengthMs,
         effect: kind.effect(fault.parameters),
         ...(kind.drops && { drops: kind.drops(fault.parameters) }),
@@ -259,7 +259,7 @@ class OpenLease implements Lease {
       this.#hooks.closed()
       noted(() => journal.append({ type: 'lease', id, phase: 'cancelled', by: 'harness', detail: messageOf(cause) }))
       noted(() => {
-        for (const phase of ['healed', 'proven-healed'] as const) this.#tell(phase, 'it was never injected')
+        for (const phase of ['healed', 'proven-healed'] as const) this.#record(phase, 'it was never injected')
       })
       throw new NotProven(`${fault.title}: not injected: ${messageOf(cause)}`, { cause })
     }
@@ -270,7 +270,7 @@ class OpenLease implements Lease {
       if (!proof.proven) throw new Error(proof.why)
       this.#provenAtMs = performance.now()
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
-      this.#tell('proven', proof.evidence)
+      this.#record('proven', proof.evidence)
     } catch (cause) {
       const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
         cause,
@@ -350,7 +350,7 @@ class OpenLease implements Lease {
     }
   }
 
-  #tell(
+  #record(
     phase: FaultPhase,
     detail: string,
     more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {},

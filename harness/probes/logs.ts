@@ -14,7 +14,7 @@ import { rounded } from './samples.ts'
 /** Reading normally takes 0.1 s. This timeout is for a node that hangs. */
 const limitMs = 15_000
 /** The most distinct lines per node in the history. The rest are counted, and kept only in the evidence file. */
-const mostTold = 1000
+const maxErrorLines = 1000
 
 /** The period that one log covers, in ms since the run's start, and its line counts. */
 export interface LogSpan {
@@ -216,14 +216,14 @@ export function readLogs(
       ...(error === undefined ? {} : { error }),
     }
   })
-  const told = different(lines.filter(line => isTold(line, product.lists)))
+  const told = distinctLines(lines.filter(line => isErrorLine(line, product.lists)))
   return {
     sample: {
       since: rounded(since),
       startedAt: rounded(here(header.startedNs)),
       logs,
-      told: told.slice(0, mostTold),
-      more: Math.max(0, told.length - mostTold),
+      told: told.slice(0, maxErrorLines),
+      more: Math.max(0, told.length - maxErrorLines),
     },
     lines: lines.toSorted((a, b) => a.t - b.t),
   }
@@ -264,11 +264,11 @@ function suppressedBy({ program, text }: LogLine): number {
   return program === 'systemd-journald' ? Number(/^Suppressed (\d+) messages? from /.exec(text)?.[1] ?? 0) : 0
 }
 
-function isTold(line: LogLine, lists: LogLists): boolean {
+function isErrorLine(line: LogLine, lists: LogLists): boolean {
   return line.priority <= errorPriority || fatalPatternIn(lists, line) !== undefined
 }
 
-function different(lines: DatedLine[]): ToldLine[] {
+function distinctLines(lines: DatedLine[]): ToldLine[] {
   const told = new Map<string, ToldLine>()
   for (const { t, log, program, priority, text } of lines) {
     const known = told.get(`${log} ${program} ${text}`)

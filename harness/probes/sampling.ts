@@ -29,7 +29,7 @@ export function sampleEvery(
     ({ t, slipMs }) => {
       if (busy || t < due) return
       busy = true
-      const tell = (seen: { value: unknown } | { error: string }): void => {
+      const record = (seen: { value: unknown } | { error: string }): void => {
         busy = false
         // Aim half a tick early, so that timer jitter cannot skip a tick.
         due = 'error' in seen ? t : t + periodMs - whileFailingMs / 2
@@ -37,8 +37,8 @@ export function sampleEvery(
         if (!signal.aborted) emit({ t, ...who, tookMs: rounded(now(clock) - t), slipMs: rounded(slipMs), ...seen })
       }
       sample(signal).then(
-        value => tell({ value }),
-        (error: unknown) => tell({ error: shortly(error) }),
+        value => record({ value }),
+        (error: unknown) => record({ error: shortly(error) }),
       )
     },
     { clock, signal },

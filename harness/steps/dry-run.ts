@@ -15,35 +15,35 @@ export type DryRunEvent =
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration }
 
-type Tell = (event: DryRunEvent) => void
+type EmitEvent = (event: DryRunEvent) => void
 
 export class RehearsedStory extends Story {
   override readonly dryRun = true
-  readonly #tell: Tell
+  readonly #emit: EmitEvent
 
-  constructor(scenario: string, tell: Tell) {
+  constructor(scenario: string, emit: EmitEvent) {
     super({ scenario, history: undefined as never, evidenceDir: '', signal: new AbortController().signal, without: [] })
-    this.#tell = tell
+    this.#emit = emit
   }
 
   override stage(stage: Stage): void {
-    this.#tell({ does: 'stage', stage })
+    this.#emit({ does: 'stage', stage })
   }
 
   override async step<T>(title: string, body: () => Promise<T>): Promise<T> {
-    this.#tell({ does: 'step', title })
+    this.#emit({ does: 'step', title })
     return body()
   }
 
   override async measure(probe: string, node: string): Promise<void> {
-    this.#tell({ does: 'measure', probe, node })
+    this.#emit({ does: 'measure', probe, node })
   }
 
   override async expect<T>(
     title: string,
     { check, expected, within, for: length, rows }: Expectation<T>,
   ): Promise<undefined> {
-    this.#tell({ does: 'expect', title, check, expected, within, for: length, rows })
+    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows })
     return undefined
   }
 }
@@ -51,27 +51,27 @@ export class RehearsedStory extends Story {
 export class RehearsedLeases {
   readonly #kinds: Readonly<Record<string, FaultKind>>
   readonly #target: Target
-  readonly #tell: Tell
+  readonly #emit: EmitEvent
   readonly #inForce = new Set<Fault>()
   /** the largest set of nodes that were broken at the same time */
   mostAtOnce: readonly string[] = []
 
-  constructor(kinds: Readonly<Record<string, FaultKind>>, target: Target, tell: Tell) {
+  constructor(kinds: Readonly<Record<string, FaultKind>>, target: Target, emit: EmitEvent) {
     this.#kinds = kinds
     this.#target = target
-    this.#tell = tell
+    this.#emit = emit
   }
 
   async inject(fault: Fault, { atOnce }: InjectOptions = {}): Promise<Lease> {
-    const tell = this.#tell
+    const emit = this.#emit
     const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, 'LEASE', this.#target) ?? 'unknown fault'
     this.#inForce.add(fault)
     const broken = nodesBrokenBy([...this.#inForce], this.#kinds)
     if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken
-    tell({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo, atOnce })
+    emit({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo, atOnce })
     let healed = false
     const heal = async (): Promise<void> => {
-      if (!healed) tell({ does: 'heal', fault })
+      if (!healed) emit({ does: 'heal', fault })
       healed = true
       this.#inForce.delete(fault)
     }
@@ -82,7 +82,7 @@ export class RehearsedLeases {
       saidAtHeal: '',
       heal,
       [Symbol.asyncDispose]: heal,
-      hold: async (length: Duration) => tell({ does: 'hold', length }),
+      hold: async (length: Duration) => emit({ does: 'hold', length }),
     }
   }
 }

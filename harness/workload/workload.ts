@@ -102,7 +102,7 @@ export class Workload {
   #operations = 0
   #created = 0
   readonly #ended = new Waiters<Attempt>()
-  readonly #promised: string[] = []
+  readonly #acknowledged: string[] = []
   readonly #failed: FailedWrite[] = []
   /** the names that each successful read-back listed */
   readonly #lists: string[][] = []
@@ -197,11 +197,11 @@ export class Workload {
     access: Access
     signal: AbortSignal
   }): Promise<{ acknowledged: number; missing: string[] }> {
-    const expected = [...this.#promised]
+    const acknowledged = [...this.#acknowledged]
     const endpoint = this.#clientsReader(access)
     if (!endpoint) throw new Error('the workload has no reader for the endpoint that clients use')
     const listed = new Set(await endpoint.read(this.#prefix, signal))
-    return { acknowledged: expected.length, missing: expected.filter(name => !listed.has(name)) }
+    return { acknowledged: acknowledged.length, missing: acknowledged.filter(name => !listed.has(name)) }
   }
 
   /** Stops the clients, and resolves when the writes in flight have finished or timed out. */
@@ -297,7 +297,7 @@ export class Workload {
       this.#recordWrite(writes.create, client, value, content),
     )
     const acknowledged = answer.phase === 'ok'
-    if (acknowledged) this.#promised.push(value)
+    if (acknowledged) this.#acknowledged.push(value)
     else this.#failed.push({ name: value, content, refused: answer.phase === 'fail' })
     const { notes } = taker
     const text = (): string =>

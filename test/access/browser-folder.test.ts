@@ -1,4 +1,4 @@
-// What a killed browser leaves is known by the process that launched it, and nothing else is touched.
+// A killed browser's folder is identified by the process that launched it, and nothing else is touched.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -33,7 +33,7 @@ test('the folder of a process that is gone is removed, with all that is in it', 
   expect(existsSync(folder)).toBe(false)
 })
 
-test('what is in use stays, and what only looks alike', () => {
+test('folders that are in use, or only have a similar name, stay', () => {
   const own = makeBrowserFolder()
   expect(dirname(own)).toBe(temporary)
   const [, , , pid] = basename(own).split('-')
@@ -44,14 +44,14 @@ test('what is in use stays, and what only looks alike', () => {
   expect([existsSync(own), existsSync(alike)]).toEqual([true, true])
 })
 
-test('a number that another process has now is not its owner', () => {
+test('a process that reuses the PID does not own the folder', () => {
   const [, , place] = basename(makeBrowserFolder()).split('-')
   const before = join(temporary, `haywire-browser-${place}-${process.pid}-1-abcdef`)
   mkdirSync(before)
   expect(removeAbandonedBrowserFolders()).toEqual([before])
 })
 
-test('nor can anybody tell whether a process of another container has ended', () => {
+test('a folder of another container stays, as its process cannot be checked', () => {
   const theirs = join(temporary, 'haywire-browser-in1-1-1-abcdef')
   mkdirSync(theirs)
   expect(removeAbandonedBrowserFolders()).toEqual([])

@@ -1,5 +1,4 @@
-// A network card that the engine made anew is made what the old one was, whatever the engine called it, and however far
-// somebody had come before.
+// A reattached network card gets its old name and routes back, even if an earlier restore stopped halfway.
 import { expect, test } from 'vitest'
 import { engineCards } from '../../harness/access/power/cards.ts'
 import type { Containers } from '../../harness/engine/power.ts'
@@ -81,7 +80,7 @@ function machine(state: Partial<Machine> = {}): { now: Machine; did: string[]; c
   }
 }
 
-test('what is put back has the name, the routes and the names that were there', async () => {
+test('a reattached card has its old name, routes and /etc/hosts', async () => {
   const { now, containers } = machine()
   const before = { ...now }
   const cards = engineCards(containers, 'node')
@@ -104,7 +103,7 @@ test('what is put back has the name, the routes and the names that were there', 
   expect(await cards.gone(card, signal)).toBe(false)
 })
 
-test('a card that goes by its old name again is taken away even so, though the engine looks for the name that it gave', async () => {
+test('a renamed card is still removed, although the engine looks for the name that it assigned', async () => {
   const { did, containers } = machine()
   const cards = engineCards(containers, 'node')
   const card = await cards.find('10.0.0.5', signal)
@@ -115,7 +114,7 @@ test('a card that goes by its old name again is taken away even so, though the e
   expect(did.filter(what => what.startsWith('ip link delete'))).toHaveLength(2)
 })
 
-test('whoever died in the middle of putting back left the rest to be done', async () => {
+test('a restore that was interrupted is finished', async () => {
   const { did, now, containers } = machine()
   const cards = engineCards(containers, 'node')
   const card = await cards.find('10.0.0.5', signal)
@@ -140,7 +139,7 @@ test.each([
   ],
   ['other names', { hosts: 'nobody\n' }, '/etc/hosts has changed'],
   ['no card with the address', { device: undefined }, 'no network card of node has the address 10.0.0.5'],
-])('%s is not as it was', async (_how, change, why) => {
+])('%s is reported as a difference', async (_how, change, why) => {
   const { now, containers } = machine()
   const cards = engineCards(containers, 'node')
   const card = await cards.find('10.0.0.5', signal)

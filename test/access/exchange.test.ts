@@ -1,4 +1,4 @@
-// How far a request got is told by the connection it was sent on, with and without TLS.
+// A failed request reports whether it may have been sent, with and without TLS.
 import { createServer } from 'node:http'
 import type { AddressInfo, Server } from 'node:net'
 import { createSecureContext } from 'node:tls'
@@ -39,12 +39,12 @@ test('an answer comes with its status, headers and text', async () => {
   })
 })
 
-test('nothing was sent where nobody accepts the connection', async () => {
+test('nothing was sent if the connection is refused', async () => {
   const place = { host: '127.0.0.1', port: await nobody() }
   expect(await exchangeHttp(place, { method: 'GET', path: '/' }, timeouts)).toEqual({ error: 'refused', sent: false })
 })
 
-test('with TLS nothing was sent to a server whose certificate nobody believes', async () => {
+test('nothing was sent to a server with an untrusted certificate', async () => {
   await using server = await serve(wellBehaved)
   const ask = (ca: string | undefined) =>
     exchangeHttp(
@@ -56,7 +56,7 @@ test('with TLS nothing was sent to a server whose certificate nobody believes', 
   expect(await ask(undefined)).toEqual({ error: 'certificate DEPTH_ZERO_SELF_SIGNED_CERT', sent: false })
 })
 
-test('a request that was broken off, or is never answered, may have been read', async () => {
+test('a request that was reset or never answered may have been read', async () => {
   const broken = await listening(createServer(request => request.socket.destroy()))
   const asked = Promise.withResolvers<void>()
   const silent = await listening(createServer(() => asked.resolve()))

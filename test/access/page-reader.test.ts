@@ -142,7 +142,7 @@ describe.skipIf(findBrowser() === undefined)('a page made of', () => {
     expect(await page.evaluate(ticked)).toEqual([false, true, false])
   })
 
-  test('that draws itself anew meanwhile', { timeout: 180_000 }, async () => {
+  test('that re-renders meanwhile', { timeout: 180_000 }, async () => {
     const reader = new PageReader(page, { within: '60s' })
     await page.goto('about:blank')
     await page.setContent(`<main></main><script>

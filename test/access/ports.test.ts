@@ -1,4 +1,4 @@
-// A node's ports are cut by commands of the user's own; what those print when something is wrong is told.
+// The user's commands take a node's switch ports down and up, and errors include their output.
 import { expect, test } from 'vitest'
 import { commandPorts } from '../../harness/access/ports.ts'
 
@@ -28,7 +28,7 @@ test.each([
   expect(await ports({ status: `echo ${printed}` }).isCut('public', signal)).toBe(cut)
 })
 
-test('a refusal of what is so already is none', async () => {
+test('a refusal is ignored if the port already has the wanted state', async () => {
   await ports({ status: 'echo cut', cut: 'echo it is down >&2; exit 1' }).cut('public', signal)
 })
 

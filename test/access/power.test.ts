@@ -1,4 +1,4 @@
-// Power: silence comes before death, and whatever was half done is finished before it is undone.
+// Power control: links go down before processes are killed, and an interrupted power-off is finished first.
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import type { Containers } from '../../harness/engine/power.ts'
 import { identityOf } from '../../harness/host/process-identity.ts'
 import { until, untilEnd } from '../until-end.ts'
 
-/** A container in memory; its first process is one that no host has, so it is gone as soon as somebody looks. */
+/** A container in memory. Its first process has a PID that does not exist, so it always counts as gone. */
 function container({ running = true, silences = true, linksDown = false } = {}): {
   log: string[]
   containers: Containers
@@ -52,7 +52,7 @@ function container({ running = true, silences = true, linksDown = false } = {}):
   }
 }
 
-test('a container that is on is silent first, and then dead', async () => {
+test('powering off takes the links down first, and then kills the container', async () => {
   const { log, containers } = container()
   const power = enginePower(
     {
@@ -72,7 +72,7 @@ test('a container that its engine removes once it stops is not switched off', as
   await expect(power.requireReturn?.(untilEnd())).rejects.toThrow('the container node was started with --rm')
 })
 
-test('a container is installed anew, and then it is started; one that cannot be stays as it is', async () => {
+test('a container is reinstalled and started; if that fails, it is left unchanged', async () => {
   const { log, containers } = container()
   const installing = (code: number): Containers => ({
     ...containers,
@@ -91,7 +91,7 @@ test('a container is installed anew, and then it is started; one that cannot be 
   expect(log).toEqual(['reinstall', 'reinstall', 'links down', 'kill', 'stopped', 'start'])
 })
 
-test('a container is mute before it is frozen, and speaks again once it goes on; one that is not mute is not frozen', async () => {
+test('a container drops all packets while frozen, and is not frozen if that fails', async () => {
   const { log, containers } = container()
   const { freezer } = enginePower(
     {
@@ -137,7 +137,7 @@ test('a container whose first process survives is not off', async () => {
   )
 })
 
-test('a container that could not be silenced is dead even so, but that is no power loss', async () => {
+test('a container whose links stay up is still killed, but the power-off fails', async () => {
   const { log, containers } = container({ silences: false })
   await expect(
     enginePower({ ...containers, state: async () => ({ running: true, frozen: false, pid: 4_194_305 }) }, 'node').off(
@@ -167,7 +167,7 @@ test('commands of the user are run with the node in HAYWIRE_NODE', async () => {
   await expect(power.off(untilEnd())).rejects.toThrow('the power command for primary-node exited with 7: exit 7')
 })
 
-test('a status that is neither on nor off is none', async () => {
+test('a status other than on or off is an error', async () => {
   await expect(
     commandPower({ status: 'echo unknown', on: '', off: '' }, 'primary-node').status(untilEnd()),
   ).rejects.toThrow('the power command for primary-node must print on or off, but printed "unknown": echo unknown')

@@ -76,7 +76,7 @@ test.each([
     'the public key',
     ofOpenSsh.public,
     {},
-    '/key cannot be used: it is the public one; the private one has the same name without .pub',
+    '/key cannot be used: it is the public key; the private key has the same name without .pub',
   ],
   [
     'one on a security key',
@@ -114,7 +114,7 @@ function onSecurityKey() {
   return `-----BEGIN OPENSSH PRIVATE KEY-----\n${whole.toString('base64')}\n-----END OPENSSH PRIVATE KEY-----\n`
 }
 
-test('a passphrase that makes no key of the file, but decrypts it, is another one, too', () => {
+test('a wrong passphrase that happens to decrypt the file is still reported as wrong', () => {
   const key = ed.privateKey.export(pem('pkcs8', encrypted))
   const garbles = passphrase => {
     try {

@@ -1,4 +1,4 @@
-// No command ever becomes the answer to a question that nobody expected.
+// A command is never typed as the answer to an unexpected question.
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { questionIn } from '../../harness/access/questions.ts'

@@ -1,4 +1,4 @@
-// Evidence hides what lets somebody in: by what it looks like, and by the words before it.
+// Evidence hides secrets, which are recognized by their form or by the text before them.
 import { expect, test } from 'vitest'
 import { asEvidence, isSecret, withoutSecrets } from '../../harness/access/secrets-in-text.ts'
 

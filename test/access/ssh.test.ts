@@ -1,4 +1,4 @@
-// Access by SSH: each way in which a node cannot be reached has a name of its own, and nothing waits for ever.
+// Each kind of SSH failure has its own error kind, and nothing waits forever.
 import { execFile, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
@@ -120,7 +120,7 @@ test.skipIf(noSudo)(
 test.each([
   ['sudo: a password is required', 'it asks for a password. Allow passwordless sudo with NOPASSWD in the sudoers file'],
   ['sudo: sorry, you must have a tty to run sudo', 'sudo: sorry, you must have a tty to run sudo'],
-])('a sudo that refuses is told: %s', async (said, why) => {
+])('a refusal by sudo is reported: %s', async (said, why) => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sudo-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFileSync(join(folder, 'sudo'), `#!/bin/sh\necho '${said}' >&2\nexit 1\n`, { mode: 0o755 })
@@ -133,7 +133,7 @@ test.each([
   })
 })
 
-test('an SSH agent that is not there is said before anything is dialled', async () => {
+test('a missing SSH agent is reported before connecting', async () => {
   await using server = await startSshServer({ takes: ['publickey'] })
   const { password: _, ...to } = server.to
   vi.stubEnv('SSH_AUTH_SOCK', undefined)
@@ -207,12 +207,12 @@ test('a server that accepts and says nothing is a time-out of the command that w
   })
   expect(await failure(rootShell(connection).run('ha_status', { timeoutMs: 200 }))).toEqual({
     kind: 'timeout',
-    message: 'root@node: "ha_status" did not exit within 200 ms',
+    message: 'root@node: "ha_status" did not finish within 200 ms',
   })
   connection.close()
 })
 
-test('a secret that is not there is said by its place', async () => {
+test('a missing secret is reported with its reference', async () => {
   await using server = await startSshServer()
   expect(await failure(root({ ...server.to, password: 'env:HAYWIRE_NO_SUCH' }).run('true'))).toEqual({
     kind: 'missing',
@@ -262,7 +262,7 @@ test('commands at the same time do not wait for each other', async () => {
   expect(ended).toEqual(['quick', 'slow'])
 })
 
-test('what is given on stdin arrives whole', async () => {
+test('stdin arrives completely', async () => {
   await using server = await startSshServer()
   const text = 'line\n'.repeat(20_000)
   expect((await root(server.to).run('wc -c', { stdin: text })).stdout.trim()).toBe(String(text.length))
@@ -274,7 +274,7 @@ test('a command that hangs is given up, and the next one is not answered by it',
   await shell.run('true')
   expect(await failure(shell.run('sleep 5; echo late', { timeoutMs: 100 }))).toEqual({
     kind: 'timeout',
-    message: 'root@node: "sleep 5; echo late" did not exit within 100 ms',
+    message: 'root@node: "sleep 5; echo late" did not finish within 100 ms',
   })
   expect((await shell.run('echo next')).stdout).toBe('next\n')
 })
@@ -287,7 +287,7 @@ test('an aborted command rejects with the reason it was given', async () => {
   await expect(running).rejects.toThrow('the test has ended')
 })
 
-test('a connection that breaks under a command breaks it; the next command dials anew', async () => {
+test('a broken connection fails the running command, and the next command reconnects', async () => {
   await using server = await startSshServer()
   const shell = root(server.to)
   await shell.run('true')
@@ -301,7 +301,7 @@ test('a connection that breaks under a command breaks it; the next command dials
   expect(server.logins()).toBe(2)
 })
 
-test('a long-lived command gives its lines, takes input, and tells its end', async () => {
+test('a long-running command streams its lines, takes input, and reports its exit', async () => {
   await using server = await startSshServer()
   const shell = plainShell(new SshConnection('node', server.to))
   const lines: string[] = []

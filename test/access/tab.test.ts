@@ -1,5 +1,4 @@
-// Why a page did not come: the product's fault, or the death of the harness's own browser, which says nothing of the
-// product.
+// A page that does not load is blamed on the product, unless the browser itself failed.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -29,7 +28,7 @@ function browser(): { kept: KeptBrowser; kill(): void } {
   }
 }
 
-test('people are told which page it was, and of a browser that died just that', async () => {
+test('the error names the page, unless the browser died', async () => {
   await expect(shownAt('https://10.1.0.12', Promise.reject(new NoPage('refused')))).rejects.toThrow(
     /^https:\/\/10\.1\.0\.12: refused$/,
   )
@@ -89,7 +88,7 @@ test('nor does one that drops what is under way, because the host got or lost an
 })
 
 test.skipIf(findBrowser() === undefined)(
-  "a page that loads itself anew does not do so under the harness's hands, where it could take the place of the next one",
+  'a page is kept from refreshing itself, which could replace the next page',
   async () => {
     const asked: string[] = []
     const server = createServer(({ url = '' }, response) => {
@@ -114,7 +113,7 @@ test.skipIf(findBrowser() === undefined)(
       const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
       const page = await tab.page()
       await tab.goTo(page, `${url}/kept`, signal)
-      // Another one, opened later, that nobody keeps from it.
+      // A second page, opened later, that is allowed to refresh.
       await (await (await kept.launched()).newPage()).goto(`${url}/free`)
       await expect.poll(() => asked.filter(path => path === '/free').length, { timeout: 30_000 }).toBeGreaterThan(2)
       expect(asked.filter(path => path === '/kept')).toHaveLength(1)

@@ -50,7 +50,7 @@ test('a command that is not answered in time is given up, and the next one has i
   const console = consoleAt(server)
   await expect(console.run('silence', { timeoutMs: 200 })).rejects.toMatchObject({
     kind: 'timeout',
-    message: 'root@node: "silence" did not exit within 200 ms',
+    message: 'root@node: "silence" did not finish within 200 ms',
   })
   expect((await console.run('Alarm')).stdout).toMatch(/\*s Alarm/)
 })

@@ -12,7 +12,7 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-/** A Podman, which asks no registry for others; its pull ends as told. */
+/** A Podman, which cannot query a registry. Its pull has the given result. */
 async function podmanThatPulls(end: object): Promise<Engine> {
   let pulled = false
   return new Engine(
@@ -29,7 +29,7 @@ async function podmanThatPulls(end: object): Promise<Engine> {
   )
 }
 
-test('an engine that asks no registry for others is told to pull', async () => {
+test('an engine that cannot query a registry tries a pull', async () => {
   const said: string[] = []
   const engine = await podmanThatPulls({ status: 'Download complete' })
   expect(await ensureBase(engine, line => said.push(line))).toEqual({ tag: 'debian:bookworm-slim', id: 'sha256:1' })

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { composeFile } from '../../containers/compose.ts'
 
-test("docker-compose.yml is what the twin's description makes of it (`npm run compose` writes it anew)", () => {
+test('docker-compose.yml matches the twins (regenerate it with `npm run compose`)', () => {
   expect(readFileSync(join(import.meta.dirname, '..', '..', 'docker-compose.yml'), 'utf8')).toBe(composeFile())
 })
 

@@ -66,7 +66,7 @@ describe('the engine that is asked', () => {
   })
 })
 
-describe('an engine can carry a twin', () => {
+describe('an engine can run a twin', () => {
   const kernel = docker.KernelVersion
   const reasonOf = (answer: object): string | undefined => unfitReason(infoFrom(answer), { kernel })
 

@@ -1,4 +1,4 @@
-// An engine of the tests' own, at a socket in a temporary folder. It answers what it is told to, and runs nothing.
+// A mock container engine on a socket in a temporary folder. It gives the configured answers, and runs nothing.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { release, tmpdir } from 'node:os'

@@ -27,7 +27,7 @@ async function engineThatSays(info: Record<string, unknown>): Promise<string> {
 test.each([
   ['Docker', docker],
   ['Podman', podman],
-])('%s on this very host is taken', async (_, info) => {
+])('%s on this host is accepted', async (_, info) => {
   const socket = await engineThatSays(info)
   expect((await findEngine())?.socket).toBe(socket)
 })
@@ -39,7 +39,7 @@ test('Docker Desktop is refused with a clear word, and with what to do', async (
   )
 })
 
-test('our own engine may be named while it does not run: it is started when it is needed', async () => {
+test('Haywire’s own engine may be chosen while it is stopped, and starts on demand', async () => {
   vi.stubEnv('DOCKER_HOST', `unix://${folder}/haywire/engine/docker.sock`)
   expect(await findEngine()).toBeUndefined()
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { daemonArguments, daemonSettings, removeNamespaces } from '../../harness/engine/private.ts'
 
-test('an engine of our own leaves the host as it is, and keeps to its folder', () => {
+test('Haywire’s own engine leaves the host unchanged, and uses only its folder', () => {
   expect(daemonArguments('/state/engine')).toMatchInlineSnapshot(`
     [
       "--config-file",

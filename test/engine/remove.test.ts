@@ -1,5 +1,5 @@
-// What an engine that miscounts keeps is told, with what mends it; everything else is gone then, and nothing that is
-// not ours is touched.
+// Networks that an engine cannot remove are reported with the fix. Everything else of Haywire's is removed, and nothing
+// else is touched.
 import { expect, test } from 'vitest'
 import { Engine } from '../../harness/engine/engine.ts'
 import { removeFrom } from '../../harness/engine/open.ts'
@@ -50,7 +50,7 @@ test('a network that is kept for containers that are gone keeps nothing else fro
   expect(deleted).toEqual(['containers-1', 'containers-2', 'networks-1', 'networks-2'])
 })
 
-test('what an engine of somebody else keeps is said, with what mends it', async () => {
+test('networks that another engine keeps are reported with the fix', async () => {
   const { engine: miscounting } = await engine(() => ({ status: 403, message: 'network has active endpoints' }))
   const said: string[] = []
   expect(await removeFrom(miscounting, {}, { asked: true, say: line => void said.push(line) })).toEqual([
@@ -62,7 +62,7 @@ test('what an engine of somebody else keeps is said, with what mends it', async 
   ])
 })
 
-test('a network that somebody else uses is theirs to free', async () => {
+test('a network that a foreign container uses is left to the user', async () => {
   const { engine: used } = await engine(
     () => ({
       status: 403,

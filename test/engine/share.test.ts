@@ -21,7 +21,7 @@ function group(path: string, weight: string): void {
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-test('version 1: the group outweighs the host, and it is about the processors alone', () => {
+test('cgroup v1: the group outweighs the host, in the cpu hierarchy only', () => {
   for (const path of ['cpu/haywire', 'cpu/haywire/engine', 'cpu/haywire/harness']) group(path, 'cpu.shares')
   takeShare('engine', 41, root)
   takeShare('harness', 42, root)
@@ -33,7 +33,7 @@ test('version 1: the group outweighs the host, and it is about the processors al
   ])
 })
 
-test('version 2: the weights are written once containers have made the kernel share out the processors', () => {
+test('cgroup v2: the weights are written once a container has enabled the CPU controller', () => {
   takeShare('engine', 41, root)
   expect(existsSync(join(root, 'haywire/cpu.weight'))).toBe(false)
   for (const path of ['haywire', 'haywire/engine']) group(path, 'cpu.weight')
@@ -41,7 +41,7 @@ test('version 2: the weights are written once containers have made the kernel sh
   expect([read('haywire/cpu.weight'), read('haywire/engine/cpu.weight')]).toEqual(['6400', '200'])
 })
 
-test('the harness joins an engine of ours, and makes no group where there is none', () => {
+test('the harness joins the group of Haywire’s engine, and creates none by itself', () => {
   group('cpu/haywire', 'cpu.shares')
   joinEngine(root)
   expect(existsSync(join(root, 'cpu/haywire/harness'))).toBe(false)

@@ -1,4 +1,4 @@
-// What the systems say of their twins holds together: whoever starts one relies on it.
+// The definitions of the twins are consistent.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -16,7 +16,7 @@ const variants = allTwins.flatMap(twin =>
   })),
 )
 
-test.each(variants)('$system, demonstration $name: no two have the same address', ({ demonstration }) => {
+test.each(variants)('$system, variant $name: all addresses are distinct', ({ demonstration }) => {
   for (const { gateway = 1, hosts } of Object.values(demonstration.networks)) {
     const others = Object.entries(hosts).filter(([name]) => name !== 'gateway')
     const numbers = [gateway, ...others.map(([, host]) => host)]
@@ -25,7 +25,7 @@ test.each(variants)('$system, demonstration $name: no two have the same address'
   }
 })
 
-test.each(variants)('$system, demonstration $name: it is described before it is up', each => {
+test.each(variants)('$system, variant $name: it can be planned before it is up', each => {
   const target = describedTarget(each.twin, each.name)
   expect(target.system).toBe(each.system)
   expect(target.twin).toBe(true)

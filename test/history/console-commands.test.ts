@@ -1,4 +1,4 @@
-// The history tells the console commands that change something: whose console, and when each was entered and returned.
+// The history records state-changing console commands: the node, and when each was entered and returned.
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { AccessError, type Access, type Shell } from '../../harness/access.ts'
@@ -14,7 +14,7 @@ const shell = {
   },
 } as unknown as Shell
 
-test('what it was given is not told, and what came of a failed one nobody knows', async () => {
+test('arguments are not recorded, and a failed command is indeterminate', async () => {
   const { history, folder } = runFiles()
   const access = tellingCommands({ console: () => shell } as unknown as Access, history, ['stop', 'refuse', 'start'])
   expect((await access.console('a').run('stop now')).stdout).toBe('said')

@@ -1,4 +1,4 @@
-// Whoever waits is woken when a fact has changed, and not by samples that say the same again.
+// A waiter is woken when a fact changes, and not by samples that repeat it.
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ const sql = (inRecovery: boolean, lsn: string): SampleEvent =>
     value: { inRecovery, readOnly: inRecovery, timeline: 1, lsn, syncNames: '', senders: [], receiver: null },
   })
 
-test('which samples are news', () => {
+test('which samples count as a change', () => {
   const known: KnownFacts = new Map()
   const news = [
     served('primary-node', 4),
@@ -36,7 +36,7 @@ test('which samples are news', () => {
   expect(news).toEqual([true, false, true, false, true, true, true, false, false, true, true])
 })
 
-test('a look in vain that is told late hides no change after it', () => {
+test('a failed sample that arrives late hides no later change', () => {
   const known: KnownFacts = new Map()
   const tcp = (t: number, error?: string): SampleEvent =>
     sample('vip-tcp', { t, from: 'harness', ...(error === undefined ? { value: { connected: true } } : { error }) })
@@ -70,7 +70,7 @@ test('a waiter is woken by the line that changes a fact, however it arrives', as
   }
 })
 
-test('a long history is not read again from its beginning, and its last looks are known', () => {
+test('only the end of a long history is read, and its last samples are known', () => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-facts-'))
   const path = join(folder, 'history.jsonl')
   const samples = Array.from({ length: 5000 }, (_, n) => historyLine({ ...served('primary-node', 4), t: n }))

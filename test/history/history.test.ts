@@ -1,4 +1,4 @@
-// A history is read as a whole, or what came after a moment of it.
+// A history is read completely, or from a given position.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

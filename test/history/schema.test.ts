@@ -34,7 +34,7 @@ test.each([
   'residue',
   'logs',
   'host',
-])('a look of %s that failed is described', probe => {
+])('a failed sample of %s is described', probe => {
   expect(refused([{ t: 1, type: 'sample', probe, node: 'a', tookMs: 15_000, error: 'timeout' }])).toEqual([])
 })
 

@@ -1,4 +1,4 @@
-// A host is calm when it has kept time for a while, and nobody waits for that for ever.
+// The test host counts as idle after a period without delays, and the wait for that has a timeout.
 import { expect, test } from 'vitest'
 import { waitForIdleHost } from '../../harness/host/host-pace.ts'
 

@@ -1,4 +1,4 @@
-// Who has an address is told by its network card.
+// The owner of an address is identified by its MAC address.
 import { expect, test } from 'vitest'
 import { ownerOf } from '../../harness/host/neighbours.ts'
 
@@ -16,7 +16,7 @@ test('the node whose card answers for the address has it; one without power keep
   expect(ownerOf('10.1.0.12', nodes, dead)).toBe('primary-node')
 })
 
-test('a router is nobody', () => {
+test('a router is not a node', () => {
   expect(ownerOf('10.1.0.12', nodes, head + entry('10.1.0.12', '02:42:0a:01:00:01'))).toBeUndefined()
   expect(ownerOf('10.1.0.12', nodes, '')).toBeUndefined()
 })

@@ -1,4 +1,4 @@
-// The journal: whatever was cut off in the middle, what is open is known.
+// The journal shows what is still open, wherever a run was interrupted.
 import { spawn } from 'node:child_process'
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -35,7 +35,7 @@ function request(journal: Journal, id: string, ...phases: Exclude<LeasePhase, 'r
   for (const phase of phases) journal.append({ type: 'lease', id, phase, by: 'harness' })
 }
 
-test('open is what was begun and not proven healed, the last first', () => {
+test('a lease is open until it is proven healed, and the newest comes first', () => {
   const { journal } = runFiles()
   request(journal, 'refused', 'cancelled')
   request(journal, 'half')
@@ -49,7 +49,7 @@ test('open is what was begun and not proven healed, the last first', () => {
   ])
 })
 
-test('what was only asked for has not been done, and what was found before doing it is part of the fault', () => {
+test('a lease that was only requested is not open, and prepared parameters become part of the fault', () => {
   const { journal } = runFiles()
   journal.append({
     type: 'lease',
@@ -94,7 +94,7 @@ test('a journal that was never written is empty', () => {
   expect(runFiles().journal.read()).toEqual({ leases: [], processes: [], made: [], unreadable: [] })
 })
 
-test('a process that had ended, or whose number another one has now, is left alone', async () => {
+test('a process that has exited, or whose PID was reused, is not killed', async () => {
   const files = runFiles()
   const ended = files.journal.startedProcess({
     id: 'probes',
@@ -154,7 +154,7 @@ test('a process on a node is ended, and its files go with it, whether it was sti
   expect(folders.map(folder => existsSync(folder))).toEqual([false, false])
 })
 
-test('what the workload made is removed, by whoever comes first, and what cannot be removed is told with its name', async () => {
+test('test data is deleted once, and data that cannot be deleted is reported with its prefix', async () => {
   const files = runFiles()
   for (const prefix of ['hw-1-', 'hw-2-', 'hw-3-'])
     files.journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix })
@@ -183,12 +183,12 @@ test('what the workload made is removed, by whoever comes first, and what cannot
   expect(report.healed).toEqual(['removed 41 test records of the workload: hw-2-…'])
   expect(report.left).toHaveLength(1)
   expect(report.left[0]).toMatch(
-    /^the workload's test data is left: not within 77s: all records named hw-3-…\n.*the password was changed\n {2}by hand: delete all records whose names begin with hw-3-$/s,
+    /^the workload's test data is left: not within 77s: all records named hw-3-… are deleted\n.*the password was changed\n {2}by hand: delete all records whose names begin with hw-3-$/s,
   )
   expect(files.journal.read().made).toEqual(['hw-3-'])
 })
 
-test('a clean-up of thousands lasts as long as things go', async () => {
+test('deleting thousands of records continues while there is progress', async () => {
   const files = { ...runFiles(), access: new MemoryCluster() }
   files.journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: 'hw-5-' })
   let left = 12
@@ -213,7 +213,7 @@ test('a clean-up of thousands lasts as long as things go', async () => {
   })
 })
 
-test('a product that answers, and removes nothing more, is not asked for a quarter of an hour', async () => {
+test('deletion gives up early if the product answers but deletes nothing', async () => {
   const files = { ...runFiles(), access: new MemoryCluster() }
   files.journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: 'hw-4-' })
   let left = 5

@@ -1,5 +1,4 @@
-// Leases: what a scenario may rely on, also when a fault does not bite, cannot be undone, or is undone by somebody
-// else.
+// What a scenario can rely on when a fault has no effect, cannot be undone, or is undone by another process.
 import { messageOf } from '../../harness/text/error-text.ts'
 import { expect, test, vi } from 'vitest'
 import type { Fault, FaultKind, Proof } from '../../harness/fault.ts'
@@ -79,7 +78,7 @@ test('where only one node may be lost, a second is not touched until the first i
   expect(device.log.at(-1)).toBe('prove b')
 })
 
-test('a lease tells what the product said, and heals at the end of its scope', async () => {
+test('a lease has the product’s output, and heals at the end of its scope', async () => {
   const { device, leases, files } = set()
   {
     await using lease = await leases.inject(turn('a'))
@@ -116,7 +115,7 @@ test.each([
     { inject: 'nft: syntax error' },
     'turn a: not proven, so the result is inconclusive: nft: syntax error',
   ],
-])('a fault that %s is healed at once, and nothing can be concluded', async (_how, broken, message) => {
+])('a fault that %s is healed at once, and is inconclusive', async (_how, broken, message) => {
   const { device, leases, files } = set()
   device.broken = broken
   const error = await leases.inject(turn('a')).catch((error: unknown) => error)
@@ -147,7 +146,7 @@ test.each([
   expect(openLeases(files.journal.read())).toEqual([])
 })
 
-test('everything is healed in reverse order, past what cannot be, which is reported with how to undo it by hand', async () => {
+test('faults are healed in reverse order, and those that cannot be are reported with manual instructions', async () => {
   const { device, leases, files, kinds } = set()
   await leases.inject(turn('a'))
   const stuck = await leases.inject(turn('b'))
@@ -172,7 +171,7 @@ test('everything is healed in reverse order, past what cannot be, which is repor
   expect(openLeases(files.journal.read())).toEqual([])
 })
 
-test('a heal whose end is not proven is no heal', async () => {
+test('a heal that cannot be proven fails', async () => {
   const { device, leases } = set()
   const lease = await leases.inject(turn('a'))
   device.broken = { proveHealed: 'the table is still there' }
@@ -254,7 +253,7 @@ test('a fault that ended by itself is healed all the same, and the scenario is i
   expect(await leases.healAll()).toEqual({ left: [], lapsed: [early('b')] })
 })
 
-test('that it had not lasted is said once: where it is healed by hand, or else at the end of its scope', async () => {
+test('a fault that ended early is reported once: by heal(), or else at the end of its scope', async () => {
   const { device, leases } = set()
   const scope = async (work: (lease: Lease) => Promise<void>): Promise<void> => {
     device.broken = {}
@@ -282,7 +281,7 @@ test('holds a fault for as long as it was asked to, counted from its proof', asy
   await expect(lease.hold('1min', AbortSignal.abort(new Error('the test has ended')))).rejects.toThrow()
 })
 
-test('a disk that is full keeps nobody from healing, and nothing new is begun', async () => {
+test('a full disk does not prevent healing, but prevents new faults', async () => {
   const { device, leases, files, kinds } = set()
   await leases.inject(turn('a'))
   const full = (): never => {
@@ -295,12 +294,12 @@ test('a disk that is full keeps nobody from healing, and nothing new is begun', 
   )
   expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
   expect(device.log).toEqual(['prepare a', 'inject a', 'prove a', 'heal a', 'proveHealed a'])
-  // What could not be written down is healed once more by whoever comes next.
+  // A heal that could not be recorded is repeated later.
   vi.restoreAllMocks()
   expect((await healRun({ access: new MemoryCluster(), ...files, kinds, by: 'heal' })).left).toEqual([])
 })
 
-test('a scenario that was cut off: what was put back is in force, by whoever heals', async () => {
+test('follow-up actions of an aborted scenario are run by any healer', async () => {
   const { device, leases, files, kinds } = set()
   const restart = (node: string): Fault => ({ kind: 'restart', node, parameters: {}, title: `restart ${node}` })
   const stale = new Set(['a'])
@@ -329,7 +328,7 @@ test('a scenario that was cut off: what was put back is in force, by whoever hea
   )
 })
 
-test('a cluster that somebody else has by then is neither broken nor healed: they have healed it first', async () => {
+test('a cluster that another host has taken over gets no faults and no heals', async () => {
   const { device, files, kinds } = set()
   const now: { holder?: string } = {}
   const ownership = {
@@ -349,7 +348,7 @@ test('a cluster that somebody else has by then is neither broken nor healed: the
   expect(openLeases(files.journal.read())).toEqual([])
 })
 
-test('what a dead run left is not healed where somebody else has the cluster, but its own processes are ended', async () => {
+test('a dead run is not healed if another host owns the cluster, but its processes are killed', async () => {
   const { device, files, kinds, leases } = set()
   await leases.inject(turn('a'))
   files.journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: 'x' })

@@ -125,7 +125,7 @@ test.skipIf(noPython)(`which frames are claims${noPython ? ` (skipped: ${noPytho
 })
 
 test.skipIf(noPython)(
-  'a client with the owner in its cache sends to it until another is announced; one that asks anew sends to whoever answers',
+  'a caching client sends to the cached owner until another is announced; a fresh one sends to the node that answers',
   () => {
     const next = '02:42:0a:00:00:0a'
     expect(

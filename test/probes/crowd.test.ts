@@ -19,7 +19,7 @@ test('a burst of 3 s does not count, nor does what is over for 10 s', () => {
   expect(waitMs({ share: 29, seconds: 20 }, { share: 0, seconds: 10 })).toBe(0)
 })
 
-test('trials are told while they are wanted', async () => {
+test('trials are reported until the signal aborts', async () => {
   const stop = new AbortController()
   const crowd = watchCrowd(stop.signal)
   await expect.poll(() => crowd.waitMs(), { timeout: 10_000 }).toBeGreaterThan(0)

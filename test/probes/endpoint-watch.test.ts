@@ -1,4 +1,4 @@
-// A client machine tells a door that answers late from one that does not answer.
+// A client machine distinguishes an endpoint that answers late from one that does not answer.
 import { spawn } from 'node:child_process'
 import { createServer } from 'node:http'
 import type { Socket } from 'node:net'

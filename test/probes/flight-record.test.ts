@@ -1,4 +1,4 @@
-// A node's record is dated on our clock, boot by boot; what a loss of power tore is left out.
+// A flight record is converted to the run's clock, boot by boot, and lines torn by a power loss are skipped.
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -23,13 +23,13 @@ const line = (ns: number): string => `{"ns":${ns},"tookMs":2,"slipMs":0.1,"value
 const read = (text: string, clocks: Record<string, ClockOffset>): unknown =>
   readFlightRecord(text, { node: 'primary-node', clock, clockOf: boot => clocks[boot] })
 
-test('on a clock that is ours', () => {
+test('on a shared clock', () => {
   expect(read(`\n{"boot":"one"}\n${line(1_100_000_000)}`, { one: { offsetNs: 0n, errorNs: 0n } })).toEqual([
     { t: 100, type: 'sample', probe: 'flight', node: 'primary-node', tookMs: 2, slipMs: 0.1, value },
   ])
 })
 
-test('on a clock of its own, which begins anew with each boot, give or take what asking it took', () => {
+test('on its own clock, which restarts at each boot, with the measurement error', () => {
   const text = `\n{"boot":"one"}\n${line(501_100_000_000)}\n{"boot":"two"}\n${line(7_000_000_000)}`
   const clocks = {
     one: { offsetNs: 500_000_000_000n, errorNs: 300_000n },
@@ -57,7 +57,7 @@ test('on a clock of its own, which begins anew with each boot, give or take what
   ])
 })
 
-test('without half a line, without what is no record, and without a boot whose clock nobody knows', () => {
+test('torn lines, other text and boots with an unknown clock are skipped', () => {
   const text = `\n{"boot":"one"}\n${line(1_100_000_000)}{"ns":1200000000,"to\n{"boot":"two"}\n{"ns":"soon","value":{}}\n[]\n${line(1_300_000_000)}{"boot":"unknown"}\n${line(1_400_000_000)}`
   const shared = { offsetNs: 0n, errorNs: 0n }
   expect(read(text, { one: shared, two: shared })).toMatchObject([{ t: 100 }, { t: 300 }])
@@ -124,7 +124,7 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
   )
 
   test.skipIf(program === '')(
-    'a database that goes away right after the first look is down from then on, without a gap',
+    'a database that goes down right after the first sample is recorded as down, without a gap',
     async () => {
       const script = join(temporaryFolder(), 'recorder.py')
       writeFileSync(script, recorderScript(ssm.record.script))

@@ -1,5 +1,4 @@
-// What a node tells of its product's logs, read and dated; and the program that tells it, run here with a journalctl of
-// the test's own.
+// Parsing and dating a node's logs, and the script that reads them, which runs here against a mock journalctl.
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, chmodSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -44,7 +43,7 @@ const read = (...lines: object[]): ReturnType<typeof readLogs> =>
     since: 2000,
   })
 
-test('errors and bad news go into the history, each once, dated on our clock', () => {
+test('errors and fatal lines go into the history once each, on the run’s clock', () => {
   const { sample, lines } = read(
     header([
       { log: 'journal', dropped: 0, firstWallMs: wallMs - 90_000 },
@@ -106,7 +105,7 @@ test('errors and bad news go into the history, each once, dated on our clock', (
   expect(lines.length).toBe(5)
 })
 
-test('a traceback is one line, whoever writes in between', () => {
+test('a traceback is one entry, even if other processes write in between', () => {
   const web = { unit: 'ssm-web.service' }
   const { sample } = read(
     header([{ log: 'journal', dropped: 0, firstWallMs: null }]),
@@ -129,7 +128,7 @@ test('a traceback is one line, whoever writes in between', () => {
   ])
 })
 
-test('what a log does not hold is told: what went with the power, what was too much, what could not be read', () => {
+test('gaps in a log are reported: lost with the power, dropped, or unreadable', () => {
   const { sample } = read(
     header([
       { log: 'journal', dropped: 3, firstWallMs: wallMs - 20_000 },
@@ -237,7 +236,7 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect(said.slice(1).map(({ text }) => text)).toEqual(['signal 11', 'new'])
   })
 
-  test.skipIf(program === '')("a file that was not there is read whole, and so is one in another's place", () => {
+  test.skipIf(program === '')('a new or replaced file is read from its start', () => {
     const [none] = onNode({})
     writeFileSync(join(folder, 'log'), 'new\n')
     expect(
@@ -272,28 +271,22 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     },
   )
 
-  test.skipIf(program === '')(
-    'of a journalctl that took too long every whole line is kept, and that it did is said',
-    () => {
-      const [since] = onNode({})
-      const said = onNode({ since }, [entry('a'), entry('b')], {
-        after: `printf '{"__REALTIME'; kill -9 $$`,
-      })
-      expect(said.slice(1).map(({ text }) => text)).toEqual(['a', 'b'])
-      expect(told(said, 0)).toEqual({ log: 'journal', error: 'reading it took longer than 600 s', dropped: 0 })
-    },
-  )
+  test.skipIf(program === '')('if journalctl times out, complete lines are kept and the timeout is reported', () => {
+    const [since] = onNode({})
+    const said = onNode({ since }, [entry('a'), entry('b')], {
+      after: `printf '{"__REALTIME'; kill -9 $$`,
+    })
+    expect(said.slice(1).map(({ text }) => text)).toEqual(['a', 'b'])
+    expect(told(said, 0)).toEqual({ log: 'journal', error: 'reading it took longer than 600 s', dropped: 0 })
+  })
 
-  test.skipIf(program === '')(
-    'an older journalctl, which does not know how to leave fields out, is asked for whole entries',
-    () => {
-      const [since] = onNode({})
-      const old = `case "$*" in *--output-fields*) echo "journalctl: unrecognized option '--output-fields=MESSAGE'" >&2; exit 1;; esac`
-      const said = onNode({ since }, [entry('a word')], { before: old })
-      expect(said.slice(1).map(({ text }) => text)).toEqual(['a word'])
-      expect(told(said, 0)).toEqual({ log: 'journal', firstWallMs: 9e12, dropped: 0 })
-    },
-  )
+  test.skipIf(program === '')('an older journalctl that cannot select fields is asked for complete entries', () => {
+    const [since] = onNode({})
+    const old = `case "$*" in *--output-fields*) echo "journalctl: unrecognized option '--output-fields=MESSAGE'" >&2; exit 1;; esac`
+    const said = onNode({ since }, [entry('a word')], { before: old })
+    expect(said.slice(1).map(({ text }) => text)).toEqual(['a word'])
+    expect(told(said, 0)).toEqual({ log: 'journal', firstWallMs: 9e12, dropped: 0 })
+  })
 
   test.skipIf(program === '')('one that knows no seconds since 1970 is asked in local time', () => {
     const [since] = onNode({})

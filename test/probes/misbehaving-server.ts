@@ -79,7 +79,7 @@ export async function servePlain(behaviour: (socket: Socket) => void, port = 0):
   return { ...(await listening(server, port)), forms: [] }
 }
 
-/** A port on which nobody listens. */
+/** A port on which nothing listens. */
 export async function nobody(): Promise<number> {
   const server = await servePlain(() => undefined)
   await server[Symbol.asyncDispose]()

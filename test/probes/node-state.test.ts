@@ -1,4 +1,4 @@
-// What a node looks like, from one shell script's output; a part that could not be read is an error, not nothing.
+// A node's state is parsed from one script's output. A section that could not be read is an error, not an empty one.
 import { describe, expect, test } from 'vitest'
 import { readSurvey as readAnySurvey } from '../../harness/probes/node-state.ts'
 import { nodeState } from '../../harness/systems/ssm/node-state.ts'
@@ -70,7 +70,7 @@ test('a node as it should be', () => {
   })
 })
 
-test('the cluster’s configuration is told line by line, without what changes by itself', () => {
+test('the cluster’s configuration is recorded line by line, without volatile parts', () => {
   const { configuration } = readSurvey(
     survey({
       cib: `${cib('\n      <nvpair id="refresh" name="last-lrm-refresh" value="1"/>\n      <nvpair id="m" name="maintenance-mode" value="false"/>').replace('<constraints>', '<resources>\n      <primitive id="vip">\n        <op id="m5" name="monitor" interval="5s" enabled="false"/>\n      </primitive>\n    </resources>\n    <constraints>')}ok\n`,
@@ -97,12 +97,12 @@ test('a part that could not be read is no empty one', () => {
   expect(() => readSurvey(survey({ files: '' }))).toThrow('files could not be read')
 })
 
-test('a database that is not read has no slots to tell of', () => {
+test('a database that is not queried has no slots', () => {
   expect(readSurvey(survey({ slots: '' }), false).slots).toBe(null)
   expect(readSurvey(survey({ slots: 'old_peer\nok\n' })).slots).toEqual(['old_peer'])
 })
 
-test('what is left of ours: tables, files, timers, recorders', () => {
+test('Haywire’s own leftovers: tables, files, timers, recorders', () => {
   const { ours } = readSurvey(
     survey({
       ours: '/run/haywire-1a2b3c4d.undo\n/var/lib/haywire-flight-20261121T031500Z\nhaywire-boot.service\nhaywire-1a2b3c4d.timer\nHAYWIRE_1a2b3c4d_IN\n',
@@ -149,7 +149,7 @@ describe('the firewall', () => {
     expect(fingerprint(rules(22))).not.toBe(fingerprint(rules(23)))
   })
 
-  test("is the same when Docker's name service has other ports, as after each start", () => {
+  test("is the same when Docker's DNS rules have other ports, as after each start", () => {
     expect(fingerprint(`${docker}ok\n`)).toBe(fingerprint(`${docker.replace('dport 53', 'dport 40001')}ok\n`))
   })
 
@@ -166,7 +166,7 @@ test.each([
   expect(readSurvey(survey({ cib: `${cib(pair)}ok\n` })).maintenance).toBe(true)
 })
 
-test('processes that were told to stop, by name', () => {
+test('stopped processes, by name', () => {
   expect(
     readSurvey(survey({ stopped: '412 (postgres) T 1 412\n413 (postgres) T 412 412\n500 (corosync) R 1 500\nok\n' }))
       .stoppedProcesses,

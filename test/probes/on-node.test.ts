@@ -59,7 +59,7 @@ describe.each(pythons)('on a machine that has $called', ({ program = '' }) => {
     expect(Number(wall) / 1e9 - Date.now() / 1000).toBeCloseTo(0, -1)
   })
 
-  test.skipIf(program === '')('its clock is compared with ours', async () => {
+  test.skipIf(program === '')('its clock is compared with that of the test host', async () => {
     const env = { PATH: pathWith(temporaryFolder(), program) }
     const shell: Shell = {
       ...localShell,

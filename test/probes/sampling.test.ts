@@ -1,4 +1,4 @@
-// A slow look is repeated on a schedule, and sooner while it fails: who comes back is heard soon.
+// A slow probe samples on a schedule, and more often while it fails, so that a recovery is noticed quickly.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { AccessError } from '../../harness/access.ts'
 import { startClock } from '../../harness/time/clock.ts'
@@ -12,7 +12,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('while it fails it looks at every tick, then once a period', async () => {
+test('it samples at every tick while it fails, then once a period', async () => {
   const answers = ['down', 'down', 'up', 'up', 'up']
   const samples = await looked(answers.length, async () => {
     const answer = answers.shift()
@@ -23,7 +23,7 @@ test('while it fails it looks at every tick, then once a period', async () => {
   expect(samples.map(({ t }) => t)).toEqual([0, 20, 40, 140, 240])
 })
 
-test('a look that lasts leaves out those that are due meanwhile', async () => {
+test('a slow sample skips those that fall due meanwhile', async () => {
   let underWay = 0
   let most = 0
   await looked(2, async () => {

@@ -1,10 +1,9 @@
-// A probe looks at fixed times: a late look does not delay the next, and what could not be read is counted, not
-// made up for.
+// A probe samples at fixed times. A late sample does not delay the next, and missed ones are counted but not repeated.
 import { describe, expect, test } from 'vitest'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { afterTick, everyPeriod, percentile99, type Punctuality, type Tick } from '../../harness/probes/schedule.ts'
 
-describe('after a look that was due at 100 ms, every 10 ms', () => {
+describe('after a sample that was due at 100 ms, every 10 ms', () => {
   test.each([
     ['in time', 100, { next: 110, slipMs: 0, missed: 0 }],
     ['a little early, as timers may be', 99.4, { next: 110, slipMs: 0, missed: 0 }],
@@ -16,7 +15,7 @@ describe('after a look that was due at 100 ms, every 10 ms', () => {
   })
 })
 
-test('a process that was busy looks again in step, and says what it missed', async () => {
+test('a process that was busy resumes on schedule, and reports what it missed', async () => {
   const clock = startClock()
   const stop = new AbortController()
   const punctuality: Punctuality = { slipsMs: [], missed: 0 }
@@ -38,14 +37,14 @@ test('a process that was busy looks again in step, and says what it missed', asy
   expect(punctuality.missed).toBeGreaterThanOrEqual(2)
   expect(punctuality.slipsMs).toHaveLength(6)
   const [first] = ticks as [Tick]
-  // Each look but for its own slip is a whole number of periods after the first.
+  // Apart from its slip, each sample is a multiple of the period after the first.
   for (const { t, slipMs } of ticks.slice(1)) {
     const inStep = (t - slipMs - (first.t - first.slipMs)) / 20
     expect(Math.abs(inStep - Math.round(inStep))).toBeLessThan(0.1)
   }
 })
 
-test('a probe that was told to stop before it began never looks', async () => {
+test('a probe that is aborted before it starts takes no sample', async () => {
   const clock = startClock()
   let polls = 0
   everyPeriod(1, () => void (polls += 1), { clock, signal: AbortSignal.abort() })

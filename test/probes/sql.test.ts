@@ -1,5 +1,4 @@
-// The database probe keeps one psql, tells of each look once, and begins a new psql when the kept one is gone or
-// silent.
+// The database probe keeps one psql open, records each sample once, and starts a new psql if that one exits or hangs.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Access, StreamHandle } from '../../harness/access.ts'
 import { startClock } from '../../harness/time/clock.ts'
@@ -77,7 +76,7 @@ test('a question without an answer is a time-out after 2 s, and the next one goe
   await later(2260)
   expect(said()).toEqual([[0, 'timeout']])
   expect(started).toHaveLength(2)
-  // What the old one still says is nobody's answer.
+  // Late output of the old psql is ignored.
   started[0]?.say('{"inRecovery":true}')
   started[1]?.say('{"inRecovery":false}')
   expect(said()).toEqual([

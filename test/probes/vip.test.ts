@@ -1,4 +1,4 @@
-// What the probers of a door say of every way in which it can answer or not, each attempt by itself.
+// What the endpoint probes record for each way in which a server can answer or fail.
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { startClock } from '../../harness/time/clock.ts'
@@ -43,12 +43,12 @@ async function deserted(): Promise<number> {
 describe('TCP', () => {
   const common = { t: 1, probe: 'vip-tcp', from: 'harness', slipMs: 0.13 }
 
-  test('somebody listens', async () => {
+  test('the server listens', async () => {
     await using server = await servePlain(() => undefined)
     expect(await observe('tcp', server.port)).toEqual({ ...common, value: { connected: true } })
   })
 
-  test('somebody listens, and this process stood still when the connection came', async () => {
+  test('the server listens, and this process was stalled when the connection completed', async () => {
     await using server = await servePlain(() => undefined)
     // Timers come first after that, as after any stall.
     await pause(1)
@@ -57,7 +57,7 @@ describe('TCP', () => {
     expect(await looked).toEqual({ ...common, value: { connected: true } })
   })
 
-  test('nobody listens', async () => {
+  test('nothing listens', async () => {
     expect(await observe('tcp', await deserted())).toEqual({ ...common, error: 'refused' })
   })
 })
@@ -89,7 +89,7 @@ describe('HTTPS', () => {
     expect(await observe('https', server.port)).toEqual({ ...common, value: { status: 503, server: null } })
   })
 
-  test('nobody listens', async () => {
+  test('nothing listens', async () => {
     expect(await observe('https', await deserted())).toEqual({ ...common, error: 'refused' })
   })
 
@@ -120,7 +120,7 @@ describe('HTTPS', () => {
   })
 })
 
-test('a door without TLS is asked by POST, and the text of its answer tells who it is', async () => {
+test('an endpoint without TLS is probed by POST, and the body identifies the server', async () => {
   const { promise, resolve } = Promise.withResolvers<Sample>()
   await using server = await servePlain(socket =>
     socket.once('data', asked => {
@@ -134,7 +134,7 @@ test('a door without TLS is asked by POST, and the text of its answer tells who 
   expect(await promise).toMatchObject({ probe: 'api-http', value: { status: 200, server: 'POST /ready HTTP/1.1 {}' } })
 })
 
-test('another path is asked only until one has answered: what that says later is told', async () => {
+test('other paths are tried only until one answers, and later errors of that one are recorded', async () => {
   const answers = { '/old': [404], '/new': [403, 404, 403] }
   await using server = await serve((request, response) => {
     response.writeHead(answers[request.url].shift()).end()
@@ -147,7 +147,7 @@ test('another path is asked only until one has answered: what that says later is
   expect(told).toMatchObject([{ status: 403 }, { status: 404 }, { status: 403 }])
 })
 
-test('a silent VIP holds up nobody: the attempts behind it are told before it is', async () => {
+test('an attempt that hangs does not delay later ones', async () => {
   await using silent = await servePlain(() => undefined)
   await using answering = await serve(wellBehaved)
   const told: Sample[] = []

@@ -1,4 +1,4 @@
-// What was promised is compared field by field; what was not promised may be anything.
+// Expected fields are compared one by one, and other fields may have any value.
 import { expect, test } from 'vitest'
 import { say, shows } from '../../harness/steps/matching.ts'
 
@@ -10,7 +10,7 @@ const page = {
   standby: null,
 }
 
-test('a part that is as promised satisfies, and just that part is said', () => {
+test('matching fields satisfy, and only they are shown', () => {
   expect(shows(page, { active: { node: 'primary-node' }, memory: /GB$/ })).toEqual({
     value: page,
     satisfied: true,
@@ -18,7 +18,7 @@ test('a part that is as promised satisfies, and just that part is said', () => {
   })
 })
 
-test('every difference is said with what was seen, and nothing else', () => {
+test('each difference is shown with the observed value, and nothing else', () => {
   expect(shows(page, { cluster: 'Normal', active: { node: 'primary-node', state: 'Standby' } })).toMatchObject({
     satisfied: false,
     observed: 'cluster Degraded, active.state Active',
@@ -37,7 +37,7 @@ test.each<[string, unknown, unknown]>([
   expect(shows(value, expected as never).satisfied).toBe(false)
 })
 
-test('what is promised to be undefined is not promised', () => {
+test('a field that is expected to be undefined is ignored', () => {
   expect(shows({ a: 1 }, { a: undefined } as never).satisfied).toBe(true)
 })
 

@@ -1,4 +1,4 @@
-// What a step reads is its evidence, without that anybody names it.
+// What a step reads becomes its evidence automatically.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -11,7 +11,7 @@ const picture = async () => Buffer.from('png')
 const reads = (title: string, text: string) => note(title, { title, text: () => text })
 const expected = { check: 'console-as-documented', expected: 'Normal' }
 
-test('an expectation keeps what its last look read, and not what the looks before it read', async () => {
+test('an assertion keeps only what its last poll read', async () => {
   const { story, kept } = told()
   let polls = 0
   await story.expect('the status', {
@@ -28,7 +28,7 @@ test('an expectation keeps what its last look read, and not what the looks befor
   expect(kept()).toEqual([[{ title: 'status', text: 'look 3' }]])
 })
 
-test('a wait in vain ends with a look that reads nothing: the one before it counts', async () => {
+test('if the last poll before a timeout reads nothing, the previous one is kept', async () => {
   const { story, kept } = told()
   const waits = story.expect('the status', {
     ...expected,
@@ -43,7 +43,7 @@ test('a wait in vain ends with a look that reads nothing: the one before it coun
   expect(kept()).toEqual([[{ title: 'status', text: 'Degraded' }]])
 })
 
-test('expectations that look at the same time keep their own', async () => {
+test('concurrent assertions keep their own notes', async () => {
   const { story, kept } = told()
   const expects = (node: string) =>
     story.expect(node, {

@@ -1,5 +1,4 @@
-// What a scenario tells: every assertion is in the history with what was expected and what was seen, whichever way it
-// went.
+// Every assertion is recorded in the history with what was expected and observed, whatever its outcome.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -66,7 +65,7 @@ test('one that does not hold is written as a failure, with evidence, and rejects
   expect(story.unsettled).toEqual([])
 })
 
-test('whoever could not look knows nothing: an SSH that hangs is unknown, a server that is gone is seen', async () => {
+test('an SSH timeout is unknown, but an unreachable server is a failure', async () => {
   const { story, steps } = told()
   const blind = (kind: 'timeout' | 'host-changed' | 'unreachable') =>
     story.expect('ha_status', {
@@ -101,7 +100,7 @@ test('one that was cut off is unknown, not failed', async () => {
   expect(steps().at(-1)).toMatchObject({ outcome: 'unknown', observed: 'interrupted' })
 })
 
-test('a check that is taken out asserts nothing, and says so', async () => {
+test('a check that is left out asserts nothing, and says so', async () => {
   const { story, steps } = told({ without: ['gui-as-documented'] })
   expect(
     await story.expect('the page', {
@@ -117,7 +116,7 @@ test('a check that is taken out asserts nothing, and says so', async () => {
   expect(steps()[0]).not.toHaveProperty('outcome')
 })
 
-test('what an assertion does is done where its check is taken out, too, whatever comes of it', async () => {
+test('the side effect of an assertion happens even if its check is left out', async () => {
   const { story, steps } = told({ without: ['licensing-as-documented'] })
   let registered = 0
   const register = () => {
@@ -131,7 +130,7 @@ test('what an assertion does is done where its check is taken out, too, whatever
   expect(steps()).toHaveLength(2)
 })
 
-test('an assertion that nobody awaited is remembered', async () => {
+test('an assertion that was not awaited is remembered', async () => {
   const { story } = told()
   const forgotten = story
     .expect('the page', { check: 'gui-as-documented', expected: 'Normal', within: '20ms', look: observe(false) })
@@ -174,7 +173,7 @@ function told({
   }
 }
 
-test('what rests on something that cannot be read of the healthy cluster is not asserted, and says so', async () => {
+test('an assertion that needs an unavailable reading is reported as not checked', async () => {
   const { story, steps } = told({ unwatched: needs => (needs.includes('event-log') ? 'it has none' : undefined) })
   let looked = 0
   const observe = async () => ({ value: (looked += 1), satisfied: true, observed: 'there' })

@@ -1,11 +1,11 @@
-// Waiting: it ends when the fact is there, at its limit, or when it is told to; and it says what it saw.
+// A wait ends when its condition holds, at its timeout or when aborted, and reports what it observed.
 import { expect, test } from 'vitest'
 import { AccessError } from '../../harness/access.ts'
 import { always, eventually, observeOnce, type PollResult } from '../../harness/time/eventually.ts'
 
 const signal = new AbortController().signal
 
-/** One look after the other; the last one stays. */
+/** Returns these results in turn, and then repeats the last one. */
 function samples(...answers: (Partial<PollResult<number>> | Error)[]): {
   look: () => Promise<PollResult<number>>
   taken(): number
@@ -22,7 +22,7 @@ function samples(...answers: (Partial<PollResult<number>> | Error)[]): {
   }
 }
 
-test('eventually gives the first look that satisfies, and how it was said', async () => {
+test('eventually returns the first poll result that satisfies', async () => {
   const { look: observe, taken } = samples({}, {}, { satisfied: true, observed: 'yes' })
   expect(await eventually('it', observe, { within: '5s', every: '1ms', signal })).toMatchObject({
     value: 3,
@@ -31,7 +31,7 @@ test('eventually gives the first look that satisfies, and how it was said', asyn
   expect(taken()).toBe(3)
 })
 
-test('a look that this host broke off hides nothing that was seen before it', async () => {
+test('a poll that the test host aborted hides no earlier observation', async () => {
   const changed = new AccessError('host-changed', 'a network interface came')
   const failing = (...answers: (Partial<PollResult<number>> | Error)[]) =>
     eventually('it', samples(...answers).look, { within: '20ms', every: '1ms', signal })
@@ -39,7 +39,7 @@ test('a look that this host broke off hides nothing that was seen before it', as
   await expect(failing(changed)).rejects.toMatchObject({ blind: changed })
 })
 
-test('a look that throws is seen, and is no end', async () => {
+test('a poll that throws is logged, and polling continues', async () => {
   const { look: observe } = samples(new Error('refused'), { satisfied: true })
   await eventually('it', observe, { within: '5s', every: '1ms', signal })
   await expect(
@@ -47,7 +47,7 @@ test('a look that throws is seen, and is no end', async () => {
   ).rejects.toThrow('could not check: refused')
 })
 
-test('at its limit it fails and tells what was seen, in order, each once', async () => {
+test('at its timeout it fails and lists the distinct observations in order', async () => {
   const { look: observe } = samples({ observed: 'one' }, { observed: 'one' }, { observed: 'two' })
   const failure = (await eventually('the VIP answers', observe, { within: '500ms', every: '1ms', signal }).catch(
     (error: unknown) => error as Error,
@@ -56,7 +56,7 @@ test('at its limit it fails and tells what was seen, in order, each once', async
   expect(failure.message).toMatch(/not within 500ms: the VIP answers\n.*: one\n.*: two$/)
 })
 
-test('a look that hangs is told to end at the limit', async () => {
+test('a poll that hangs is aborted at the timeout', async () => {
   const hangs = (limit: AbortSignal): Promise<PollResult<number>> =>
     new Promise((_, reject) => {
       limit.addEventListener('abort', () => reject(new Error('ended')))
@@ -64,7 +64,7 @@ test('a look that hangs is told to end at the limit', async () => {
   await expect(eventually('it', hangs, { within: '30ms', signal })).rejects.toThrow('not within 30ms: it')
 })
 
-test('only what is true within the limit counts: a look that comes back late does not', async () => {
+test('a poll that succeeds after the timeout does not count', async () => {
   const late = (limit: AbortSignal): Promise<PollResult<number>> =>
     new Promise(resolve => {
       limit.addEventListener('abort', () => {
@@ -76,7 +76,7 @@ test('only what is true within the limit counts: a look that comes back late doe
   )
 })
 
-test('told to stop, it rejects with the reason and takes no further look', async () => {
+test('when aborted, it rejects with the reason and stops polling', async () => {
   const stop = new AbortController()
   const { look: observe, taken } = samples({})
   const waiting = eventually('it', observe, { within: '5s', every: '4s', signal: stop.signal })
@@ -85,7 +85,7 @@ test('told to stop, it rejects with the reason and takes no further look', async
   expect(taken()).toBe(1)
 })
 
-test('a change wakes it: it does not wait for the next look', async () => {
+test('a change triggers the next poll immediately', async () => {
   const { look: observe } = samples({}, { satisfied: true })
   const { tookMs } = await eventually('it', observe, {
     within: '9s',
@@ -96,7 +96,7 @@ test('a change wakes it: it does not wait for the next look', async () => {
   expect(tookMs).toBeLessThan(4000)
 })
 
-test('always watches to the end, and fails at the first look that does not satisfy', async () => {
+test('always polls to the end, and fails at the first poll that does not satisfy', async () => {
   const good = samples({ satisfied: true })
   expect((await always('it', good.look, { for: '30ms', every: '5ms', signal })).tookMs).toBeGreaterThanOrEqual(30)
   expect(good.taken()).toBeGreaterThan(1)
@@ -107,13 +107,13 @@ test('always watches to the end, and fails at the first look that does not satis
   expect(bad.taken()).toBe(2)
 })
 
-test('always takes a look that throws for broken', async () => {
+test('always treats a poll that throws as a failure', async () => {
   await expect(always('it', samples(new Error('refused')).look, { for: '1s', signal })).rejects.toThrow(
     'could not check: refused',
   )
 })
 
-test('once looks once', async () => {
+test('observeOnce polls once', async () => {
   const { look: observe, taken } = samples({ observed: 'not yet' }, { satisfied: true })
   await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^not true now: it\n {2}0 ms – .*: not yet$/)
   expect(taken()).toBe(1)

@@ -1,4 +1,4 @@
-// Clients that make numbered things, and what the history says of each.
+// The workload's clients write numbered records, and the history records each write.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -53,7 +53,7 @@ describe('the workload', () => {
   const operations = (): OpEvent[] => readHistory(path).filter(event => event.type === 'op')
   const signal = new AbortController().signal
 
-  test('has at most as many accounts under way as there are clients, tells each twice, and stops when they have ended', async () => {
+  test('has at most one write in flight per client, records start and result, and stops when all have finished', async () => {
     const open: ((answer: CreateAnswer) => void)[] = []
     const four = Promise.withResolvers<void>()
     const workload = workloadWith({
@@ -125,7 +125,7 @@ describe('the workload', () => {
     expect(answered('read-repeated')?.value).toEqual([first?.[0], third?.[0]])
   })
 
-  test('a product with little room is filled so slowly that it lasts, and never whole', async () => {
+  test('a product with little capacity is filled slowly, and never completely', async () => {
     const at: number[] = []
     const workload = workloadWith(
       {
@@ -147,7 +147,7 @@ describe('the workload', () => {
     expect(at).toHaveLength(8)
   })
 
-  test('tells when an account that was asked for from now on has been acknowledged', async () => {
+  test('reports when a write that began after the call is acknowledged', async () => {
     const open: ((answer: CreateAnswer) => void)[] = []
     const workload = workloadWith({
       create: () =>
@@ -229,7 +229,7 @@ describe('the workload', () => {
     expect(await workload.unlisted({ access: {} as Access, signal })).toEqual({ acknowledged, missing: [missing[0]] })
   })
 
-  test('reads back through every reader, sorted, and tells where it could not', async () => {
+  test('reads back through every reader, sorted, and records failed reads', async () => {
     let asked = ''
     const workload = workloadWith({
       readers: () => [

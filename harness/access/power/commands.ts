@@ -47,9 +47,9 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
       : {
           async requireReturn(signal) {
             // This query is Haywire's guess, not the user's command, so ignore it if it fails.
-            const told = await sh('power', dominfo, signal).catch(() => '')
+            const printedInfo = await sh('power', dominfo, signal).catch(() => '')
             signal.throwIfAborted()
-            requireDefined(told, `the machine that \`${commands.off}\` powers off for ${node}`, 'virsh')
+            requireDefined(printedInfo, `the machine that \`${commands.off}\` powers off for ${node}`, 'virsh')
           },
         }),
     ...(freezer === undefined ? {} : { freezer: commandFreezer(freezer, node, sh) }),

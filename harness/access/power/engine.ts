@@ -15,7 +15,7 @@ const reinstallCommand = '/usr/lib/haywire/reinstall'
 
 const eachLink = 'for link in /sys/class/net/*; do name=${link##*/}; [ "$name" = lo ] && continue;'
 // Take the links down first: killed processes would close their connections, which a real power loss does not do.
-const silence = `${eachLink} ip link set dev "$name" down || exit 1; done`
+const linksDown = `${eachLink} ip link set dev "$name" down || exit 1; done`
 const anyLinkDown = `${eachLink} [ $(($(cat "$link/flags") & 1)) = 0 ] && exit 1; done; exit 0`
 // A frozen container shares the host's running kernel, which would still answer for the VIP. So drop all its packets.
 const muteTable = 'netdev haywire_frozen'
@@ -63,14 +63,14 @@ export function enginePower(containers: Containers, name: string): Power {
     signal.throwIfAborted()
     // Thaw first, as a frozen container cannot run the command that takes its links down.
     if (frozen) await containers.thaw(name)
-    const silenced = await containers.execute(name, ['sh', '-c', silence])
+    const linksResult = await containers.execute(name, ['sh', '-c', linksDown])
     // Do not abort from here on: with its links down, the container recovers only by being killed and restarted.
     const noted = containers.kill(name)
     await Promise.race([noted, untilGone(pid)])
     noted.catch(() => undefined)
     if (identityOf(pid) !== undefined) throw new Error(`${name}: its first process ${pid} survived SIGKILL`)
-    if (silenced.code !== 0)
-      throw new Error(`${name}: it was killed with its links still up: ${silenced.output.trim()}`)
+    if (linksResult.code !== 0)
+      throw new Error(`${name}: it was killed with its links still up: ${linksResult.output.trim()}`)
   }
 
   async function on(): Promise<void> {

@@ -104,7 +104,7 @@ test.each([
     'broken',
     'ipmitool chassis power status exited with 1: Set Chassis Power Control to Down/Off failed: Node busy',
   ],
-])('%s is told as such', async (_what, stderr, kind, says) => {
+])('%s is reported as such', async (_what, stderr, kind, says) => {
   const { calls } = ipmitool(`*) printf '%s\\n' 'Loading IANA PEN Registry...' '${stderr}' >&2; exit 1;;`)
   await expect(openPower(settings(), 'node-1').status(untilEnd())).rejects.toMatchObject({
     kind,
@@ -154,7 +154,7 @@ test('a BMC that says yes and does nothing is caught', async () => {
   )
 })
 
-test('a refusal counts only where the machine is not so already', async () => {
+test('a refusal is ignored if the machine already has the wanted state', async () => {
   const refuses = `echo 'Set Chassis Power Control to Down/Off failed: Command not supported in present state' >&2; exit 1;;`
   ipmitool(
     `status) [ -e off ] && echo 'Chassis Power is off' || echo 'Chassis Power is on';; off) touch off; ${refuses}`,
@@ -166,7 +166,7 @@ test('a refusal counts only where the machine is not so already', async () => {
   )
 })
 
-test('an order that had no answer is given again', async () => {
+test('an unanswered command is retried', async () => {
   ipmitool(
     `status) [ -e on ] && echo 'Chassis Power is on' || echo 'Chassis Power is off';; on) [ -e asked ] && touch on && exit; touch asked; echo '${noSession}' >&2; exit 1;;`,
   )

@@ -85,7 +85,7 @@ test.each([
   }
 })
 
-test('commands that virsh refuses because it is so already have done their part; others have not', async () => {
+test('a refusal by virsh is ignored only if the domain already has the wanted state', async () => {
   const host = hypervisor('running')
   const { on, off, freezer } = openPower(commands, 'node-1')
   await on(untilEnd())
@@ -111,8 +111,8 @@ test.each([
 
 test.each([
   ['the driver', settings, 'libvirt at test:///default with the domain vm-1 of node-1 is a transient domain'],
-  ['a command', commands, 'what `virsh --quiet --connect test:///default destroy --domain vm-1` switches off'],
-])('a domain that would be gone for good is not destroyed by %s', async (_what, driver, why) => {
+  ['a command', commands, 'that `virsh --quiet --connect test:///default destroy --domain vm-1` powers off'],
+])('a transient domain is not destroyed by %s', async (_what, driver, why) => {
   const host = hypervisor('running', { persistent: 'no' })
   const power = openPower(driver, 'node-1')
   await expect(power.requireReturn?.(untilEnd())).rejects.toThrow(why)
@@ -120,7 +120,7 @@ test.each([
   expect([host.state(), host.orders()]).toEqual(['running', []])
 })
 
-test('a command that does more than to switch is not asked', () => {
+test('a compound off command is not turned into a query', () => {
   for (const off of ['./pdu off', 'virsh destroy vm-1; virsh undefine vm-1', 'virsh destroy vm-1 | logger'])
     expect(openPower({ ...commands, off }, 'node-1').requireReturn).toBeUndefined()
 })
@@ -145,7 +145,7 @@ test('a domain is frozen and thawed, also twice', async () => {
   expect([host.state(), host.orders()]).toEqual(['running', ['suspend', 'resume']])
 })
 
-test('what cannot be done says why', async () => {
+test('each failure gives its reason', async () => {
   hypervisor('shut off')
   await expect(openPower(settings, 'node-1').freezer?.freeze(untilEnd())).rejects.toThrow(
     'libvirt at test:///default with the domain vm-1 of node-1: virsh suspend exited with 1: Requested operation is not valid: domain is not running',

@@ -21,11 +21,11 @@ interface Vendor {
   already: { status: number; body: unknown }
   /** what it does once it has accepted; absent: nothing */
   obeys: 'at once' | 'slowly' | 'never'
-  /** somebody else does it just before the order arrives */
+  /** another client does it just before the command arrives */
   rival?: boolean
   /** takes no Basic login; a session is good for so many requests */
   sessionsOf?: number
-  /** sends whoever asks without a slash at the end of the path to the one with it */
+  /** redirects a path without a trailing slash to the one with it */
   wantsSlash?: boolean
   /** by which name of this host it sends them there */
   elsewhere?: string
@@ -229,7 +229,7 @@ test.each([{}, { sessionsOf: 1000 }])('a BMC that redirects is followed: %j', as
   ])
 })
 
-test('a BMC that redirects elsewhere does not get us to take the password there', async () => {
+test('a redirect to another host does not get the password', async () => {
   const { called, power } = await bmc({ wantsSlash: true, elsewhere: 'localhost' })
   await expect(power().status(untilEnd())).rejects.toThrow(
     `${called} refers to https://localhost:${called.split(':').at(-1)}, which must not get its password`,
@@ -254,7 +254,7 @@ test('a machine that is on its way off is on until it is off, and is then switch
   expect([machine.state, machine.told]).toEqual(['On', ['On']])
 })
 
-test.each(['iDRAC', 'iLO'])('%s refuses what somebody else has just done: that is no failure', async name => {
+test.each(['iDRAC', 'iLO'])('%s refuses what another client has just done, which is not a failure', async name => {
   const { machine, power } = await bmc({ name, rival: true })
   await power().off(untilEnd())
   expect([machine.state, machine.told]).toEqual(['Off', ['ForceOff']])
@@ -271,7 +271,7 @@ test('a BMC that says yes and does nothing is caught, with what it said', async 
   await failed
 })
 
-test('a refusal is told in the words of the BMC', async () => {
+test('a refusal quotes the BMC', async () => {
   const body = messages({ MessageId: 'IDRAC.2.8.RAC0218', Message: 'The maximum number of user sessions is reached.' })
   const { called, power } = await bmc({ accepts: { status: 503, body }, obeys: 'never' })
   await expect(power().off(untilEnd())).rejects.toThrow(
@@ -288,7 +288,7 @@ test('a refusal is told in the words of the BMC', async () => {
   )
 })
 
-test('a wrong password is told apart from a BMC that is gone', async () => {
+test('a wrong password is distinguished from an unreachable BMC', async () => {
   const { called, power } = await bmc({})
   await expect(power({ username: 'nobody' }).status(untilEnd())).rejects.toMatchObject({
     kind: 'refused-login',
@@ -307,7 +307,7 @@ test('a wrong password is told apart from a BMC that is gone', async () => {
 test('a BMC with several systems is asked for the one that is meant', async () => {
   const { called, power } = await bmc({ ids: ['blade-1', 'blade-2'] })
   await expect(power().status(untilEnd())).rejects.toThrow(
-    `${called} has not one system, but blade-1, blade-2: say which in \`system\``,
+    `${called} does not have exactly one system; its systems: blade-1, blade-2. Choose one with \`system\``,
   )
   await expect(power({ system: 'blade-3' }).status(untilEnd())).rejects.toThrow(`${called} has no system blade-3`)
   expect(await power({ system: 'blade-2' }).status(untilEnd())).toBe('on')

@@ -155,7 +155,7 @@ test('a password or a wrong path in the place of a way to log in is not repeated
   expect(left).toEqual([])
   expect(said).toEqual([
     'no such file. To use a password, answer "password"; you then type it at a hidden prompt',
-    `no login: the private key at file:${folder}/id.pub cannot be used: it is the public one; the private one has the same name without .pub`,
+    `no login: the private key at file:${folder}/id.pub cannot be used: it is the public key; the private key has the same name without .pub`,
   ])
   await expect(
     made('lab-7.yaml', { ...options, node: ['a=127.0.0.1:1'], user: 'root', login: 'sesame' }, asker),
