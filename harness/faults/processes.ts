@@ -260,13 +260,15 @@ function lineage(all: ListedProcess[], pid: number): Set<number> {
 }
 
 /**
- * Shell commands that send the signal to all of these processes that are still the same; one that ends in that very
- * moment needs none. None sees another one die, or it would tidy up, as the network's address: all are stopped before
- * the first is killed.
+ * Shell commands that send the signal to each of these processes, unless it has ended or its PID was reused.
+ *
+ * A killed service must get no chance to clean up, such as releasing a VIP. So all are stopped before the first is
+ * killed, and children are killed before their parents: when a parent dies, the kernel and systemd resume its children.
  */
 export function signalAll(signal: 'KILL' | 'STOP' | 'CONT', processes: ProcessIdentity[]): string {
+  const ordered = signal === 'KILL' ? processes.toSorted(youngestFirst) : processes
   return `same=
-for entry in ${processes.map(({ pid, startTime }) => `${pid}:${startTime}`).join(' ')}; do
+for entry in ${ordered.map(({ pid, startTime }) => `${pid}:${startTime}`).join(' ')}; do
   stat=$(cat /proc/\${entry%:*}/stat 2>/dev/null) || continue
   set -- \${stat##*) }
   if [ "\${20}" = "\${entry#*:}" ]; then same="$same \${entry%:*}"; fi
@@ -274,4 +276,8 @@ done
 ${signal === 'KILL' ? '[ -z "$same" ] || kill -STOP $same 2>/dev/null\n' : ''}[ -z "$same" ] || kill -${signal} $same 2>/dev/null || for pid in $same; do
   kill -${signal} $pid 2>/dev/null || [ ! -e /proc/$pid ] || exit 1
 done`
+}
+
+function youngestFirst(a: ProcessIdentity, b: ProcessIdentity): number {
+  return Number(b.startTime) - Number(a.startTime) || b.pid - a.pid
 }

@@ -30,3 +30,22 @@ test('a process has no time to tidy up after another one of the same service was
   // They are gone, and it is no failure to signal them again.
   expect(await localShell.run(signalAll('KILL', processes))).toMatchObject({ code: 0 })
 })
+
+test('a child has no time to clean up if the killing shell is slow and a supervisor resumes it', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'haywire-test-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const cleaned = join(folder, 'cleaned')
+  const worker = `trap ": > ${cleaned}; exit" TERM; echo $$; while :; do sleep 0.05; done`
+  const parent = spawn('sh', ['-c', `sh -c '${worker}' & wait`], { stdio: ['ignore', 'pipe', 'ignore'] })
+  const child = Number((await once(parent.stdout, 'data'))[0])
+  const closed = once(parent, 'close')
+  // As systemd does when the main process of a unit has died.
+  const supervised = once(parent, 'exit').then(() => localShell.run(`kill -TERM ${child}; kill -CONT ${child}`))
+  const slowKill = 'kill() { signal=$1; shift; for pid; do command kill $signal $pid; sleep 0.3; done; }'
+
+  const processes = [parent.pid, child].map(pid => identityOf(pid))
+  expect(await localShell.run(`${slowKill}\n${signalAll('KILL', processes)}`)).toMatchObject({ code: 0 })
+
+  await Promise.all([closed, supervised])
+  expect(existsSync(cleaned)).toBe(false)
+})
