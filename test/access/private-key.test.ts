@@ -52,7 +52,12 @@ test.each([
     expect(verify(hash, data, publicKey, used(saved, passphrase).sign(data))).toBe(true)
 })
 
-const ofOpenSsh = utils.generateKeyPairSync('ed25519', { cipher: 'aes256-ctr', passphrase: 'sesame', rounds: 1 })
+const ofOpenSsh = utils.generateKeyPairSync('ecdsa', {
+  bits: 256,
+  cipher: 'aes256-ctr',
+  passphrase: 'sesame',
+  rounds: 1,
+})
 
 test("OpenSSH's own format with a passphrase: it is that key", () => {
   const key = used(ofOpenSsh.private, { passphrase: 'env:PASSPHRASE' })

@@ -22,7 +22,7 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-const ownKey = ssh2.utils.generateKeyPairSync('ed25519')
+const ownKey = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
 
 const noSudo = spawnSync('sudo', ['-n', 'true']).status === 0 ? undefined : 'there is no sudo here that may do it'
 

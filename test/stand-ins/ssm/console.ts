@@ -94,7 +94,8 @@ export function openConsole(cluster: Cluster, database: Database): void {
 
 function hostKey(): string {
   if (!existsSync(keyFile)) {
-    const key = ssh2.utils.generateKeyPairSync('ed25519')
+    // Not Ed25519: ssh2 cannot read about one in 256 of the Ed25519 keys that it generates.
+    const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
     writeFileSync(keyFile, key.private, { mode: 0o600 })
     writeFileSync(`${keyFile}.pub`, `${key.public}\n`)
   }
