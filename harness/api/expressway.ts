@@ -46,9 +46,9 @@ export {
   beforeReset,
   expectAnnounced,
   expectReset,
+  factoryResetLines,
   haveOptionKey,
   putImage,
-  resetTold,
 } from '../systems/expressway/factory-reset.ts'
 export { certified, changedCertificate } from '../systems/expressway/faults/certified.ts'
 export { clustered } from '../systems/expressway/faults/clustered.ts'

@@ -6,9 +6,9 @@ import {
   databaseDestroyed,
   expectFollowing,
   expectSetting,
+  factoryResetLines,
   plainScenario,
   rejoin,
-  resetTold,
   restart,
   save,
   setting,
@@ -31,7 +31,7 @@ export default plainScenario(
     ],
     limit: '60min',
     needs: ['second-peer', 'root-shell'],
-    expectedLines: resetTold,
+    expectedLines: factoryResetLines,
   },
   async expressway => {
     const { cluster, story, timeouts } = expressway
@@ -58,7 +58,7 @@ export default plainScenario(
     await expectSetting(expressway, peer, name, ownName, {
       check: 'console-as-documented',
       rows: ['EXP-63', 'EXP-68'],
-      within: timeouts.whole,
+      within: timeouts.healthy,
     })
     await named.heal()
   },

@@ -7,11 +7,11 @@ import {
   expectFollowing,
   expectSetting,
   expectSnapshot,
+  factoryResetLines,
   followingAlarms,
   lostPeerAlarms,
   plainScenario,
   rejoin,
-  resetTold,
   restart,
   save,
   setting,
@@ -36,7 +36,7 @@ export default plainScenario(
     ],
     limit: '60min',
     needs: ['second-peer', 'root-shell'],
-    expectedLines: resetTold,
+    expectedLines: factoryResetLines,
   },
   async expressway => {
     const { cluster, story, timeouts } = expressway
@@ -73,7 +73,7 @@ export default plainScenario(
     await rejoin(expressway, peer, { backup, addresses })
     await damage.heal()
     story.stage('settle')
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-62'], within: timeouts.whole })
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-62'], within: timeouts.healthy })
     await expectSetting(expressway, peer, ownName, nameInBackup, { check: 'console-as-documented', rows: ['EXP-62'] })
     await named.heal()
     await expectFollowing(expressway, primary, { changes: [change, meanwhile] })

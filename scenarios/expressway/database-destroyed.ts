@@ -26,7 +26,7 @@ export default expresswayScenario(
     // away.
     await expressway.expectToLack(peer, before, { rows: ['EXP-63'] })
     story.stage('settle')
-    await expressway.expectToHave(cluster.nodes, before, { rows: ['EXP-63'], within: timeouts.whole })
+    await expressway.expectToHave(cluster.nodes, before, { rows: ['EXP-63'], within: timeouts.healthy })
     await expectFollowing(expressway, primary, { changes: [before] })
   },
 )

@@ -1,5 +1,13 @@
 // An Expressway-E has two network cards. A factory reset keeps the internal one and disables the other.
-import { beforeReset, clearedAddresses, expectReset, plainScenario, resetTold, restart, save } from 'haywire/expressway'
+import {
+  beforeReset,
+  clearedAddresses,
+  expectReset,
+  factoryResetLines,
+  plainScenario,
+  restart,
+  save,
+} from 'haywire/expressway'
 
 const scenario = plainScenario(
   'expressway/factory-reset-at-the-edge',
@@ -10,7 +18,7 @@ const scenario = plainScenario(
     checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     limit: '30min',
     needs: ['second-peer', 'second-network-card'],
-    expectedLines: resetTold,
+    expectedLines: factoryResetLines,
   },
   async expressway => {
     const { primary, lastPeer: peer } = await expressway.roles()

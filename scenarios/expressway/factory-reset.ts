@@ -7,12 +7,12 @@ import {
   expectGreen,
   expectReset,
   expectSetting,
+  factoryResetLines,
   followingAlarms,
   haveOptionKey,
   lostPeerAlarms,
   plainScenario,
   removePeer,
-  resetTold,
   restart,
   save,
   setting,
@@ -27,7 +27,7 @@ export default plainScenario(
     checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '30min',
     needs: ['second-peer'],
-    expectedLines: resetTold,
+    expectedLines: factoryResetLines,
   },
   async expressway => {
     const { cluster, story, timeouts } = expressway

@@ -5,12 +5,12 @@ import {
   clearedAddresses,
   clustered,
   expectReset,
+  factoryResetLines,
   followingAlarms,
   hasRoot,
   lostPeerAlarms,
   plainScenario,
   putImage,
-  resetTold,
   restart,
   save,
   upgrade,
@@ -25,7 +25,7 @@ export default plainScenario(
     checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     limit: '90min',
     needs: ['second-peer', 'never-upgraded', 'upgrade'],
-    expectedLines: resetTold,
+    expectedLines: factoryResetLines,
   },
   async expressway => {
     const { cluster, story } = expressway

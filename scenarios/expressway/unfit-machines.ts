@@ -50,7 +50,7 @@ export default plainScenario(
         rows: [row],
       })
       await story.step(message('step.machine-has-time-to-join', 'wait to see whether the machine joins'), () =>
-        expressway.wait(timeouts.whole),
+        expressway.wait(timeouts.healthy),
       )
       await expressway.expectToLack(node, change, { rows: [row], within: '1s' })
       await removePeer(expressway, [primary], expressway.fullName(node))

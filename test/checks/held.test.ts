@@ -36,15 +36,15 @@ describe('a call', () => {
   test.each([
     [
       { wentOn: true, confirmed: true, listed: false },
-      'pass: 1 of 1 calls went on until they were hung up, and 1 were released in the end',
+      'pass: 1 of 1 calls lasted until they were hung up, and 1 were released',
     ],
     [
       { wentOn: false, confirmed: false, listed: false },
-      'pass: 0 of 1 calls went on until they were hung up, and 1 were released in the end',
+      'pass: 0 of 1 calls lasted until they were hung up, and 1 were released',
     ],
     [
       { wentOn: true, confirmed: true, listed: true },
-      'fail: expected e1 to release its call, as it had confirmed the end; it still listed it at 60.1 s',
+      'fail: expected e1 to release its call, as it had confirmed the hang-up; it still listed it at 60.1 s',
     ],
     [undefined, 'unknown: the call through e1 was not looked at again after the recovery'],
   ])('%j', (fate, verdict) => {
@@ -54,7 +54,7 @@ describe('a call', () => {
   test('is not checked if no console names a running call', () => {
     const view = viewOf({}, held('call', { listed: false }, { listed: false }, 'e1'))
     expect(callsGoOnOrAreReleased.unwatched?.(view)).toBe(
-      'before any fault, `xStatus Calls` did not name a running call',
+      'before any fault, `xStatus Calls` did not list the call in progress',
     )
   })
 })

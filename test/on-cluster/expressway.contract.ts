@@ -29,7 +29,7 @@ test('a peer that was restarted with an expired certificate gets its valid one b
   await leases.inject(certified(peer, 'expired'))
   await (await leases.inject(restarted(peer))).heal()
   const ownCertificate = (): Promise<void> => expectOwnCertificate(target as ExpresswayTarget, peer, untilEnd())
-  await expect(ownCertificate()).rejects.toThrow('has another certificate')
+  await expect(ownCertificate()).rejects.toThrow('does not use the certificate')
   expect((await healRun({ ...healing, by: 'heal' })).left).toEqual([])
   await expect(ownCertificate()).resolves.toBeUndefined()
 })

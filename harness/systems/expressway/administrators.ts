@@ -1,4 +1,4 @@
-// Administrators who change the primary's configuration all the time; what they changed is read back on every peer.
+// The workload: administrators keep changing the primary's configuration, and every peer is read to verify the changes.
 import type { Access } from '../../access.ts'
 import { caughtUp } from '../../workload/caught-up.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
@@ -15,7 +15,7 @@ import { allow, deniedOn, deny, descriptionField, longestName, mostDenied, prima
 import type { ExpresswayTarget } from './target.ts'
 import { settings } from './writes.ts'
 
-/** With fewer names nothing would be seen of a scenario that takes a while. */
+/** The fewest free deny list entries that last through a long scenario. */
 const leastRoom = 100
 
 export class Administrators implements Writer {
@@ -38,11 +38,12 @@ export class Administrators implements Writer {
     this.#room = Math.floor(free / 2)
     if (this.#room < leastRoom)
       throw new Error(
-        `the registration deny list of ${this.#primary} has ${mostDenied - free} of at most ${mostDenied} entries: there is no room for those of a workload`,
+        `the registration deny list of ${this.#primary} has ${mostDenied - free} of at most ${mostDenied} entries, ` +
+          `too many to run a workload. Delete some entries.`,
       )
   }
 
-  /** The other half of what is free is left to the people who administer the cluster. */
+  /** Half of the free entries. The other half is left to the cluster's real administrators. */
   get room(): number {
     return this.#room
   }
@@ -70,7 +71,7 @@ export class Administrators implements Writer {
     return { removed: found - left, left }
   }
 
-  /** A peer is given the time of a copy to have what the primary has; then it is told what it has. */
+  /** Gives a subordinate one replication cycle to catch up with the primary, then returns what it has. */
   async #readOn(node: string, prefix: string, signal: AbortSignal): Promise<StoredRecord[]> {
     const listed = async (on: string, until: AbortSignal): Promise<StoredRecord[]> =>
       (await deniedOn(this.#console, on, until)).flatMap(({ name, description }) =>

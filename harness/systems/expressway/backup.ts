@@ -1,4 +1,4 @@
-// A peer's backup as an administrator makes and restores it, by its pages.
+// Backs up and restores a peer through its web UI.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { addressFields, restart, save } from './clustering.ts'
@@ -9,7 +9,7 @@ import type { FileToSend } from './pages.ts'
 const page = ['Maintenance', 'Backup and restore']
 const passwords = ['Encryption password', 'Confirm encryption password']
 const createBackup = 'Create system backup file'
-/** It is a file of this run's, which nobody else gets. */
+/** Not a secret: the backup file never leaves this run. */
 const password = 'haywire'
 
 /** Downloads a backup of a peer from its web interface. */
@@ -25,22 +25,22 @@ export function backUp(expressway: Expressway, node: ClusterNode): Promise<FileT
   )
 }
 
-/** A star marks what has to be filled in: a backup without a password is not made. */
+/** Expects a star on the required password fields, and no backup if they are left empty. */
 export async function expectStars(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { cluster, story } = expressway
   const pages = expressway.pagesOf(node)
   const starred = await story.step(
-    message('step.which-fields-have-star', 'which fields of {page} have a star on {node}', {
+    message('step.which-fields-have-star', 'find the required fields of {page} on {node}', {
       page: page.join(' > '),
       node,
     }),
     () => pages.starred(page, passwords, story.signal),
   )
-  // No document says on which pages there are stars.
+  // No document says which pages have stars, so a real peer may have none here.
   if (starred.length === 0 && !cluster.target.twin) return
   await story.expect(message('step.backup-without-password', 'a backup of {node} without a password', { node }), {
     check: 'gui-as-documented',
-    expected: 'the fields for the password have a star, and there is no backup',
+    expected: 'the password fields have a star, and no backup is made',
     acts: true,
     ...options,
     look: async signal => {
@@ -48,15 +48,15 @@ export async function expectStars(expressway: Expressway, node: ClusterNode, opt
       return {
         value: starred,
         satisfied: starred.length > 0 && !isMade,
-        observed: `${starred.join(' and ') || 'none'} with a star, and ${isMade ? 'a' : 'no'} backup`,
+        observed: `fields with a star: ${starred.join(', ') || 'none'}; ${isMade ? 'a' : 'no'} backup was made`,
       }
     },
   })
 }
 
 /**
- * A peer that was reset gets its backup, and is back in its cluster: by the backup itself, or by its addresses, which are
- * saved again where it has none.
+ * Restores a reset peer from its backup and returns it to the cluster. If the backup has no peer addresses, it saves
+ * `addresses` and restarts the peer.
  */
 export async function rejoin(
   expressway: Expressway,
@@ -69,7 +69,7 @@ export async function rejoin(
   await restart(expressway, node)
 }
 
-/** The peer restarts with it by itself, and answers again in the end. */
+/** Restores a backup through the web UI, and waits until the peer has restarted and answers again. */
 export async function restore(expressway: Expressway, node: ClusterNode, file: FileToSend): Promise<void> {
   const { story } = expressway
   await story.step(message('step.restore-backup', 'restore the backup of {node}', { node }), () =>
@@ -87,6 +87,6 @@ export async function restore(expressway: Expressway, node: ClusterNode, file: F
       ),
   )
   await expressway.comesBack(node)
-  // What its page shows leads nowhere any more.
+  // The restart has ended the browser session.
   await expressway.pagesOf(node).close()
 }

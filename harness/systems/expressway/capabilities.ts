@@ -1,4 +1,4 @@
-// What an Expressway cluster may have besides what every cluster may have, and how its owner adds it.
+// The capabilities specific to Expressway that scenarios can need, and how to add each one to a target.
 import { withAddress, withNodes, type Capability } from '../capability.ts'
 import { copy } from './limits.ts'
 import type { ExpresswayTarget, ServerCertificate, UnfitReason } from './target.ts'
@@ -11,7 +11,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   }),
   sip: byKey({
     has: ({ sip }) => sip !== undefined,
-    called: 'leave to register endpoints (`sip`)',
+    called: 'permission to register SIP endpoints (`sip`)',
     apply: target => ({
       ...target,
       sip: { domain: 'example.com', prefix: 'hw', port: 5060, transport: 'tcp', network: 'public' },
@@ -38,7 +38,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   'never-upgraded': byKey({
     has: ({ unfit = {}, nodes }) => nodes.every(({ name }) => unfit[name] === 'never upgraded'),
     called: 'machines that were never upgraded (`incompatible`)',
-    // One that cannot join is enough for most.
+    // Most scenarios need only one incompatible machine.
     apply: target => (target.unfit ? unfitAre(target, target.nodes, 'never upgraded') : target),
   }),
   upgrade: byKey({
@@ -53,9 +53,9 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
   }),
   'peers-by-name': {
     has: ({ web }) => web.domain !== undefined,
-    called: 'domain in which its peers have names (`web.domain`)',
+    called: 'domain for the peers’ FQDNs (`web.domain`)',
     remedy: {
-      name: 'a domain in which peers have names (`web.domain`)',
+      name: 'a domain for the peers’ FQDNs (`web.domain`)',
       apply: target => ({ ...target, web: { ...target.web, domain: 'example.com' } }),
     },
   },
@@ -67,24 +67,25 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
       apply: target => withAddress(target, 'outside'),
     },
   },
-  /** No document says that a page does: one that saves it has told every peer, which needs a restart then. */
+  /** No document says that the page rejects them. If it saved them, every peer would get them and need a restart. */
   'refusing-pages': {
     has: ({ twin }) => twin,
-    called: 'pages that are known to refuse a wrong cluster, as those of a twin are: others might save it on all peers',
+    called:
+      'web UI that is known to reject invalid cluster settings (only twins: a real one might save them on all peers)',
   },
-  /** Documents want the same order on all peers; that one with another order says so is only derived from that. */
+  /** The documents require the same order on all peers. That a different order raises an alarm is only inferred. */
   'order-told': {
     has: ({ twin }) => twin,
-    called: 'alarm that is known to tell of another order of peers, as a twin has',
+    called: 'known alarm for a peer list in a different order (only twins have one)',
   },
   'spare-logs': {
     has: ({ twin }) => twin,
-    called: 'diagnostic logs that nobody misses, as on a twin: a new one takes the place of the last on all peers',
+    called: 'diagnostic logs that may be overwritten (only twins: a new log replaces the last one on all peers)',
   },
-  /** What is there within seconds did not come by itself. */
+  /** With slow replication, a change that arrives within seconds must have been forced. */
   'slow-copies': {
     has: ({ bounds: limits }) => (limits.copyMs ?? copy.limit) >= 60_000,
-    called: 'configuration that is copied once in a minute or less often (`limits.replicationLag`)',
+    called: 'replication interval of a minute or more (`limits.replicationLag`)',
   },
   'second-peer': peers(2, 'second'),
   'third-peer': peers(3, 'third', 2),
@@ -94,7 +95,7 @@ export const capabilities: Record<string, Capability<ExpresswayTarget>> = {
 
 const certificate: ServerCertificate = { certificate: 'env:CERTIFICATE', privateKey: 'env:KEY' }
 
-/** Called the same when it is lacking and when it can be added. */
+/** A capability with the same description when it is missing and when it is suggested. */
 function byKey({
   has,
   called,
@@ -111,7 +112,10 @@ function unfitAre(target: ExpresswayTarget, nodes: ExpresswayTarget['nodes'], wh
   return { ...target, unfit: Object.fromEntries(nodes.map(({ name }) => [name, why])) }
 }
 
-/** Nobody is told to have six peers for what two are enough for: that many have to be there `before`. */
+/**
+ * Suggests `count` peers only to a target that has `before` already, so that one with a single peer is not told to get
+ * six.
+ */
 function peers(count: number, which: string, before = 1): Capability<ExpresswayTarget> {
   return {
     has: ({ nodes }) => nodes.length >= count,

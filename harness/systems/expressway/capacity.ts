@@ -1,10 +1,10 @@
-// What a cluster carries, by the product's table for four peers. More of them add resilience, and small machines together
-// carry no more than one.
+// Checks a cluster's capacity against Cisco's table for four peers. Further peers add only resilience, and a cluster of
+// small VMs has the capacity of one.
 import type { ClusterNode } from '../../cluster.ts'
 import { randomBytes } from 'node:crypto'
 import { message, nested } from '../../message.ts'
 import { limited } from '../../time/deadline.ts'
-import { capacityTold } from './capacity-told.ts'
+import { reportedCapacity } from './reported-capacity.ts'
 import { agentAt, expiresS } from './sip-endpoints.ts'
 import type { Expressway } from './expectations.ts'
 import type { RunningCall, UserAgent } from './sip/user-agent.ts'
@@ -17,14 +17,16 @@ interface Capacity {
 
 type Kind = 'audio calls' | 'video calls'
 
-/** Each takes some ms to begin, and some to end. */
+/** Each call takes a few ms to set up and a few to end. */
 const fillLimitMs = 180_000
-/** A caller that is registered for a minute renews that meanwhile. */
+/** A registration lasts a minute, so the caller renews it after this many calls. */
 const callsPerRegistration = 50
-/** For each peer the run has endpoints of its own, which call each other. */
+/** Allowance for the calls that the probes' own SIP endpoints hold on each peer. */
 const ownOfEachPeer = 4
 
-/** Of a cluster of four, by what the product calls the platform. Source: the document's table of capacities. */
+/**
+ * The capacity of four peers, by the product's name for the platform. Source: the capacity table in Cisco's document.
+ */
 const ofFour: Record<string, Capacity> = {
   ce1200: { registrations: 20_000, 'audio calls': 4000, 'video calls': 2000 },
   large: { registrations: 20_000, 'audio calls': 4000, 'video calls': 2000 },
@@ -33,43 +35,48 @@ const ofFour: Record<string, Capacity> = {
 }
 
 function capacityOf(platform: string, peers: number): Capacity {
-  const whole = ofFour[platform.toLowerCase()]
-  if (!whole) throw new Error(`the table has no platform ${platform}`)
+  const table = ofFour[platform.toLowerCase()]
+  if (!table) throw new Error(`Cisco’s capacity table has no platform ${platform}`)
   const share = /^small$/i.test(platform) ? 1 : Math.min(peers, 4) / 4
   return {
-    registrations: whole.registrations * share,
-    'audio calls': whole['audio calls'] * share,
-    'video calls': whole['video calls'] * share,
+    registrations: table.registrations * share,
+    'audio calls': table['audio calls'] * share,
+    'video calls': table['video calls'] * share,
   }
 }
 
-/** Each peer says what the table has for its platform, and for as many peers. */
+/** Expects each peer to report the capacity that Cisco's table gives for its platform and this number of peers. */
 export async function expectCapacity(
   { cluster, console, story }: Expressway,
   { rows, peers = cluster.nodes }: { rows: string[]; peers?: readonly ClusterNode[] },
 ): Promise<void> {
   for (const node of peers)
     await story.expect(
-      message('step.what-says-that-cluster-carries', 'what {node} says that the cluster carries', { node }),
+      message('step.what-says-that-cluster-carries', 'the cluster capacity that {node} reports', { node }),
       {
         check: 'console-as-documented',
         needs: ['capacity'],
-        expected: `what the document’s table has for ${peers.length} peers`,
+        expected: `the capacity in Cisco’s table for ${peers.length} peers`,
         rows,
         look: async signal => {
-          const { platform, registrations, calls } = await capacityTold(console, node, signal)
+          const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
           const expected = capacityOf(platform, peers.length)
           return {
             value: registrations,
             satisfied: registrations === expected.registrations && calls === expected['audio calls'],
-            observed: `${registrations} registrations and ${calls} calls; by the table ${expected.registrations} and ${expected['audio calls']}`,
+            observed:
+              `${registrations} registrations and ${calls} calls; ` +
+              `the table has ${expected.registrations} and ${expected['audio calls']}`,
           }
         },
       },
     )
 }
 
-/** Each peer in turn gets calls until it refuses them. The first takes what one does, and all together what the table has. */
+/**
+ * Places calls on each peer in turn until it refuses them. Expects the first peer to accept the capacity of one, and
+ * all together the capacity in Cisco's table.
+ */
 export async function expectToCarry(
   { cluster: { nodes, target }, console, story }: Expressway,
   kind: Kind,
@@ -79,7 +86,7 @@ export async function expectToCarry(
   const [first] = nodes
   if (!sip || !first) return
   await story.expect(
-    message('step.capacity-of-cluster', 'how many {calls} all peers take together', {
+    message('step.capacity-of-cluster', 'the number of {calls} that the cluster accepts', {
       calls: nested(
         kind === 'audio calls'
           ? message('step.audio-calls', 'audio calls')
@@ -88,13 +95,13 @@ export async function expectToCarry(
     }),
     {
       check: 'console-as-documented',
-      // Nobody else could call meanwhile.
+      // Real users could not place calls during this test.
       needs: ['full-load'],
-      expected: 'no more than the document’s table has for them, and the first peer no more than for one',
+      expected: 'the capacity in Cisco’s table, both for the cluster and for the first peer',
       rows,
       look: async signal => {
-        const platform = small ? 'small' : (await capacityTold(console, first, signal)).platform
-        const alone = capacityOf(platform, 1)[kind]
+        const platform = small ? 'small' : (await reportedCapacity(console, first, signal)).platform
+        const ofOne = capacityOf(platform, 1)[kind]
         const most = capacityOf(platform, nodes.length)[kind]
         using limit = limited(fillLimitMs, signal)
         const tag = randomBytes(4).toString('hex')
@@ -121,12 +128,13 @@ export async function expectToCarry(
         }
         const taken = filled.map(each => each.taken)
         const all = taken.reduce((sum, each) => sum + each, 0)
-        const isShare = (found: number, whole: number): boolean =>
-          found >= whole - ownOfEachPeer * nodes.length && found <= whole
+        const byPeer = nodes.map(({ name }, index) => `${taken[index]} by ${name}, ${filled[index]?.refusal}`)
+        const isShare = (found: number, capacity: number): boolean =>
+          found >= capacity - ownOfEachPeer * nodes.length && found <= capacity
         return {
           value: taken,
-          satisfied: isShare(all, most) && isShare(taken[0] ?? 0, alone),
-          observed: `${all} were taken, by the table ${most}, and ${alone} by one peer: ${nodes.map(({ name }, index) => `${taken[index]} by ${name}, ${filled[index]?.refusal}`).join('; ')}`,
+          satisfied: isShare(all, most) && isShare(taken[0] ?? 0, ofOne),
+          observed: `${all} accepted; the table has ${most}, and ${ofOne} for one peer: ${byPeer.join('; ')}`,
         }
       },
     },
@@ -135,22 +143,22 @@ export async function expectToCarry(
 
 interface Filled {
   taken: number
-  /** why the peer took no more */
+  /** why the peer accepted no more calls */
   refusal: string
   end(signal: AbortSignal): Promise<void>
 }
 
 interface Filling {
   alias: string
-  /** Beyond that nobody asks for more. */
+  /** Stop once the peer has accepted more calls than this. */
   most: number
   video: boolean
 }
 
-/** The endpoint calls itself. What has begun when the time is over can be ended, too. */
+/** The SIP endpoint calls itself. Calls that are set up by the timeout can still be ended. */
 async function withCalls(agent: UserAgent, { alias, most, video }: Filling, signal: AbortSignal): Promise<Filled> {
   const calls: RunningCall[] = []
-  let refusal = 'which took more than that'
+  let refusal = 'which exceeded the capacity'
   while (calls.length <= most)
     try {
       if (calls.length % callsPerRegistration === 0) await agent.register(expiresS, signal)

@@ -1,4 +1,4 @@
-// The fields of System > Clustering, as the document calls them.
+// The labels of the fields on System > Clustering, as in Cisco's document.
 export const primaryField = 'Configuration primary'
 /** The label of the field that sets TLS verification between the peers. */
 export const modeField = 'TLS verification mode'

@@ -1,5 +1,5 @@
-// What peers show of their cluster: who is primary, whether all is green, what System > Clustering says, and what it does
-// not save.
+// Assertions about the cluster as its peers show it: the primary, the connected peers, and what System > Clustering
+// displays and rejects.
 import type { ClusterNode } from '../../cluster.ts'
 import { listed, message, nested } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
@@ -12,7 +12,7 @@ import { peersByRest, xmlAt } from './wire.ts'
 
 const seventh = 'Peer 7 address'
 
-/** Each calls that peer the configuration primary. */
+/** Expects each of `nodes` to show `primary` as the configuration primary, in the console, web UI and XML. */
 export async function expectPrimary(
   expressway: Expressway,
   nodes: Nodes,
@@ -23,7 +23,7 @@ export async function expectPrimary(
   const wanted = await expressway.numberOf(primary)
   await expressway.bySurface(nodes, {
     title: node =>
-      message('step.calls-configuration-primary', '{node} calls {other} the configuration primary', {
+      message('step.calls-configuration-primary', '{node} shows {other} as the configuration primary', {
         node,
         other: primary,
       }),
@@ -53,7 +53,7 @@ export async function expectPrimary(
   })
 }
 
-/** These are the cluster: each is in touch with all others by console and page, which calls the database active, too. */
+/** Expects each of `nodes` to be connected to all the others in the console and web UI, with the database active. */
 export async function expectGreen(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
@@ -61,12 +61,12 @@ export async function expectGreen(
 ): Promise<void> {
   const { cluster, console, timeouts } = expressway
   await expressway.bySurface(nodes, {
-    title: node => message('step.in-touch-with-every-peer', '{node} is in touch with every peer', { node }),
+    title: node => message('step.in-touch-with-every-peer', '{node} is connected to every peer', { node }),
     check: 'configuration-follows-the-primary',
-    expected: message('reason.peers-all-of-them-active', '{number} peers, all of them active', {
+    expected: message('reason.peers-all-of-them-active', '{number} peers, all active', {
       number: nodes.length,
     }),
-    within: timeouts.whole,
+    within: timeouts.healthy,
     ...options,
     surfaces: {
       console: [
@@ -85,7 +85,7 @@ export async function expectGreen(
       ],
     },
     judge: ({ peers, database }) => {
-      const said = Object.entries(peers).map(([peer, inTouch]) => `${peer} ${inTouch ? 'is' : 'is not'} in touch`)
+      const said = Object.entries(peers).map(([peer, inTouch]) => `${peer} ${inTouch ? 'is' : 'is not'} connected`)
       // A peer need not list itself.
       return {
         satisfied: said.length >= nodes.length - 1 && Object.values(peers).every(Boolean) && database === 'Active',
@@ -95,7 +95,7 @@ export async function expectGreen(
   })
 }
 
-/** None of these calls a lost peer active, by console and page, or by what is named. */
+/** Expects none of `nodes` to show a lost peer as active, in the console and web UI or only in those named in `by`. */
 export async function expectOutOfTouch(
   expressway: Expressway,
   nodes: Nodes,
@@ -105,12 +105,12 @@ export async function expectOutOfTouch(
   const { cluster, console, timeouts } = expressway
   await expressway.bySurface(nodes, {
     title: node =>
-      message('step.out-of-touch', '{node} is out of touch with {others}', {
+      message('step.out-of-touch', '{node} has lost contact with {others}', {
         node,
         others: listed(lost),
       }),
     check: 'configuration-follows-the-primary',
-    expected: 'none of them is called active',
+    expected: 'no lost peer is shown as active',
     within: timeouts.silence,
     ...options,
     surfaces: chosen(
@@ -128,26 +128,25 @@ export async function expectOutOfTouch(
       by,
     ),
     judge: peers => {
-      const told = lost.filter(({ name }) => name in peers)
+      const shown = lost.filter(({ name }) => name in peers)
       return {
-        satisfied: told.length === lost.length && told.every(({ name }) => !peers[name]),
+        satisfied: shown.length === lost.length && shown.every(({ name }) => !peers[name]),
         observed:
-          told.map(({ name }) => `${name} ${peers[name] ? 'is' : 'is not'} in touch`).join(', ') ||
+          shown.map(({ name }) => `${name} ${peers[name] ? 'is' : 'is not'} connected`).join(', ') ||
           'they are not listed',
       }
     },
   })
 }
 
-/** The page of each has this mode, and the others were told by the one where it was saved. */
+/** Expects the Clustering page of every peer to show this TLS verification mode. */
 export async function expectModeEverywhere(
   expressway: Expressway,
   mode: 'Permissive' | 'Enforce',
   options: ExpectOptions,
 ): Promise<void> {
   await expressway.bySurface(expressway.cluster.nodes, {
-    title: node =>
-      message('step.has-tls-verification-mode', '{node} has the TLS verification mode {mode}', { node, mode }),
+    title: node => message('step.has-tls-verification-mode', '{node} has TLS verification mode {mode}', { node, mode }),
     check: 'configuration-follows-the-primary',
     expected: mode,
     within: expressway.timeouts.copy,
@@ -162,7 +161,7 @@ export async function expectModeEverywhere(
   })
 }
 
-/** What the page of a peer says beside the address of another. */
+/** Expects the Clustering page of `node` to show a matching state beside `address`. */
 export async function expectState(
   expressway: Expressway,
   node: ClusterNode,
@@ -170,21 +169,24 @@ export async function expectState(
   state: RegExp,
   options: ExpectOptions,
 ): Promise<void> {
-  await expressway.story.expect(message('step.what-says', 'what {node} says of {other}', { node, other: address }), {
-    check: 'gui-as-documented',
-    needs: ['clustering-page'],
-    expected: state.source,
-    within: expressway.timeouts.whole,
-    ...options,
-    every: '500ms',
-    look: async signal => {
-      const { peers } = await expressway.pagesOf(node).clustering(signal)
-      return matched(peers[address], state)
+  await expressway.story.expect(
+    message('step.what-says', 'the state of {other} as shown on {node}', { node, other: address }),
+    {
+      check: 'gui-as-documented',
+      needs: ['clustering-page'],
+      expected: state.source,
+      within: expressway.timeouts.healthy,
+      ...options,
+      every: '500ms',
+      look: async signal => {
+        const { peers } = await expressway.pagesOf(node).clustering(signal)
+        return matched(peers[address], state)
+      },
     },
-  })
+  )
 }
 
-/** What the page of a peer thinks of another's certificate. */
+/** Expects the Clustering page of `node` to show a matching status for the certificate of `other`. */
 export async function expectCertificate(
   expressway: Expressway,
   node: ClusterNode,
@@ -194,12 +196,12 @@ export async function expectCertificate(
 ): Promise<void> {
   const { cluster, timeouts, story } = expressway
   await story.expect(
-    message('step.what-says-of-certificate', 'what {node} says of the certificate of {other}', { node, other }),
+    message('step.what-says-of-certificate', 'the certificate status of {other} as shown on {node}', { node, other }),
     {
       check: 'gui-as-documented',
       needs: ['clustering-page'],
       expected: judgement.source,
-      within: timeouts.whole,
+      within: timeouts.healthy,
       ...options,
       every: '500ms',
       look: async signal => {
@@ -215,7 +217,9 @@ function matched(seen: string | undefined, wanted: RegExp) {
   return { value: seen, satisfied: wanted.test(seen ?? ''), observed: seen ?? 'nothing' }
 }
 
-/** The page has the fields of the document, no seventh peer, and says of each peer who it is. */
+/**
+ * Expects System > Clustering to have the documented fields, no seventh peer, and each peer's state and certificate.
+ */
 export async function expectClusteringPage(expressway: Expressway, node: ClusterNode): Promise<void> {
   const { target } = expressway.cluster
   const stateOf = (address: string): RegExp =>
@@ -223,25 +227,25 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
   await expressway.story.expect(message('step.system-clustering', 'System > Clustering of {node}', { node }), {
     check: 'gui-as-documented',
     needs: ['clustering-page'],
-    expected: 'the fields of the document, six peers, and beside each set one its certificate and its state',
+    expected: 'the documented fields, six peer fields, and a certificate status and state beside each listed peer',
     rows: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-29'],
     look: async signal => {
       const page = await expressway.pagesOf(node).clusteringLayout(signal, [...documentedFields, seventh])
       const wrong = [
         ...documentedFields.filter(label => !page.labels.includes(label)).map(label => `no field ${label}`),
         ...(page.labels.includes(seventh) ? ['a seventh peer'] : []),
-        ...(page.marksOwn ? [] : ['no † for what each peer has of its own']),
+        ...(page.marksOwn ? [] : ['no † on per-peer settings']),
         ...(Object.keys(page.peers).length > 0 ? [] : ['no peer']),
         ...Object.entries(page.peers).flatMap(([address, state]) =>
           stateOf(address).test(state) && page.certificates[address] ? [] : [`${address}: ${state}`],
         ),
       ]
-      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'all of it' }
+      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
     },
   })
 }
 
-/** Each peer has the same in these fields as the first: the same addresses in the same order, primary, name and modes. */
+/** Expects the same System > Clustering fields on all `nodes`: addresses and their order, primary, name and modes. */
 export async function expectSameFields(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
@@ -249,13 +253,13 @@ export async function expectSameFields(
 ): Promise<void> {
   const { story, timeouts } = expressway
   await story.expect(
-    message('step.fields-of-system-clustering', 'the fields of System > Clustering on {nodes}', {
-      nodes: listed(nodes),
+    message('step.same-clustering-fields', 'System > Clustering is the same on {count} peers', {
+      count: nodes.length,
     }),
     {
       check: 'configuration-follows-the-primary',
       needs: ['clustering-page'],
-      expected: 'the same in each of them',
+      expected: `the same values on ${nodes.join(', ')}`,
       within: timeouts.copy,
       rows: ['EXP-26'],
       ...options,
@@ -267,17 +271,17 @@ export async function expectSameFields(
         const [first = {}] = pages
         const others = documentedFields.filter(label => pages.some(page => page[label] !== first[label]))
         const said = others.map(label => `${label}: ${pages.map(page => page[label] || 'nothing').join(' and ')}`)
-        return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'just that' }
+        return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'the same values' }
       },
     },
   )
 }
 
-/** REST lists the addresses that the peer has, in their order. */
+/** Expects the REST API to list the same peer addresses as the console, in the same order. */
 export async function expectPeersByRest(expressway: Expressway, node: ClusterNode): Promise<void> {
   const expected = await expressway.addresses(node)
   await expressway.story.expect(
-    message('step.peers-that-rest-lists', 'the peers that REST lists on {node}', { node }),
+    message('step.peers-that-rest-lists', 'the peers that the REST API of {node} lists', { node }),
     {
       check: 'console-as-documented',
       needs: ['peers-by-rest'],
@@ -291,8 +295,8 @@ export async function expectPeersByRest(expressway: Expressway, node: ClusterNod
 }
 
 /**
- * Saved on that peer's page, these fields stay as they were, and the page says why. Only a twin is asked: no document says
- * that a page refuses them, and one that saves them tells the whole cluster.
+ * Expects System > Clustering to reject these fields with a reason. Runs only on a twin: no document says that a real
+ * peer rejects them, and one that saves them changes the whole cluster.
  */
 export async function expectNotSaved(
   expressway: Expressway,
@@ -301,10 +305,7 @@ export async function expectNotSaved(
   { what, rows }: { what: string; rows: string[] },
 ): Promise<void> {
   if (!expressway.cluster.target.twin) {
-    await expressway.story.step(
-      `not tried on a real cluster, which might take it: to save ${what}`,
-      async () => undefined,
-    )
+    await expressway.story.step(`skipped on a real cluster, which might accept it: save ${what}`, async () => undefined)
     return
   }
   const pages = expressway.pagesOf(node)
@@ -313,7 +314,7 @@ export async function expectNotSaved(
     message('step.cannot-be-saved', '{what} cannot be saved on {node}', { what: nested(what), node }),
     {
       check: 'gui-as-documented',
-      expected: 'the fields are as before, and the page says why',
+      expected: 'the fields are unchanged, and the page gives a reason',
       rows,
       acts: true,
       look: async signal => {
@@ -325,7 +326,7 @@ export async function expectNotSaved(
         return {
           value: said,
           satisfied: kept && said !== '',
-          observed: kept ? `not saved: ${said || 'without a word'}` : 'it was saved',
+          observed: kept ? `not saved: ${said || 'no message'}` : 'it was saved',
         }
       },
     },

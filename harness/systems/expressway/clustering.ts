@@ -1,5 +1,4 @@
-// What an administrator does to a cluster on System > Clustering: who is primary, which peers there are, and in which
-// order they are restarted.
+// An administrator's actions on a cluster: changing the primary, adding and removing peers, and restarting them.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../time/duration.ts'
 import type { Lease } from '../../leases/lease.ts'
@@ -14,14 +13,17 @@ import { restarted } from './faults/restarted.ts'
 /** The field values that turn on TLS verification between the peers. */
 export const enforce: ClusteringFields = { 'TLS verification mode': 'Enforce' }
 
-/** On that peer first, then on the former primary, which leads the others. The leases are in the order to heal them in. */
+/**
+ * Makes `node` the primary: first on `node`, then on each of `others`, which must start with the former primary.
+ * Returns the leases in the order in which to heal them.
+ */
 export async function makePrimary(expressway: Expressway, node: ClusterNode, others: ClusterNode[]): Promise<Lease[]> {
   const fields = { 'Configuration primary': String(await expressway.numberOf(node)) }
   const [own, former, ...more] = await saveOnEach(expressway, [node, ...others], fields)
   return [former, own, ...more].filter(lease => lease !== undefined)
 }
 
-/** On every peer that one gets another address; it is in effect once that peer has been restarted. */
+/** Changes the address of `peer` on every peer. It takes effect when `peer` restarts. */
 export async function readdress(expressway: Expressway, peer: ClusterNode, address: string): Promise<Lease[]> {
   const fields = { [`Peer ${await expressway.numberOf(peer)} address`]: address }
   return saveOnEach(expressway, expressway.cluster.nodes, fields)
@@ -37,7 +39,7 @@ async function saveOnEach(
   return leases
 }
 
-/** What an administrator changes for good, as when a cluster is formed. */
+/** Saves fields on System > Clustering permanently. Unlike `clustered`, it is not a fault and is never undone. */
 export async function save(expressway: Expressway, node: ClusterNode, fields: ClusteringFields): Promise<void> {
   const said = Object.entries(fields).map(([label, value]) => `${label} = ${value}`)
   await expressway.story.step(
@@ -49,7 +51,7 @@ export async function save(expressway: Expressway, node: ClusterNode, fields: Cl
   )
 }
 
-/** The addresses of these two peers in each other's place, as the first has them. */
+/** The field values that swap `node` and `other` in the peer list of `node`. */
 export async function swappedAddresses(
   expressway: Expressway,
   node: ClusterNode,
@@ -60,12 +62,12 @@ export async function swappedAddresses(
   return { [`Peer ${own} address`]: addresses[others - 1] ?? '', [`Peer ${others} address`]: addresses[own - 1] ?? '' }
 }
 
-/** No address where that peer has one: saved there, its next restart resets it to factory settings. */
+/** The field values that clear a peer's address list. If they are saved, its next restart is a factory reset. */
 export async function clearedAddresses(expressway: Expressway, node: ClusterNode): Promise<ClusteringFields> {
   return addressFields((await expressway.addresses(node)).map(() => ''))
 }
 
-/** A machine becomes the second peer of a cluster of one: that one is told first, and then the new one of both. */
+/** Adds `node` to a cluster of one: first on the primary, then on `node`. */
 export async function addPeer(expressway: Expressway, primary: ClusterNode, node: ClusterNode): Promise<void> {
   const [own = ''] = await expressway.addresses(primary)
   const address = expressway.fullName(node)
@@ -77,8 +79,8 @@ export async function addPeer(expressway: Expressway, primary: ClusterNode, node
 }
 
 /**
- * A peer that will not come back is taken off the list of each of these, wherever it is there; those behind it move up.
- * `peer`: its address, or its number on the first one's list.
+ * Removes a peer from the list on each of `nodes`, and moves the later entries up. `peer` is its address, or its number
+ * in the list of the first node.
  */
 export async function removePeer(expressway: Expressway, nodes: ClusterNode[], peer: string | number): Promise<void> {
   const field = 'Configuration primary'
@@ -96,18 +98,18 @@ export async function removePeer(expressway: Expressway, nodes: ClusterNode[], p
   }
 }
 
-/** `{ 'Peer 1 address': … }` and so on, from that number. */
+/** Turns addresses into field values such as `{ 'Peer 1 address': … }`, numbered from `from`. */
 export function addressFields(addresses: string[], from = 1): ClusteringFields {
   return Object.fromEntries(addresses.map((address, index) => [`Peer ${from + index} address`, address]))
 }
 
-/** Restarts a peer, and waits until its pages are back. */
+/** Restarts a peer's software, and waits until its web UI is back. */
 export async function restart(expressway: Expressway, node: ClusterNode): Promise<void> {
   await using restarting = await expressway.cluster.inject(restarted(node))
   await restarting.heal()
 }
 
-/** Restarts its software or the whole machine by its page, and waits until it answers again. */
+/** Restarts a peer's software or reboots its machine from the web UI, and waits until it answers again. */
 export async function restartByPage(
   expressway: Expressway,
   node: ClusterNode,
@@ -120,20 +122,20 @@ export async function restartByPage(
     message('step.maintenance-restart-options-ok', 'Maintenance > Restart options of {node}: {way}, OK', { node, way }),
     () => pages.administer(['Maintenance', 'Restart options'], [{ press: way }, { confirm: 'OK' }], story.signal),
   )
-  await story.expect(message('step.after-on-its-page', '{node} after {way} on its page', { node, way }), {
+  await story.expect(message('step.after-on-its-page', '{node} goes down after {way} in the web UI', { node, way }), {
     check: 'gui-as-documented',
-    expected: 'it is away for a while',
-    within: timeouts.whole,
+    expected: 'its console stops answering for a while',
+    within: timeouts.healthy,
     every: '100ms',
     ...options,
     look: signal => observeWhetherAway(expressway.console, node, signal),
   })
   await expressway.answers(node)
-  // What its page shows leads nowhere any more. Not before: a peer may be away for a moment alone.
+  // The restart has ended the browser session. Closing it any earlier could miss a short outage.
   await pages.close()
 }
 
-/** The primary first. */
+/** Restarts all peers one at a time, the primary first, and expects a healthy cluster after each. */
 export function restartInOrder(
   expressway: Expressway,
   primary: ClusterNode,
@@ -143,7 +145,7 @@ export function restartInOrder(
   return restartEach(expressway, [primary, ...others], options)
 }
 
-/** In this order: the next one once all are in touch again, and `pause` later. */
+/** Restarts `nodes` in order. After each, waits until all peers are connected, and then for `pause`. */
 export async function restartEach(
   expressway: Expressway,
   nodes: ClusterNode[],
@@ -154,8 +156,9 @@ export async function restartEach(
     await restart(expressway, node)
     await expectGreen(expressway, cluster.nodes, options)
     if (pause)
-      await story.step(message('step.leave-cluster-alone', 'leave the cluster alone for {time}', { time: pause }), () =>
-        expressway.wait(pause),
+      await story.step(
+        message('step.leave-cluster-alone', 'leave the cluster undisturbed for {time}', { time: pause }),
+        () => expressway.wait(pause),
       )
   }
 }

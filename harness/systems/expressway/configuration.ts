@@ -1,4 +1,4 @@
-// Which peers the cluster has, and which is primary: the lines that set it are those that the console shows.
+// Reads the cluster's peer list and primary, as the console commands that would set them.
 import { firstAnswer, type Configuration } from '../configuration.ts'
 import { ExpresswayConsole } from './console.ts'
 

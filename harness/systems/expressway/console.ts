@@ -1,4 +1,4 @@
-// The product's console over SSH: what it shows as typed data, and commands that change something.
+// Runs commands on a peer's console over SSH, and parses their output.
 import { AccessError, type Access } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { PollResult } from '../../time/eventually.ts'
@@ -7,18 +7,18 @@ import { parseXStatus, type XStatus } from './parse/xstatus.ts'
 import { alarmsIn, peersIn } from './peers.ts'
 import { wordingFor } from './words.ts'
 
-/** A console answers within a second; a whole configuration may have some megabytes. In ms. */
+/** A console answers within a second, but a full configuration can be several megabytes. In ms. */
 const answerLimitMs = 20_000
 
 /** The line that ends every answer. */
 export const answersEnd = /^(OK|ERROR\b.*)$/
 
-/** The product said no; the message is its own. */
+/** The console rejected a command. The message contains the product's own error. */
 export class Refused extends Error {
   override name = 'Refused'
 }
 
-/** Whether a node's console gives no answer, which may also say why. */
+/** Satisfied if the node's console does not answer, with the reason. */
 export async function observeWhetherAway(
   console: ExpresswayConsole,
   node: NodeLike,
@@ -48,15 +48,12 @@ export class ExpresswayConsole {
     return parseXStatus(await this.enter(node, `xStatus ${element}`, signal))
   }
 
-  /** Identities of the peer's own alarms. A console may not know an element that is empty. */
+  /** The ids of the peer's own alarms. */
   async alarms(node: NodeLike, signal?: AbortSignal): Promise<string[]> {
     return alarmsIn(await this.#statusOrNone(node, 'Alarm', signal))
   }
 
-  /**
-   * By address, the state of each peer: as the gatekeepers see each other, and where the console lists none of them as the
-   * cluster's database does.
-   */
+  /** The state of each peer by address, according to the gatekeepers or, if none is listed, the cluster database. */
   async peers(node: NodeLike, signal?: AbortSignal): Promise<Record<string, string>> {
     const words = wordingFor(this.#access.target ?? {})
     const gatekeepers = peersIn(await this.#statusOrNone(node, 'Alternates', signal), words)
@@ -68,35 +65,33 @@ export class ExpresswayConsole {
   async #statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
     const answer = await this.enter(node, `xStatus ${element}`, signal).catch(async (error: unknown) => {
       if (!(error instanceof Refused)) throw error
-      // One that refuses everything is not ready.
+      // A console may reject an empty element. If it rejects this command too, it is not ready.
       await this.enter(node, 'xStatus SystemUnit', signal)
       return ''
     })
     return /^\s*\*s\s/im.test(answer) ? parseXStatus(answer) : {}
   }
 
-  /** `xConfiguration ELEMENT`; none where nothing is set. */
+  /** `xConfiguration ELEMENT`; empty if nothing is set. */
   async settings(node: NodeLike, element: string, signal?: AbortSignal): Promise<Setting[]> {
     const answer = await this.enter(node, `xConfiguration ${element}`.trimEnd(), signal)
     return /^\*c xConfiguration/im.test(answer) ? parseXConfiguration(answer) : []
   }
 
-  /** What it answered. Rejects with Refused where that is an error. */
+  /** Runs a command and returns its output. Rejects with `Refused` if the console answers with an error. */
   async enter(node: NodeLike, command: string, signal?: AbortSignal): Promise<string> {
     const { stdout } = await this.#access
       .console(nameOf(node))
       .run(command, { timeoutMs: this.#limitMs, ...(signal ? { signal } : {}) })
     const refusal = /^ERROR\b.*$/m.exec(stdout)?.[0]
-    // Why stands behind the word, or before it.
-    if (refusal !== undefined)
-      throw new Refused(
-        `${nameOf(node)} answered to ${command}: ${(refusal.trim() === 'ERROR' ? stdout : refusal).trim().replaceAll(/\s+/g, ' ')}`,
-      )
-    return stdout
+    if (refusal === undefined) return stdout
+    // The reason follows the word ERROR, or precedes it.
+    const reason = refusal.trim() === 'ERROR' ? stdout : refusal
+    throw new Refused(`${nameOf(node)} rejected ${command}: ${reason.trim().replaceAll(/\s+/g, ' ')}`)
   }
 }
 
-/** Whether the command may have reached the product all the same. */
+/** Whether the command may have reached the product despite the error. */
 export function mayHaveArrived(error: unknown): boolean {
   return !(
     error instanceof Refused ||

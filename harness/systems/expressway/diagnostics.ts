@@ -1,4 +1,4 @@
-// Files that a peer makes for somebody who looks into a failure.
+// Assertions about the diagnostic logs and snapshots that a peer creates for troubleshooting.
 import { gunzipSync } from 'node:zlib'
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
@@ -8,13 +8,13 @@ import { loggingPage } from './faults/diagnostic-logging.ts'
 import type { FileToSend } from './pages.ts'
 
 const snapshotPage = ['Maintenance', 'Diagnostics', 'System snapshot']
-/** How a file of tcpdump's begins, in either order of bytes, and where the length of its first packet stands. */
+/** The magic numbers of a pcap file in both byte orders, and the offset of its first packet's length. */
 const dumpBegins = ['d4c3b2a1', 'a1b2c3d4', '4d3cb2a1', 'a1b23c4d']
 const firstLengthAt = 32
-/** As the document shows them: a time, a host, and names with their values. */
+/** A log line as Cisco's document shows it: a time, a host, and NAME="VALUE" pairs. */
 const logLine = /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/m
 
-/** The peer's own archive of the last logging has lines and packets. */
+/** Downloads a peer's latest diagnostic log, and expects log lines and captured packets in it. */
 export async function expectLogsOf(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { story, timeouts } = expressway
   const pages = expressway.pagesOf(node)
@@ -23,15 +23,15 @@ export async function expectLogsOf(expressway: Expressway, node: ClusterNode, op
   )
   await story.expect(message('step.diagnostic-log', 'the diagnostic log of {node}', { node }), {
     check: 'gui-as-documented',
-    expected: 'lines of a log, and packets',
-    within: timeouts.whole,
+    expected: 'log lines and captured packets',
+    within: timeouts.healthy,
     every: '1s',
     ...options,
     look: async signal => {
       const { name, content } = await downloaded(expressway, node, loggingPage, 'Download log', signal)
       const archive = unpacked(content)
       const missing = [
-        ...(logLine.test(archive.toString('latin1')) ? [] : ['no line of a log']),
+        ...(logLine.test(archive.toString('latin1')) ? [] : ['no log lines']),
         ...(hasPackets(archive) ? [] : ['no packets']),
       ]
       return { value: name, satisfied: missing.length === 0, observed: missing.join(', ') || 'both' }
@@ -39,7 +39,7 @@ export async function expectLogsOf(expressway: Expressway, node: ClusterNode, op
   })
 }
 
-/** What the vendor wants to see first. */
+/** Creates and downloads a status snapshot, which Cisco's support asks for first, and expects it not to be empty. */
 export async function expectSnapshot(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { story, timeouts } = expressway
   await story.step(message('step.create-status-snapshot', 'create a status snapshot of {node}', { node }), () =>
@@ -47,8 +47,8 @@ export async function expectSnapshot(expressway: Expressway, node: ClusterNode, 
   )
   await story.expect(message('step.snapshot', 'the snapshot of {node}', { node }), {
     check: 'gui-as-documented',
-    expected: 'a file with something in it',
-    within: timeouts.whole,
+    expected: 'a file that is not empty',
+    within: timeouts.healthy,
     every: '1s',
     ...options,
     look: async signal => {
@@ -58,7 +58,7 @@ export async function expectSnapshot(expressway: Expressway, node: ClusterNode, 
   })
 }
 
-/** It is made in the background, and then offered. */
+/** The peer creates the file in the background, and shows the button once it is ready. */
 async function downloaded(
   expressway: Expressway,
   node: ClusterNode,
@@ -67,7 +67,7 @@ async function downloaded(
   signal: AbortSignal,
 ): Promise<FileToSend> {
   const pages = expressway.pagesOf(node)
-  if (!(await pages.offers(page, button, signal))) throw new Error(`the page has no ${button} yet`)
+  if (!(await pages.offers(page, button, signal))) throw new Error(`the page has no button ${button} yet`)
   return pages.download(page, [], button, signal)
 }
 
@@ -78,7 +78,7 @@ function hasPackets(archive: Buffer): boolean {
   })
 }
 
-/** The files of an archive, one behind the other. */
+/** The archive's files, concatenated. */
 function unpacked(content: FileToSend['content']): Buffer {
   const archive = Buffer.from(content)
   return archive.readUInt16BE(0) === 0x1f8b ? gunzipSync(archive) : archive

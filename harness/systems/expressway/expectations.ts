@@ -1,5 +1,5 @@
-// What an Expressway cluster shows in each state, by console, page and XML, as expectations that a scenario can write
-// down. Each of the three is asked by itself.
+// The object that Expressway scenarios work with. Its assertions check the console, the web UI and the XML API
+// separately.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
@@ -16,18 +16,18 @@ import { allow, deniedLocation, deniedOn, deny, isDeniedIn, peerAddresses, prima
 import type { ExpresswayTarget } from './target.ts'
 import { alarmsInXml, certificateOf, xmlAt } from './wire.ts'
 
-/** Pages cost a browser's work: they are not asked more often. */
+/** Loading a page is expensive, so assertions do not poll more often. */
 const pollInterval: Duration = '500ms'
 
-/** A person waits that long for a page which shows what has become true, in ms. */
+/** Extra time for the web UI to load and show a change, in ms. */
 const pageMs = 5000
 
 export type Nodes = ClusterNode | readonly ClusterNode[]
 
-/** Where a peer's own alarms are, and no other's. */
+/** The interfaces that show only a peer's own alarms, for `by`. The web UI also shows those of other peers. */
 export const ownAlarms = ['console', 'XML']
 
-/** Who is asked, where not everybody can be. */
+/** Restricts an assertion to some of `console`, `page` and `XML`. */
 export interface BySome {
   by?: string[]
 }
@@ -37,17 +37,17 @@ interface Parts {
   story: Story
   console: ExpresswayConsole
   pagesOf(node: string): PeerPages
-  /** tells this run's names from every other's */
+  /** distinguishes this run's names from those of other runs */
   unique: string
-  /** Says, before it is made, what will have to be removed. */
+  /** Records a name before it is created, so that it is cleaned up later. */
   willMake(prefix: string): void
 }
 
 type ReadSurface<T> = (node: ClusterNode, signal: AbortSignal) => Promise<T>
-/** With the reading that shows whether it can be read there at all; without one it is taken for granted. */
+/** How to read one interface, optionally with the reading that shows whether it is readable on this target. */
 export type ExpectedSurface<T> = ReadSurface<T> | [reading: ReadingName, read: ReadSurface<T>]
 
-/** What each of some nodes shows, on each surface that shows it. */
+/** An assertion about several nodes, made once for each interface that shows the value. */
 interface Shown<T> {
   title(node: ClusterNode): string
   check: string
@@ -59,12 +59,12 @@ interface Shown<T> {
   judge(seen: T): { satisfied: boolean; observed: string }
 }
 
-/** What the body of an Expressway scenario works with. */
+/** The argument of an Expressway scenario's body: the cluster, its consoles and web UI, and common assertions. */
 export class Expressway {
   readonly cluster: Cluster<ExpresswayTarget>
   readonly story: Story
   readonly console: ExpresswayConsole
-  /** how long to wait for what */
+  /** how long assertions wait for each kind of event */
   readonly timeouts: Timeouts
   readonly #parts: Parts
 
@@ -81,12 +81,12 @@ export class Expressway {
     return this.timeouts
   }
 
-  /** The peer from which the others copy, as they say themselves. */
+  /** The configuration primary, according to the peers. */
   async primary(): Promise<ClusterNode> {
     return this.cluster.node(await primaryOf(this.console, this.cluster.target, this.story.signal))
   }
 
-  /** The primary and the others in their order, with the first and the last of them: scenarios break one. */
+  /** The primary and the subordinates in order. `peer` and `lastPeer` are the first and the last subordinate. */
   async roles(): Promise<{ primary: ClusterNode; others: ClusterNode[]; peer: ClusterNode; lastPeer: ClusterNode }> {
     const primary = await this.primary()
     const others = this.cluster.nodes.filter(node => node !== primary)
@@ -94,7 +94,7 @@ export class Expressway {
     return { primary, others, peer, lastPeer: others.at(-1) ?? peer }
   }
 
-  /** By which the other peers may know it, for scenarios that need `peers-by-name`. */
+  /** The peer's FQDN. A scenario that uses it needs `peers-by-name`. */
   fullName({ name }: Pick<ClusterNode, 'name'>): string {
     return `${name}.${this.cluster.target.web.domain}`
   }
@@ -103,7 +103,7 @@ export class Expressway {
     return this.#parts.pagesOf(node.name)
   }
 
-  /** Of the certificate that a peer shows, the fingerprint. */
+  /** The fingerprint of the certificate that a peer presents. */
   certificate(node: ClusterNode, signal: AbortSignal): Promise<string> {
     return certificateOf(node, this.cluster.target, signal)
   }
@@ -117,20 +117,20 @@ export class Expressway {
     return (await this.cluster.access.root(node.name).run(command, { signal, ...options })).stdout
   }
 
-  /** For what takes its time and cannot be seen to be done. */
+  /** Waits for a fixed time. Use it only if there is nothing to poll. */
   wait(length: Duration): Promise<void> {
     return pause(milliseconds(length), undefined, { signal: this.story.signal })
   }
 
-  /** Under which the fields of System > Clustering have it, from 1. */
+  /** The peer's number on System > Clustering, starting at 1. */
   async numberOf(node: ClusterNode): Promise<number> {
     const settings = await this.console.settings(node, 'Alternates', this.story.signal)
     const found = peerAddresses(settings).find(({ address }) => nodeAt(address, this.cluster.target) === node.name)
-    if (!found) throw new Error(`${node} is not among the addresses of its own peers`)
+    if (!found) throw new Error(`${node} is not in its own peer list`)
     return found.number
   }
 
-  /** Of all peers by their numbers, as that one has them. */
+  /** The peer list of `node`, in order. */
   async addresses(node: ClusterNode): Promise<string[]> {
     const settings = await this.console.settings(node, 'Alternates', this.story.signal)
     return peerAddresses(settings)
@@ -138,18 +138,18 @@ export class Expressway {
       .map(({ address }) => address)
   }
 
-  /** Waits for a peer that was told to reboot: until it is away, and then until it is back. */
+  /** Waits for a rebooting peer to go down and to come back. */
   async comesBack(node: ClusterNode): Promise<void> {
-    await this.story.step(message('fault.node-away', '{node} is away', { node }), () =>
-      eventually(`${node} is away`, signal => observeWhetherAway(this.console, node, signal), {
-        within: this.timeouts.whole,
+    await this.story.step(message('fault.node-away', '{node} is down', { node }), () =>
+      eventually(`${node} is down`, signal => observeWhetherAway(this.console, node, signal), {
+        within: this.timeouts.healthy,
         signal: this.story.signal,
       }),
     )
     await this.answers(node)
   }
 
-  /** Waits for peers that were away: what they copy is counted from then. */
+  /** Waits until the consoles answer, so that the time allowed for replication starts only then. */
   async answers(nodes: Nodes): Promise<void> {
     await all(
       [nodes].flat().map(node => {
@@ -160,20 +160,20 @@ export class Expressway {
           observed: '',
         })
         return this.story.step(title, () =>
-          eventually(title, observe, { within: this.timeouts.whole, every: pollInterval, signal: this.story.signal }),
+          eventually(title, observe, { within: this.timeouts.healthy, every: pollInterval, signal: this.story.signal }),
         )
       }),
     )
   }
 
-  /** Changes something that all peers share on one of them, and returns by what it is known. */
+  /** Changes the shared configuration on one peer by adding a deny list entry. Returns the entry's name. */
   async change(node: ClusterNode, what: string): Promise<string> {
     const { unique, willMake } = this.#parts
     const name = `${this.cluster.target.workload?.prefix ?? 'hw'}-${unique}-${what}`
     await this.story.step(
       message(
         'step.change-configuration-may-not-register',
-        'change the configuration on {node}: {name} may not register',
+        'change the configuration on {node}: add {name} to the deny list',
         { node, name },
       ),
       async () => {
@@ -184,20 +184,20 @@ export class Expressway {
     return name
   }
 
-  /** Takes such a change back on one of them, which need not be where it was made. */
+  /** Reverts a change on one peer, which need not be the peer on which it was made. */
   async withdraw(node: ClusterNode, name: string): Promise<void> {
     await this.story.expect(
-      message('step.take-back-that-may-not-register', 'take back on {node} that {name} may not register', {
+      message('step.take-back-that-may-not-register', 'remove {name} from the deny list on {node}', {
         node,
         name,
       }),
       {
         check: 'configuration-follows-the-primary',
-        expected: 'it was there, and the console deletes it',
+        expected: 'the entry exists, and the console deletes it',
         acts: true,
         look: async signal => {
           const { found, left } = await allow(this.console, node, each => each === name, signal)
-          const observed = found === 0 ? 'it was not there' : left > 0 ? 'it is still there' : 'just that'
+          const observed = found === 0 ? 'it was not there' : left > 0 ? 'it is still there' : 'it was deleted'
           return { value: found, satisfied: found > 0 && left === 0, observed }
         },
       },
@@ -205,9 +205,8 @@ export class Expressway {
   }
 
   /**
-   * Each has these alarms of the cluster's, and no others of them but those of `besides`, which follow from the same
-   * cause; none: `[]`. A page shows those of all peers that it reaches: `ownAlarms` is for what one peer has, and others
-   * have not.
+   * Expects each of `nodes` to have exactly these cluster alarms; `[]` means none. Alarms in `besides` are ignored. The
+   * web UI shows the alarms of all reachable peers, so pass `by: ownAlarms` if the peers' alarms differ.
    */
   async expectAlarms(
     nodes: Nodes,
@@ -226,15 +225,15 @@ export class Expressway {
     await this.bySurface(nodes, {
       title: node =>
         wanted === ''
-          ? message('step.has-no-alarm-of-cluster', "{node} has no alarm of the cluster's", { node })
+          ? message('step.has-no-alarm-of-cluster', '{node} has no cluster alarm', { node })
           : message('step.has-alarms', '{node} has the alarms {alarms}', { node, alarms: wanted }),
       check: 'alarms-as-documented',
       expected: wanted || message('state.none', 'none'),
-      within: this.timeouts.whole,
+      within: this.timeouts.healthy,
       ...options,
       surfaces: chosen(surfaces, by),
       judge: seen => {
-        // One that is asked for counts, whatever it is about.
+        // An expected alarm counts even if it is not a cluster alarm.
         const own = seen.filter(alarm => alarms.includes(alarm) || clusterAlarms([alarm]).length > 0)
         const counted = own.filter(alarm => alarms.includes(alarm) || !besides.includes(alarm))
         return {
@@ -245,12 +244,12 @@ export class Expressway {
     })
   }
 
-  /** Each has all of these changes, by their names. */
+  /** Expects each of `nodes` to have all of these changes, named as `change` returned them. */
   expectToHave(nodes: Nodes, changes: string | string[], options: ExpectOptions = {}): Promise<void> {
     return this.#expectChanges(nodes, [changes].flat(), { isThere: true, ...options })
   }
 
-  /** Each has none of these changes, by all surfaces or by those that are named. */
+  /** Expects each of `nodes` to have none of these changes, in every interface or only in those named in `by`. */
   expectToLack(nodes: Nodes, changes: string | string[], options: ExpectOptions & BySome = {}): Promise<void> {
     return this.#expectChanges(nodes, [changes].flat(), { isThere: false, ...options })
   }
@@ -260,7 +259,7 @@ export class Expressway {
     names: string[],
     { isThere, by, ...options }: ExpectOptions & BySome & { isThere: boolean },
   ): Promise<void> {
-    const said = names.join(' and ')
+    const count = names.length
     const surfaces: Shown<string[]>['surfaces'] = {
       console: [
         'deny-list-by-console',
@@ -287,32 +286,33 @@ export class Expressway {
     await this.bySurface(nodes, {
       title: node =>
         isThere
-          ? message('step.has-what-was-changed-elsewhere', '{node} has what was changed elsewhere: {what}', {
+          ? message('step.has-changes', '{node} has {count, plural, one {the change} other {all # changes}}', {
               node,
-              what: said,
+              count,
             })
-          : message('step.does-not-have-what-was-changed', '{node} does not have what was changed elsewhere: {what}', {
-              node,
-              what: said,
-            }),
+          : message(
+              'step.lacks-changes',
+              '{node} {count, plural, one {does not have the change} other {has none of the # changes}}',
+              { node, count },
+            ),
       check: 'configuration-follows-the-primary',
-      expected: isThere
-        ? message('reason.all-of-it-there', 'all of it is there')
-        : message('reason.nothing-of-it-there', 'nothing of it is there'),
+      expected: isThere ? onDenyList(names) : notOnDenyList(names),
       within: this.timeouts.copy,
       ...options,
       surfaces: chosen(surfaces, by),
-      judge: there => ({
-        satisfied: there.length === (isThere ? names.length : 0),
-        observed:
-          there.length === 0
-            ? message('reason.nothing-of-it-there', 'nothing of it is there')
-            : `${there.join(' and ')} is there`,
-      }),
+      judge: there => {
+        const missing = names.filter(name => !there.includes(name))
+        return isThere
+          ? {
+              satisfied: missing.length === 0,
+              observed: missing.length === 0 ? onDenyList(there) : notOnDenyList(missing),
+            }
+          : { satisfied: there.length === 0, observed: there.length === 0 ? notOnDenyList(missing) : onDenyList(there) }
+      },
     })
   }
 
-  /** An assertion for each surface of each node, all of them waited for at the same time. */
+  /** Makes one assertion per node and interface, and waits for all of them in parallel. */
   async bySurface<T>(nodes: Nodes, { title, within, surfaces, judge, ...expectation }: Shown<T>): Promise<void> {
     await all(
       [nodes].flat().flatMap(node =>
@@ -334,20 +334,28 @@ export class Expressway {
   }
 }
 
-/** All of them are told before the first that failed ends the scenario. */
-async function all(told: Promise<unknown>[]): Promise<void> {
-  const failed = (await Promise.allSettled(told)).find(({ status }) => status === 'rejected')
+/** Lets every assertion finish and be recorded before the first failure ends the scenario. */
+async function all(assertions: Promise<unknown>[]): Promise<void> {
+  const failed = (await Promise.allSettled(assertions)).find(({ status }) => status === 'rejected')
   if (failed?.status === 'rejected') throw failed.reason
+}
+
+function onDenyList(names: string[]): string {
+  return message('reason.on-deny-list', '{names} on the deny list', { names: names.join(', ') })
+}
+
+function notOnDenyList(names: string[]): string {
+  return message('reason.not-on-deny-list', '{names} not on the deny list', { names: names.join(', ') })
 }
 
 function titleBy(title: string, surface: string): string {
   const step = nested(title)
-  if (surface === 'console') return message('step.step-by-console', '{step}, by console', { step })
-  if (surface === 'page') return message('step.by-page', '{step}, by page', { step })
-  return message('step.by-surface', '{step}, by {surface}', { step, surface })
+  if (surface === 'console') return message('step.step-by-console', '{step} (console)', { step })
+  if (surface === 'page') return message('step.by-page', '{step} (web UI)', { step })
+  return message('step.by-surface', '{step} ({surface})', { step, surface })
 }
 
-/** Of the surfaces those that are named; all where none is. */
+/** Keeps the named interfaces, or all of them if `names` is undefined. */
 export function chosen<T>(surfaces: Record<string, T>, names: string[] | undefined): Record<string, T> {
   return names ? Object.fromEntries(Object.entries(surfaces).filter(([surface]) => names.includes(surface))) : surfaces
 }

@@ -1,4 +1,4 @@
-// How a peer announces a factory reset, what that leaves of it, and what it must not.
+// Assertions about a factory reset: how a peer announces it, what it must keep, and what it must delete.
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
@@ -15,28 +15,28 @@ import { deniedOn, peerAddresses } from './settings.ts'
 import { systemUnit } from './system-unit.ts'
 
 /** The log lines that are expected when a peer does a factory reset. */
-export const resetTold: ExpectedLine[] = [
+export const factoryResetLines: ExpectedLine[] = [
   {
     program: 'alarm',
     pattern: 'Id="150(?:09|13)"',
-    why: 'the scenario asked for the factory reset that has begun, or failed',
+    why: 'the scenario requested this factory reset',
     excusesBadNews: true,
   },
 ]
 
 interface Before {
   optionKeys: string[]
-  /** names and addresses that its owner gave it: of itself, its cluster, its DNS and NTP servers and its SIP domains */
+  /** configured names and addresses: of the peer, its cluster, its DNS and NTP servers and its SIP domains */
   names: string[]
-  /** by its fingerprint */
+  /** the server certificate's fingerprint */
   certificate: string
-  /** authorities, by their subjects */
+  /** the subjects of the trusted CAs */
   trusted: string[]
-  /** software before X12.6 leaves both to it */
+  /** before X12.6, a reset keeps the certificate and the trusted CAs */
   keepsCertificates: boolean
 }
 
-/** All that a reset keeps or deletes, and that can be compared afterwards. */
+/** Records what a factory reset keeps or deletes, for `expectReset` to compare. */
 export async function beforeReset(expressway: Expressway, node: ClusterNode): Promise<Before> {
   const { story } = expressway
   return {
@@ -48,21 +48,21 @@ export async function beforeReset(expressway: Expressway, node: ClusterNode): Pr
   }
 }
 
-/** Whether a factory reset does. A version that is not told is taken for a current one. */
+/** Whether a factory reset of this version keeps the certificates. An unknown version counts as a current one. */
 export function keepsCertificates(version = ''): boolean {
   const [major, minor = 0] = (/\d+(?:\.\d+)*/.exec(version)?.[0] ?? '').split('.').map(Number)
   return major !== undefined && major > 0 && (major < 12 || (major === 12 && minor < 6))
 }
 
-/** Whether its pages say that the next restart resets it. */
+/** Expects the web UI to announce a factory reset at the next restart, or not to if `isThere` is false. */
 export async function expectAnnounced(
   expressway: Expressway,
   node: ClusterNode,
   { isThere, ...options }: ExpectOptions & { isThere: boolean },
 ): Promise<void> {
-  // The document has the banner without its words.
+  // Cisco's document mentions the banner but not its wording.
   const words = /factory[ -](?:reset|setting|default)/i
-  await expressway.story.expect(message('step.what-pages-announce', 'what the pages of {node} announce', { node }), {
+  await expressway.story.expect(message('step.what-pages-announce', 'what the web UI of {node} announces', { node }), {
     check: 'gui-as-documented',
     expected: `${isThere ? 'a' : 'no'} factory reset`,
     within: '10s',
@@ -76,21 +76,21 @@ export async function expectAnnounced(
   })
 }
 
-/** Where a reset looks for the software with which it sets the machine up, by the document. */
+/** The folder in which a factory reset expects the software image, according to Cisco's document. */
 const imageFolder = '/mnt/harddisk/factory-reset'
-/** That much of a file of gigabytes is in hand at a time, in bytes. */
+/** The image can be gigabytes, so it is sent in chunks of this many bytes. */
 const pieceBytes = 3_000_000
 
-/** The package of the target is in that folder, as somebody puts it there who has root's shell. */
+/** Copies the target's upgrade package into the peer's factory reset folder, through the root shell. */
 export async function putImage(expressway: Expressway, node: ClusterNode, options: ExpectOptions): Promise<void> {
   const { cluster, story } = expressway
   const { file = '' } = cluster.target.upgrade ?? {}
   const there = quote(`${imageFolder}/${basename(file)}`)
   await story.expect(
-    message('step.put-into', 'put {file} into {folder} of {node}', { file: basename(file), folder: imageFolder, node }),
+    message('step.put-into', 'copy {file} to {folder} on {node}', { file: basename(file), folder: imageFolder, node }),
     {
       check: 'console-as-documented',
-      expected: 'the whole file is there',
+      expected: 'the complete file is there',
       acts: true,
       ...options,
       look: async signal => {
@@ -106,7 +106,7 @@ export async function putImage(expressway: Expressway, node: ClusterNode, option
   )
 }
 
-/** Where a peer of a twin has none it is given one, of the form that they have. A real one keeps those that were bought. */
+/** Adds a dummy option key to a twin's peer that has none. A real peer keeps the keys that were bought for it. */
 export async function haveOptionKey(expressway: Expressway, node: ClusterNode): Promise<void> {
   const { cluster, console, story } = expressway
   if (!cluster.target.twin || (await optionKeysOf(expressway, node, story.signal)).length > 0) return
@@ -116,8 +116,9 @@ export async function haveOptionKey(expressway: Expressway, node: ClusterNode): 
 }
 
 /**
- * Console, pages and root's shell answer at the old address, to the old passwords and with the old host key, and the
- * option keys are still there. Nothing is left of the cluster, its configuration, the peer's own settings and LAN 2.
+ * Expects the state after a factory reset. The console, web UI and root shell answer at the old address with the old
+ * passwords and host key, and the option keys remain. The cluster, its configuration, the peer's own settings and LAN 2
+ * are gone.
  */
 export async function expectReset(
   expressway: Expressway,
@@ -130,12 +131,11 @@ export async function expectReset(
   }: { before: Before; change: string; set?: { path: string; value: string }; rows?: string[] },
 ): Promise<void> {
   const { cluster, console, timeouts, story } = expressway
-  await story.expect(message('step.what-has-after-reset', 'what {node} has after the reset', { node }), {
+  await story.expect(message('step.what-has-after-reset', 'the configuration of {node} after the reset', { node }), {
     check: 'console-as-documented',
-    expected:
-      'its logins, the address of LAN 1 and its option keys, and no LAN 2, no name, no peer, no setting of the cluster',
+    expected: 'its logins, LAN 1 address and option keys; no LAN 2, names, peers or cluster settings',
     rows: ['EXP-50', ...rows],
-    within: timeouts.whole,
+    within: timeouts.healthy,
     every: '500ms',
     look: async signal => {
       if (hasRoot(cluster.target)) await expressway.enterAsRoot(node, 'true', signal)
@@ -143,7 +143,7 @@ export async function expectReset(
       const keys = await optionKeysOf(expressway, node, signal)
       const names = await namesOf(expressway, node, signal)
       const wrong = [
-        ...(peerAddresses(await console.settings(node, 'Alternates', signal)).length > 0 ? ['addresses of peers'] : []),
+        ...(peerAddresses(await console.settings(node, 'Alternates', signal)).length > 0 ? ['peer addresses'] : []),
         ...((await deniedOn(console, node, signal)).some(({ name }) => name === change)
           ? [`the setting ${change}`]
           : []),
@@ -154,27 +154,27 @@ export async function expectReset(
           ? [`${set.path}: ${set.value}`]
           : []),
       ]
-      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'just that' }
+      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
     },
   })
   await story.expect(message('step.certificates-after-reset', 'the certificates of {node} after the reset', { node }), {
     check: 'gui-as-documented',
     expected: before.keepsCertificates
-      ? 'pages over HTTPS, with the same certificate as before, and all authorities that it trusted'
-      : 'pages over HTTPS, with another certificate than before, and none of the authorities that it trusted',
+      ? 'the web UI over HTTPS, with the same certificate and trusted CAs as before'
+      : 'the web UI over HTTPS, with a new certificate and none of the previously trusted CAs',
     rows: ['EXP-50', 'EXP-51'],
-    within: timeouts.whole,
+    within: timeouts.healthy,
     every: '500ms',
     look: async signal => {
       const isSame = (await expressway.certificate(node, signal)) === before.certificate
       const trusted = await expressway.pagesOf(node).trusted(signal)
       const wrong = [
-        ...(isSame === before.keepsCertificates ? [] : [isSame ? 'the same certificate' : 'another certificate']),
+        ...(isSame === before.keepsCertificates ? [] : [isSame ? 'the same certificate' : 'a new certificate']),
         ...before.trusted
           .filter(subject => trusted.includes(subject) !== before.keepsCertificates)
-          .map(subject => `${before.keepsCertificates ? 'no longer ' : ''}the authority ${subject}`),
+          .map(subject => `${before.keepsCertificates ? 'no longer' : 'still'} trusts ${subject}`),
       ]
-      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'just that' }
+      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
     },
   })
 }

@@ -1,17 +1,19 @@
-// After whatever was done to a cluster its peers follow the primary again.
+// The closing assertion of most scenarios: all peers replicate from the primary again.
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import type { Expressway } from './expectations.ts'
 import { deniedOn } from './settings.ts'
 
-/** Consoles are asked every 3 s: so long a peer may be in touch before its first look, and after its last, in ms. */
+/**
+ * How long a peer may be connected before its first sample and after its last, in ms. Consoles are sampled every 3 s.
+ */
 export const unseenMs = 7000
 
 /**
- * No peer has an alarm, each has what was changed on the primary, and none what was changed elsewhere: it is changed
- * elsewhere once more for that, and must not spread. Lasts for a copy cycle at least: only of a peer that was in touch for
- * so long can it be said that it keeps up.
+ * Expects that no peer has an alarm, and that every peer has the primary's `changes` and none of the subordinates'
+ * `own`. It also makes a new change on a subordinate, which must not spread. It lasts at least one replication cycle,
+ * because only then can the checks tell that a peer stays in sync.
  */
 export async function expectFollowing(
   expressway: Expressway,
@@ -25,10 +27,12 @@ export async function expectFollowing(
   const last = nodes.findLast(node => node !== primary) ?? primary
   const again = await expressway.change(last, 'on-a-subordinate-again')
   await story.expect(
-    message('step.what-was-changed-goes-to-no', 'what was changed on {node} goes to no other peer', { node: last }),
+    message('step.what-was-changed-goes-to-no', 'the change on {node} does not replicate to other peers', {
+      node: last,
+    }),
     {
       check: 'configuration-follows-the-primary',
-      expected: message('reason.none-of-others', 'none of the others has it at any time'),
+      expected: message('reason.none-of-others', 'no other peer ever has it'),
       rows: ['EXP-32'],
       for: `${milliseconds(timeouts.copy) + unseenMs}ms`,
       every: '1s',
@@ -36,7 +40,11 @@ export async function expectFollowing(
         const others = nodes.filter(node => node !== last)
         const denied = await Promise.all(others.map(node => deniedOn(console, node, signal)))
         const having = others.filter((_, index) => denied[index]?.some(({ name }) => name === again))
-        return { value: having, satisfied: having.length === 0, observed: having.join(' and ') || 'none has it' }
+        return {
+          value: having,
+          satisfied: having.length === 0,
+          observed: having.join(' and ') || 'no other peer has it',
+        }
       },
     },
   )

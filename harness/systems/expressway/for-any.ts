@@ -1,4 +1,4 @@
-// How Expressway is judged in a scenario for any cluster: every peer serves, and the primary holds the configuration.
+// Runs the scenarios for any cluster on Expressway, where every peer serves and the primary owns the configuration.
 import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, losesThePrimary, mixesVersions } from '../../disruption.ts'
@@ -20,7 +20,7 @@ const differences: Rules = {
   'failed-writes-work-when-repeated': facts => !mixesVersions(facts),
 }
 
-const ofTwoVersions = 'peers of two versions copy no configuration, as their alarm 20008 says'
+const ofTwoVersions = 'peers with different versions do not replicate, as their alarm 20008 says'
 const upgraded: Pick<ExpresswayScenario, 'waived' | 'destroys'> = {
   waived: { 'joined-peers-keep-up': ofTwoVersions, 'cluster-converges': ofTwoVersions },
   destroys: 'for good',
@@ -52,14 +52,14 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
         primary: async () => primary,
         async expectServed(by) {
           await expectToServe(expressway, by)
-          // Without its primary a cluster keeps no change, and a full disk takes none.
+          // A change does not survive without the primary, and a full disk cannot store one.
           if (!by.includes(primary) || facts.failure === 'disk-full') return
           changes.push(await expressway.change(primary, `served-${changes.length + 1}`))
           await expressway.expectToHave(upgrades.behind.length > 0 ? primary : by, changes)
         },
-        // The role is set by hand, and goes to no other peer.
+        // An administrator sets the primary. The role never fails over.
         expectPrimaryStays: () =>
-          story.step(message('step.others-have-time-to-notice', 'the others have time to notice'), () =>
+          story.step(message('step.others-have-time-to-notice', 'wait for the others to detect the fault'), () =>
             expressway.wait(timeouts.notice),
           ),
         async expectHealthy() {

@@ -1,5 +1,5 @@
-// A healthy Expressway cluster: every peer is in touch with all others and has no alarm of the cluster's, by the consoles
-// of all and the pages of one.
+// The health check: every peer is connected to all others and has no cluster alarm, according to every console and the
+// web UI of one peer.
 import type { Cluster } from '../../cluster.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import type { ExpresswayConsole } from './console.ts'
@@ -10,14 +10,14 @@ import { samplePage } from './probes/page.ts'
 import { primaryOf } from './settings.ts'
 import type { ExpresswayTarget } from './target.ts'
 
-/** Its value is the configuration primary's name. */
+/** Checks the cluster's health once. The value is the name of the configuration primary. */
 export async function health(
   { nodes, target }: Pick<Cluster<ExpresswayTarget>, 'nodes' | 'target'>,
   console: ExpresswayConsole,
   pagesOf: (node: string) => PeerPages,
   signal: AbortSignal,
 ): Promise<PollResult<string | undefined>> {
-  // Machines that are not clustered yet know nobody; others need not list themselves.
+  // Standalone machines have no peers, and a clustered peer need not list itself.
   const expected = target.alone ? 0 : nodes.length - 1
   const complaint = (who: string, node: string, sample: ConsoleSample): string | undefined => {
     const trouble = troubleIn(sample)
@@ -33,24 +33,24 @@ export async function health(
   const complaintOfPage = async (node: string): Promise<string | undefined> => {
     const { database, ...sample } = await samplePage(pagesOf(node), node, target, signal)
     const own = complaint(`the page of ${node}`, node, sample)
-    return own ?? (database ? undefined : `the page of ${node} does not call the cluster database active`)
+    return own ?? (database ? undefined : `the page of ${node} does not show the cluster database as active`)
   }
-  // One page tells of all peers. A browser needs a second of the processor for each, and the probes look at all of them.
+  // One page shows all peers. Each page costs a second of CPU, and the probes read all of them anyway.
   const [first] = nodes
-  const unwell =
+  const problem =
     consoles.find(why => why !== undefined) ??
     (first && pagesAreRead(target) ? await complaintOfPage(first.name) : undefined)
-  if (unwell !== undefined) return { value: undefined, satisfied: false, observed: unwell }
-  if (target.alone) return { value: undefined, satisfied: true, observed: 'all machines are without alarms' }
+  if (problem !== undefined) return { value: undefined, satisfied: false, observed: problem }
+  if (target.alone) return { value: undefined, satisfied: true, observed: 'no machine has an alarm' }
   const primary = await primaryOf(console, target, signal)
   return {
     value: primary,
     satisfied: true,
-    observed: `all peers are in touch and without alarms, ${primary} is primary`,
+    observed: `all peers are connected and have no alarms, ${primary} is primary`,
   }
 }
 
-/** Whether those of a real cluster are, is found out once its consoles call it healthy. */
+/** For a real cluster, this is known only after its consoles have reported it healthy. */
 function pagesAreRead({ twin, unwatched }: ExpresswayTarget): boolean {
   return twin || (unwatched !== undefined && ['clustering-page', 'alarms-by-page'].every(name => !(name in unwatched)))
 }

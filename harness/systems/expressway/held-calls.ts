@@ -1,4 +1,4 @@
-// A call through each peer that is held across the faults, and whether the peer gives up its licence when it has ended.
+// Holds a call through each peer across the faults, and records whether the peer releases it once it has ended.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../../access.ts'
 import type { Held } from '../../workload/held.ts'
@@ -64,7 +64,7 @@ class HeldCall implements Held {
     return false
   }
 
-  /** A look has a time limit of its own. One that was broken off would read as a call that goes on. */
+  /** A sample has its own timeout. It must not be aborted, because it would then report that the call continues. */
   async #sample(): Promise<string | undefined> {
     const sample = await this.#call.look(new AbortController().signal).catch(() => undefined)
     return sample?.state
@@ -89,7 +89,7 @@ class HeldCall implements Held {
 
   async #isListed(signal: AbortSignal): Promise<boolean> {
     const calls = await this.#console.enter(this.node, 'xStatus Calls', signal).catch((error: unknown) => {
-      // A console may not know an empty list. One that is not ready refuses this command too.
+      // A console may reject an empty list. If it is not ready, it rejects this command too.
       if (error instanceof Refused) return this.#console.enter(this.node, 'xStatus SystemUnit', signal)
       throw error
     })

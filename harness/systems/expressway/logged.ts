@@ -1,33 +1,33 @@
-// What a peer's logs say since a moment: lines that the documents print, in their order.
+// Asserts that documented lines appear in a peer's log, in order.
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 
 /**
- * `event` is what administrators read, by the console; the others are in files that a snapshot for the vendor has, for
- * which it takes a root shell: `developer`, and of what goes over the `network` what gatekeepers ask each other.
+ * `event` is read on the console. The other two are files that need a root shell: `developer`, and `network`, of which
+ * only the gatekeepers' RAS messages are read.
  */
 type LogName = 'event' | 'developer' | 'network'
 
 const folder = '/mnt/harddisk/log'
-/** Lines that are looked at. */
+/** How many of the latest lines are read. */
 const most = 400
 
 interface Logged {
   node: ClusterNode
   log: LogName
-  /** the newest line at that moment */
+  /** the newest line when `logsFrom` was called */
   after: string | undefined
 }
 
-/** From here on it counts what is logged. */
+/** Marks the current end of a peer's log. `expectLogged` reads only the lines after it. */
 export async function logsFrom(expressway: Expressway, node: ClusterNode, log: LogName): Promise<Logged> {
   const { story } = expressway
   return { node, log, after: (await linesOf(expressway, node, log, story.signal)).at(-1) }
 }
 
-/** Lines that match each of these come in this order; others may come between them. */
+/** Expects log lines that match `lines` in this order. Other lines may come between them. */
 export async function expectLogged(
   expressway: Expressway,
   { node, log, after }: Logged,
@@ -36,7 +36,7 @@ export async function expectLogged(
 ): Promise<void> {
   let seen: string[] = []
   await expressway.story.expect(
-    message('step.log-reports', 'the {log} log of {node} tells {what}', { log, node, what: nested(what) }),
+    message('step.log-reports', 'the {log} log of {node} shows {what}', { log, node, what: nested(what) }),
     {
       check: 'console-as-documented',
       ...(log === 'event' ? { needs: ['event-log'] } : {}),
@@ -50,7 +50,7 @@ export async function expectLogged(
         return {
           value: seen,
           satisfied: missing === undefined,
-          observed: missing === undefined ? 'all of them' : `${seen.length} new lines, none of them ${missing.source}`,
+          observed: missing === undefined ? 'all of them' : `${seen.length} new lines, none matching ${missing.source}`,
         }
       },
       evidence: async () => [expressway.story.keepText(`the ${log} log of ${node}`, seen.join('\n'))],
@@ -58,7 +58,7 @@ export async function expectLogged(
   )
 }
 
-/** The first that does not match a line after those of the ones before it. */
+/** The first pattern that has no match after the matches of the patterns before it. */
 export function firstMissing(seen: string[], lines: RegExp[]): RegExp | undefined {
   let from = 0
   return lines.find(line => {

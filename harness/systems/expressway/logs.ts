@@ -1,12 +1,12 @@
-// What a peer logs and where, how a line of it is read, what is bad news, and which errors are expected in any scenario.
+// Where a peer's logs are, how to parse them, and which lines are fatal or expected in any scenario.
 import type { FatalLogPattern, Continuation, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 
-/** `2020-08-12T14:57:43.353-05:00 expc01 replication: NAME="VALUE" …`: time, host, and a process where there is one. */
+/** `2020-08-12T14:57:43.353-05:00 expc01 replication: NAME="VALUE" …`: time, host and an optional process. */
 const record = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}(?:Z|[+-]\d\d:\d\d)) \S+ (?:([^"=]*?):? )?(\w[\w.-]*=".*)$/
-/** Of every line another one: without them the same line again counts as one. */
-const passing = / ?\b(?:UTCTime|PID|UUID)="[^"]*"/g
+/** Fields that differ in every line. They are removed so that repeats of a line can be counted. */
+const volatile = / ?\b(?:UTCTime|PID|UUID)="[^"]*"/g
 
-/** As syslog has them. */
+/** Syslog's priorities. */
 const severities: Record<string, number> = { ERROR: 3, WARN: 4, INFO: 6, DEBUG: 7 }
 
 function understand({ text }: RawLine): LogLine | Continuation {
@@ -18,7 +18,7 @@ function understand({ text }: RawLine): LogLine | Continuation {
     program: process || (/\bModule="([^"]*)"/.exec(said)?.[1] ?? 'unknown'),
     pid: null,
     priority: severities[level] ?? 6,
-    text: said.replaceAll(passing, '').trim(),
+    text: said.replaceAll(volatile, '').trim(),
   }
 }
 
@@ -26,7 +26,7 @@ const badNews: FatalLogPattern[] = [
   {
     program: 'alarm|management',
     pattern: 'Event="Alarm Raised".*Severity="(?:emergency|alert|critical)"',
-    why: 'an alarm that wants somebody at once',
+    why: 'an alarm that needs immediate attention',
     source: 'Administrator Guide, Alarm categories',
   },
 ]
@@ -35,12 +35,12 @@ const expected: ExpectedLine[] = [
   {
     program: String.raw`developer\.clusterdb\.cdb`,
     pattern: 'Detail="Inconsistent Database"',
-    why: 'the database notes so each time that it loses a peer, and when it meets one again that went on without it',
+    why: 'the database logs this whenever it loses a peer, or reconnects to one that kept running',
   },
   {
     program: 'replication',
     pattern: 'Detail="Synchronisation failed"',
-    why: 'the primary is away, or has just come back: the next cycle copies what is missing',
+    why: 'the primary is down or has just returned; the next cycle replicates what is missing',
   },
 ]
 

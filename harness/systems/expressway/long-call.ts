@@ -1,4 +1,4 @@
-// A call that goes on through one peer all the time. Nothing that becomes of the other peers may end it.
+// A continuous call through one peer. No failure of another peer may drop it.
 import { randomBytes } from 'node:crypto'
 import { limited } from '../../time/deadline.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
@@ -8,18 +8,18 @@ import type { ExpresswayTarget, SipAccess } from './target.ts'
 
 export interface LongCallSample {
   state: 'begun' | 'goes on' | 'over'
-  /** how it was seen to be over */
+  /** how the end of the call was detected */
   by?: string
 }
 
-/** UDP may lose a message, which is sent again after 0.5, 1 and 2 s. */
+/** UDP may lose a message, which is retransmitted after 0.5, 1 and 2 s. */
 const limitMs = 5000
 const farewellMs = 1000
-/** Peers end a call of which they hear no refresh for half an hour: it is hung up and dialled anew before. */
+/** Peers end a call that is not refreshed for half an hour, so it is hung up and redialled before then. */
 const longestMs = 900_000
 
 const noSuchCall = 481
-/** Answers of a peer that knows nothing of the call any more, or does not find its other end. */
+/** Statuses from a peer that no longer knows the call or cannot find its other end. */
 const isOver = new Set([404, 408, 480, noSuchCall])
 
 interface Line {
@@ -28,7 +28,7 @@ interface Line {
   begun: number
 }
 
-/** An endpoint that is registered with one peer only, and has called itself there. */
+/** A SIP endpoint that registers with a single peer and calls itself there. */
 export class LongCall {
   readonly #host: string
   readonly #sip: SipAccess
@@ -44,7 +44,7 @@ export class LongCall {
     this.#endpoint = { alias: `${sip.prefix}-line-${name}-${tag}`, tag }
   }
 
-  /** By this name the peer lists the call. */
+  /** The name under which the peer lists the call. */
   get alias(): string {
     return this.#endpoint.alias
   }
@@ -54,7 +54,7 @@ export class LongCall {
     return this.#endConfirmed === true
   }
 
-  /** Whether it goes on; one that does not is begun anew with the next look. Rejects while the peer serves nobody. */
+  /** Checks the call. If it has ended, the next sample redials. Rejects while the peer does not serve. */
   async look(signal: AbortSignal): Promise<LongCallSample> {
     if (this.#line && performance.now() - this.#line.begun > longestMs) await this.leave()
     const line = this.#line
@@ -64,7 +64,7 @@ export class LongCall {
       return { state: 'begun' }
     }
     const by = await this.#endOf(line, limit.signal)
-    // Whoever stops looking leaves.
+    // The caller hangs up after it aborts.
     if (by === undefined || signal.aborted) return { state: 'goes on' }
     await this.leave()
     return { state: 'over', by }
@@ -83,14 +83,14 @@ export class LongCall {
     line.agent.close()
   }
 
-  /** Undefined while the call goes on. Rejects where the answer does not say. */
+  /** Why the call ended; undefined while it continues. Rejects if the response is inconclusive. */
   async #endOf({ agent, call }: Line, signal: AbortSignal): Promise<string | undefined> {
     const answer = await call.ask(signal).catch((error: unknown) => wireWord(error))
     if (this.#hungUp.has(call.id)) return 'BYE'
     if (typeof answer === 'string') return answer
     const { status, reason } = answer
     if (isOver.has(status)) return `${status} ${reason}`
-    if (status >= 300) throw new Error(`within the call: ${status} ${reason}`)
+    if (status >= 300) throw new Error(`in-call OPTIONS failed: ${status} ${reason}`)
     await agent.register(expiresS, signal)
     return undefined
   }

@@ -1,5 +1,5 @@
-// Some peers and the others lose each other: all that run serve on and say what is wrong. When they meet again the
-// primary has the last word.
+// The scenario in which some peers lose contact with the others. All running peers keep serving and raise alarms, and
+// the primary's configuration wins after the heal.
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import type { Fault } from '../../fault.ts'
@@ -14,12 +14,12 @@ import { expectLogged, logsFrom } from './logged.ts'
 import { followingAlarms, lostPeerAlarms } from './peers.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 
-/** Some tenths of a second lie between them; either may be the first. */
+/** These are logged a few tenths of a second apart, in either order. */
 const lostPeerLines = [
   /Event="Alarm Raised" Id="20006" UUID="0f96695e-d954-4f6f-85c1-2ef1eae6f764".*The database is unable to replicate/,
   /Event="Alarm Raised" Id="20004" UUID="3bca6888-f622-11df-93be-07cc953d7b99".*unable to communicate with one or more/,
 ]
-/** What the database notes of a lost peer, in that order. */
+/** What the database logs when it loses a peer, in order. */
 const lostDatabaseLines = [
   /Detail="Processed mnesia_down event from accessible node"/,
   /Detail="Inconsistent Database" Context="from mnesia system - mnesia down"/,
@@ -31,15 +31,15 @@ const lostDatabaseLines = [
 
 interface LostPeers extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   title: string
-  /** what the alarms prove, besides the rows that each of these scenarios does */
+  /** the requirements that the alarms prove, in addition to those that every such scenario covers */
   rows: string[]
-  /** of the primary and the others, in their order; the first of the others unless given */
+  /** chooses the peers to lose; by default the first subordinate */
   lost?: (primary: ClusterNode, others: ClusterNode[]) => ClusterNode[]
   fault: (node: ClusterNode, others: ClusterNode[]) => Fault
-  /** The lost ones run on: they miss the others, too, and can be changed. */
+  /** The lost peers keep running: they also raise alarms, and accept changes. */
   runOn?: true
   cutsCalls?: true
-  /** how long they stay away, at least */
+  /** the minimum time for which the peers stay lost */
   away?: Duration
   smoke?: true
   needs: Need[]
@@ -74,7 +74,7 @@ export function lostPeers(
         ]),
       ],
       checks: [...checks, ...(runOn ? [] : ['console-as-documented'])],
-      // Where endpoints may be registered it is seen where they go.
+      // If the target allows SIP endpoints, check where they move.
       ...(runOn ? {} : { uses: ['sip'] }),
       limit: '30min',
       needs: ['second-peer', ...needs],
@@ -89,7 +89,7 @@ export function lostPeers(
       await expressway.expectAlarms(cluster.nodes, [])
       const before = await expressway.change(primary, 'before')
       const removed = await expressway.change(primary, 'removed-meanwhile')
-      // What a peer has it must keep through the loss.
+      // A peer must keep these changes through the fault.
       await expressway.expectToHave(others, [before, removed], { rows: ['EXP-33'] })
       // Only the log of a peer that disconnected is documented.
       const logsOf = (log: 'event' | 'developer' | 'network') =>
@@ -97,7 +97,7 @@ export function lostPeers(
       const logs = await logsOf('event')
       const databaseLogs = hasRoot(cluster.target) ? await logsOf('developer') : []
       const networkLogs = away && hasRoot(cluster.target) ? await logsOf('network') : []
-      // What it had no time to be overwritten in, it must not bring back.
+      // A change on the lost peer that has not been overwritten yet must not spread when it returns.
       const [first, ...more] = lost
       const uncopied = first && first !== primary ? [await expressway.change(first, 'on-the-lost-peer')] : []
 
@@ -131,34 +131,34 @@ export function lostPeers(
       )
       for (const log of databaseLogs)
         await expectLogged(expressway, log, lostDatabaseLines, {
-          what: message('step.what-became-of-lost-peer', 'what became of the lost peer'),
+          what: message('step.what-became-of-lost-peer', 'how the database handled the lost peer'),
           rows,
-          within: timeouts.whole,
+          within: timeouts.healthy,
         })
-      const isLed = running.includes(primary)
-      const changes = [before, isLed ? await expressway.change(primary, 'meanwhile') : removed]
-      if (isLed) await expressway.withdraw(primary, removed)
-      // What nobody may have in the end. One that has no primary keeps what it is told until it has one again.
-      const alone = running.find(node => node !== primary)
+      const hasPrimary = running.includes(primary)
+      const changes = [before, hasPrimary ? await expressway.change(primary, 'meanwhile') : removed]
+      if (hasPrimary) await expressway.withdraw(primary, removed)
+      // Changes that no peer may have at the end. A subordinate keeps its own changes until it has a primary again.
+      const subordinate = running.find(node => node !== primary)
       const own = [
         ...uncopied,
-        ...(isLed ? [removed] : []),
-        ...(alone ? [await expressway.change(alone, 'on-a-subordinate')] : []),
+        ...(hasPrimary ? [removed] : []),
+        ...(subordinate ? [await expressway.change(subordinate, 'on-a-subordinate')] : []),
       ]
       if (!runOn) await expectSipEndpointsElsewhere(expressway, lost, running)
-      // Gatekeepers may still hear each other: a console goes by them.
+      // The console shows the gatekeepers, which may still be connected.
       const left = running.filter(node => !lost.includes(node))
       await expectOutOfTouch(expressway, left, lost, { rows, ...(runOn ? { by: ['page'] } : {}) })
-      // Now that they know of the loss.
+      // They must still serve after they have detected the loss.
       if (!runOn) await expectToServe(expressway, left)
       if (away) {
         const values = { nodes: listed(lost), time: away }
         const title =
           lost.length > 1
-            ? message('step.stay-away', '{nodes} stay away for {time}', values)
-            : message('step.stays-away', '{nodes} stays away for {time}', values)
+            ? message('step.stay-away', '{nodes} stay down for {time}', values)
+            : message('step.stays-away', '{nodes} stays down for {time}', values)
         await story.step(title, () => Promise.all(losses.map(loss => loss.hold(away, story.signal))))
-        // It is asked again after 10 s, and given up after 15.5 s.
+        // The request is retransmitted after 10 s and times out after 15.5 s.
         for (const log of logs)
           await expectLogged(
             expressway,
@@ -167,7 +167,7 @@ export function lostPeers(
               /Event="External Server Communications Failure" Reason="gatekeeper timed out" Service="NeighbourGatekeeper"/,
             ],
             {
-              what: message('step.that-lost-gatekeeper-timed-out', 'that the lost gatekeeper timed out'),
+              what: message('step.that-lost-gatekeeper-timed-out', 'that the lost peer’s gatekeeper timed out'),
               rows: ['EXP-57'],
               within: timeouts.silence,
             },
@@ -178,7 +178,7 @@ export function lostPeers(
             log,
             [/Sending RAS \w+ SeqNum=\d+ Retransmit=True/, /Sending RAS \w+ SeqNum=\d+ Timeout=True/],
             {
-              what: message('step.that-it-was-asked-again-before', 'that it was asked again before'),
+              what: message('step.that-it-was-asked-again-before', 'a retransmission before the timeout'),
               rows: ['EXP-81'],
               within: timeouts.silence,
             },
@@ -190,11 +190,13 @@ export function lostPeers(
         await losses[0]?.heal()
         await expressway.answers(first)
         await story.step(
-          message('step.return-has-time-to-be-noticed', 'the return of {node} has time to be noticed', { node: first }),
+          message('step.return-has-time-to-be-noticed', 'wait for the peers to detect that {node} is back', {
+            node: first,
+          }),
           () => expressway.wait(timeouts.notice),
         )
         story.stage('observe')
-        // Another one is still away.
+        // Another peer is still down, so the alarms must remain.
         await expressway.expectAlarms(running, lostPeerAlarms, { besides: followingAlarms, rows })
       }
 
@@ -202,7 +204,7 @@ export function lostPeers(
       await Promise.all(losses.map(loss => loss.heal()))
       story.stage('settle')
       await expressway.answers(lost)
-      // Before the next copy could bring it.
+      // Check this before the next replication could restore it.
       if (!runOn) {
         await expressway.expectToHave(lost, before, { within: `${milliseconds(timeouts.copy) / 3}ms` })
         await expectToServe(expressway, lost)

@@ -1,16 +1,16 @@
-// The menus of a peer's pages: their entries show under the mouse, some only at a click, and two may have one name.
+// Navigates the web UI's menus. Some open on hover and some on click, and two entries may have the same name.
 import type { Page } from 'playwright-core'
 import type { PageReader } from '../../access/page-reader.ts'
 import type { Phrase } from '../../access/phrases.ts'
 import type { Seen } from '../../access/seen.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'
 
-/** Where no menu is: the lower left corner of the page. */
+/** A point outside all menus: the lower left corner of the page. */
 const away = { x: 1, y: 898 }
-/** A menu that opens under the mouse has done so by then. */
+/** A menu that opens on hover has opened by then. */
 const opensWithin = '500ms'
 
-/** Goes from one menu to the next by their names, to the page that the last one leads to. */
+/** Opens the named menus in turn, and clicks the last entry. */
 export async function choose(page: Page, reader: PageReader, names: RegExp[], signal: AbortSignal): Promise<void> {
   await page.mouse.move(away.x, away.y)
   let closed: Seen | undefined
@@ -35,12 +35,12 @@ export async function choose(page: Page, reader: PageReader, names: RegExp[], si
   await page.mouse.move(away.x, away.y)
 }
 
-/** Of several the topmost, or one that was not to be seen before: that menu has just opened. */
+/** The topmost entry with this name that was not visible `before`, and so belongs to the menu that just opened. */
 function entryIn({ phrases }: Seen, name: RegExp, before: Seen | undefined): Phrase | undefined {
-  const whole = new RegExp(`^\\s*(?:${name.source})\\s*$`, 'i')
+  const exact = new RegExp(`^\\s*(?:${name.source})\\s*$`, 'i')
   const known = new Set(before?.phrases.map(placeOf))
   return phrases
-    .filter(phrase => whole.test(phrase.text) && phrase.box.height > 0 && !known.has(placeOf(phrase)))
+    .filter(phrase => exact.test(phrase.text) && phrase.box.height > 0 && !known.has(placeOf(phrase)))
     .toSorted((a, b) => a.box.y - b.box.y)[0]
 }
 

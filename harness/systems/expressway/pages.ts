@@ -1,4 +1,4 @@
-// A peer's pages as an administrator sees them: reached through the menus, read by their words.
+// Drives a peer's web UI as an administrator would: it navigates by the menus and finds elements by their visible text.
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Cookie, Locator, Page } from 'playwright-core'
 import type { KeptBrowser } from '../../access/browser.ts'
@@ -15,9 +15,9 @@ import { clusterDigest } from './wire.ts'
 import { anyOf, labelled, peerLabels, wordingFor, type ExpresswayWording } from './words.ts'
 
 interface Clustering {
-  /** by address, what stands beside it: `This system`, `Active as expc01 (Resolved …)`, `Failed` */
+  /** each peer's state by address: `This system`, `Active as expc01 (Resolved …)`, `Failed` */
   peers: Record<string, string>
-  /** by address, what the page thinks of its certificate: `Valid`, `Invalid (…)`; absent where it does not know it */
+  /** each peer's certificate status by address, if shown: `Valid`, `Invalid (…)` */
   certificates: Record<string, string>
   /** `Active` when the whole cluster replicates */
   database: string
@@ -28,24 +28,24 @@ export interface FileToSend {
   content: string | Uint8Array
 }
 
-/** What an administrator does on a page: presses, ticks, types or chooses, or gives it a file, by the words that it has. */
+/** One action on a page. Buttons and fields are named by their visible text. */
 type PageStep =
   | { press: string }
-  /** on the page, unless the browser has asked in a box of its own */
+  /** a button on the page, skipped if the browser has shown a confirmation dialog instead */
   | { confirm: string }
   | { tick: string }
   | { fill: string; value: string }
   | { choose: string; file: string | FileToSend }
 
-/** A person gives up on a page that takes longer. One that has to ask a silent peer takes a second. */
+/** A user would give up after this. A page that has to query an unresponsive peer takes a second. */
 const pageWithinMs = 5000
 const pageLimitMs = 10_000
-/** All peers are told what is saved, and one of them may be silent. */
+/** Saving notifies all peers, and one of them may be unresponsive. */
 const savedWithinMs = 15_000
 const saveLimitMs = 30_000
 const farewellMs = 10_000
 const loginWithin: Duration = '30s'
-/** A long list has many pages, of some tenths of a second each. */
+/** A long list has many pages, and each takes a few tenths of a second. */
 const listLimitMs = 60_000
 
 const clusteringPage = ['System', 'Clustering']
@@ -64,17 +64,17 @@ export class PeerPages {
   readonly #words: ExpresswayWording
   readonly #timeoutFactor: number
   #opened: Opened | undefined
-  /** what the browser asked in a box of its own, since the last thing that was pressed to change something */
+  /** the text of any confirmation dialog since the last button that changed something */
   #asked: string | undefined
   #confirms = false
-  /** its cookies, where the page that they came with has been given up */
+  /** the session's cookies, kept after its page was abandoned */
   #session: Cookie[] = []
-  /** it has sent who logs in, and has not heard yet whether there is a session now */
+  /** the login was submitted, and its result is not known yet */
   #entering = false
-  /** settles when that is heard of a page that has been given up meanwhile */
+  /** settles when the login on an abandoned page has finished */
   #entered: Promise<void> | undefined
 
-  /** `patience`: by how many times longer it waits for each page, where a late one says nothing of the product */
+  /** The last argument multiplies each page's timeout, for uses in which a slow page says nothing about the product. */
   constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, timeoutFactor = 1) {
     const address = webAddress(node, target)
     this.#target = target
@@ -89,12 +89,12 @@ export class PeerPages {
     return this.#visit(clusteringPage, seen => readClustering(seen, this.#words), signal)
   }
 
-  /** Of the XML that peers have for programs to compare: the same on all of them. */
+  /** A digest of the cluster configuration XML, which must be the same on all peers. */
   clusterDigest(signal: AbortSignal): Promise<string> {
     return clusterDigest(this.#node, this.#target, signal)
   }
 
-  /** Everything that the overview says, menus and links apart: also what is still to be done. */
+  /** The text of the overview page, including pending actions, without menus and links. */
   overview(signal: AbortSignal): Promise<string> {
     return this.#visit(
       ['Status', 'Overview'],
@@ -104,24 +104,21 @@ export class PeerPages {
     )
   }
 
-  /** What stands in these fields of System > Clustering, by their labels. */
+  /** The values of these fields on System > Clustering, by label. */
   async clusteringFields(labels: string[], signal: AbortSignal): Promise<Record<string, string>> {
     return this.#visit(clusteringPage, seen => readFields(seen, labels, this.#words), signal)
   }
 
-  /**
-   * System > Clustering with those of these fields that it has (all that it has, by their own names), in its order, and the
-   * words of its links.
-   */
+  /** Reads System > Clustering: which `wanted` fields it has (by default all), in page order, and its links. */
   async clusteringLayout(
     signal: AbortSignal,
     wanted?: readonly string[],
   ): Promise<
     Clustering & {
       labels: string[]
-      /** of those fields, what stands there */
+      /** the values of the wanted fields */
       values: Record<string, string>
-      /** what stands beside the other fields, or is their name */
+      /** the labels of the other fields */
       names: string[]
       links: string[]
       marksOwn: boolean
@@ -153,7 +150,7 @@ export class PeerPages {
     return this.#visit(clusteringPage, read, signal)
   }
 
-  /** Fills these fields of System > Clustering in and saves; what the page says of that. */
+  /** Fills in these fields on System > Clustering and saves. Returns the page's message. */
   async saveClustering(fields: Record<string, string>, signal: AbortSignal): Promise<string> {
     await this.clusteringFields(Object.keys(fields), signal)
     using limit = limited(saveLimitMs * this.#timeoutFactor, signal)
@@ -163,7 +160,7 @@ export class PeerPages {
     return this.#send(reader, 'Save', `${savedWithinMs * this.#timeoutFactor}ms`, limit.signal)
   }
 
-  /** Does that on a page, step by step; what it says in the end. */
+  /** Opens a page and performs the steps. Returns the page's last message. */
   async administer(menus: string[], steps: PageStep[], signal: AbortSignal, limitMs = saveLimitMs): Promise<string> {
     using limit = limited(limitMs, signal)
     const { page, reader } = await this.#opening(menus, limit.signal)
@@ -189,14 +186,14 @@ export class PeerPages {
     }
   }
 
-  /** The file that a page answers with, to a form or a link, when that is pressed after these steps. */
+  /** Performs the steps, presses a button or link, and returns the downloaded file. */
   async download(menus: string[], steps: PageStep[], button: string, signal: AbortSignal): Promise<FileToSend> {
     await this.administer(menus, steps, signal)
     const { page, reader } = this.#opened ?? (await this.#opening(menus, signal))
     const [file] = await Promise.all([
       page
         .waitForEvent('download', { timeout: saveLimitMs })
-        // The browser's own copy goes with the session, which a restart of the peer ends.
+        // Read it now: the browser deletes its copy with the session, which a restart of the peer ends.
         .then(async download => ({
           name: download.suggestedFilename(),
           content: await readFile(await download.path()),
@@ -206,14 +203,14 @@ export class PeerPages {
     return file
   }
 
-  /** Those of these fields that have a star on that page. */
+  /** The labels that have a star on this page. */
   async starred(menus: string[], labels: string[], signal: AbortSignal): Promise<string[]> {
     const { reader } = await this.#opening(menus, signal)
     const seen = await reader.look(signal)
     return labels.filter(label => seen.isStarred(labelled(label, this.#words)))
   }
 
-  /** Whether that page answers with a file when that is pressed and nothing was filled in. */
+  /** Whether pressing the button with an empty form starts a download. */
   async givesFile(menus: string[], button: string, signal: AbortSignal): Promise<boolean> {
     const { page, reader } = await this.#opening(menus, signal)
     const comes = page.waitForEvent('download', { timeout: pageWithinMs, signal }).then(
@@ -224,13 +221,13 @@ export class PeerPages {
     return comes
   }
 
-  /** Whether that page has something to press with these words: what it makes in the background is offered in the end. */
+  /** Whether the page has this button or link. Some appear only when a background job has finished. */
   async offers(menus: string[], button: string, signal: AbortSignal): Promise<boolean> {
     const { reader } = await this.#opening(menus, signal)
     return (await reader.look(signal)).button(labelled(button, this.#words)) !== undefined
   }
 
-  /** The page behind these menus, which says where it is, whatever that is made of. */
+  /** Opens a page through the menus, and waits for its title in any element other than a link. */
   async #opening(menus: string[], signal: AbortSignal): Promise<Opened> {
     const title = menus.at(-1) ?? ''
     const words = labelled(title, this.#words)
@@ -241,12 +238,12 @@ export class PeerPages {
     return this.#opened
   }
 
-  /** Identities of the alarms of all peers that this one reaches. */
+  /** The ids of the alarms of all peers that this peer can reach. */
   async alarms(signal: AbortSignal): Promise<string[]> {
     return this.#visit(['Status', 'Alarms'], seen => readAlarms(seen, this.#words), signal)
   }
 
-  /** Names on the list of those that may not register, which may have many pages. */
+  /** The names on the registration deny list, from all of its pages. */
   async denied(signal: AbortSignal): Promise<string[]> {
     using limit = limited(listLimitMs, signal)
     const read = (seen: Seen) => {
@@ -266,7 +263,7 @@ export class PeerPages {
     return all
   }
 
-  /** Subjects of the authorities that it trusts. */
+  /** The subjects of the trusted CAs. */
   async trusted(signal: AbortSignal): Promise<string[]> {
     return this.#visit(
       ['Maintenance', 'Security', 'Trusted CA certificate'],
@@ -280,11 +277,11 @@ export class PeerPages {
     return this.#giveUp()
   }
 
-  /** Gives the session back: a peer may have few for one administrator. */
+  /** Logs out, because a peer may allow only a few sessions per administrator. */
   async close(): Promise<void> {
     await this.#entered
     using limit = limited(farewellMs)
-    // A peer that is away has no session either.
+    // A peer that is down has no session to end.
     await this.#logOut(limit.signal).catch(() => undefined)
     const opened = this.#opened
     this.#opened = undefined
@@ -296,10 +293,10 @@ export class PeerPages {
     if (!this.#opened && (this.#session.length === 0 || (await this.#load(signal)).isOut)) return
     const reader = this.#opened?.reader
     await reader?.press(anyOf(this.#words.logOut), signal)
-    await reader?.until('who wants to log in', seen => seen.field(anyOf(this.#words.password)), signal)
+    await reader?.until('the login form', seen => seen.field(anyOf(this.#words.password)), signal)
   }
 
-  /** The session stays: the next page is opened in it. */
+  /** Abandons the current page but keeps its session for the next one. */
   async #giveUp(): Promise<void> {
     const opened = this.#opened
     this.#opened = undefined
@@ -308,12 +305,12 @@ export class PeerPages {
     else await this.#leave(opened)
   }
 
-  /** Nobody else could give back a session that begins only now. */
+  /** Waits for a pending login, because its session could otherwise never be logged out. */
   async #untilEntered(opened: Opened): Promise<void> {
     this.#entering = false
     using limit = limited(milliseconds(loginWithin))
     const reader = new PageReader(opened.page, { within: loginWithin })
-    await reader.until('its menus', seen => this.#isIn(seen) || undefined, limit.signal).catch(() => undefined)
+    await reader.until('the menus', seen => this.#isIn(seen) || undefined, limit.signal).catch(() => undefined)
     await this.#leave(opened)
   }
 
@@ -322,7 +319,9 @@ export class PeerPages {
     await giveUpPage(page, () => context.close().catch(() => undefined))
   }
 
-  /** Through the menus by their words. A page that did not come is given up whole: the next visit begins anew. */
+  /**
+   * Opens a page through the menus and reads it. After a failure the page is abandoned, and the next visit starts over.
+   */
   async #visit<T>(menus: string[], read: (seen: Seen) => T | undefined, signal: AbortSignal): Promise<T> {
     const title = menus.at(-1) ?? ''
     const isNew = this.#opened === undefined
@@ -364,13 +363,13 @@ export class PeerPages {
     return opened
   }
 
-  /** Its first page, in the session that there is. */
+  /** Loads the start page, in the existing session if there is one. */
   async #load(signal: AbortSignal): Promise<{ opened: Opened; isOut: boolean }> {
     const browser = await this.#browser.launched()
-    // Who the peer is, is proven at its door, with its certificate: the browser does not know the twin's CA.
+    // The endpoint probe verifies the peer's certificate. The browser does not know the twin's CA.
     const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1280, height: 900 } })
     const page = await context.newPage()
-    // Whether somebody is sure may be asked by the browser, too. What nobody pressed is never confirmed.
+    // The page may ask for confirmation in a browser dialog. Accept only one that follows a deliberate button press.
     page.on('dialog', dialog => {
       this.#asked = dialog.message()
       void (this.#confirms ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
@@ -381,14 +380,14 @@ export class PeerPages {
     await context.addCookies(this.#session)
     await page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout: pageLimitMs * this.#timeoutFactor })
     const isOut = await reader.until(
-      'its menus, or who wants to log in',
+      'the menus or the login form',
       seen => (seen.field(anyOf(this.#words.password)) ? true : this.#isIn(seen) ? false : undefined),
       signal,
     )
     return { opened, isOut }
   }
 
-  /** Waited for longer than for other pages: a session that was begun and not heard of is one less for everybody. */
+  /** Has a longer timeout than other pages, because an abandoned login uses up one of the peer's few sessions. */
   async #logIn(page: Page, signal: AbortSignal): Promise<void> {
     const reader = new PageReader(page, { within: loginWithin })
     const { username, password, login } = this.#words
@@ -400,7 +399,7 @@ export class PeerPages {
     this.#entering = true
     await reader.press(anyOf(login), signal)
     const refusal = await reader.until(
-      'its menus after the login',
+      'the menus after the login',
       seen => {
         if (this.#isIn(seen)) return ''
         const said = wordsOf(seen).filter(text => !before.includes(text))
@@ -409,7 +408,7 @@ export class PeerPages {
       signal,
     )
     this.#entering = false
-    if (refusal !== '') throw new Error(`the page does not let ${this.#target.web.username} in: ${refusal}`)
+    if (refusal !== '') throw new Error(`the web UI refused the login of ${this.#target.web.username}: ${refusal}`)
   }
 
   #isIn(seen: Seen): boolean {
@@ -417,12 +416,12 @@ export class PeerPages {
   }
 }
 
-/** The field of a file stands beside its words, or is labelled with them. */
+/** Finds a file input by its label, or by the text beside it. */
 async function fileField(page: Page, words: string): Promise<Locator> {
   const labelled = page.getByLabel(words)
   if ((await labelled.count()) > 0) return labelled.first()
   const field = page.locator('input[type=file]')
-  // Of all that has both, the innermost: a whole form has every field.
+  // Take the innermost element that has both, because the form contains every field.
   return page.locator('tr, p, li, div', { hasText: words, has: field }).last().locator(field).first()
 }
 
@@ -432,10 +431,10 @@ function uploaded(file: string | FileToSend) {
     : { name: file.name, mimeType: 'application/octet-stream', buffer: Buffer.from(file.content) }
 }
 
-/** What the page says became of a change: a bar with one of a few first words, or what screen readers read out. */
+/** The page's message after a change: an ARIA alert or status, or a bar that starts with a known word. */
 export function saidOn(seen: Seen, words: ExpresswayWording = wordingFor({})): string {
-  const told = [...seen.told('alert'), ...seen.told('status')]
-  if (told.length > 0) return told.join(' ')
+  const announced = [...seen.told('alert'), ...seen.told('status')]
+  if (announced.length > 0) return announced.join(' ')
   const outcome = anyOf(words.outcome)
   const { text } = seen.phrases.find(({ role, text }) => role !== 'link' && outcome.exec(text)?.index === 0) ?? {}
   return text === undefined ? '' : `${outcome.exec(text)?.[0]}: ${seen.values({ outcome }).outcome}`
@@ -466,21 +465,21 @@ export function readClustering(seen: Seen, words: ExpresswayWording = wordingFor
   const lines = Object.values(fields).flatMap((text = '') => {
     const address = /[\w-]+(?:[.:][\w-]+)+/.exec(text)?.[0]
     const state = /Clustering:\s*(.*)$/s.exec(text)?.[1]
-    // A mark stands between the two.
+    // An icon separates the certificate status from the state.
     const certificate = /Certificate:\s*(\w+(?:\s*\([^)]*\))?)/.exec(text)?.[1]
-    return address === undefined ? [] : [{ address, state: (state ?? 'not told').trim(), certificate }]
+    return address === undefined ? [] : [{ address, state: (state ?? 'not shown').trim(), certificate }]
   })
   return {
     peers: Object.fromEntries(lines.map(({ address, state }) => [address, state])),
     certificates: Object.fromEntries(
       lines.flatMap(({ address, certificate }) => (certificate === undefined ? [] : [[address, certificate]])),
     ),
-    // Its heading may have the same words.
+    // The section's heading may contain the same words.
     database: /\bActive\b/i.test(database) && !/\b(?:not|in) ?active\b/i.test(database) ? 'Active' : database.trim(),
   }
 }
 
-/** A page without a table has no alarm to show. Throws where the table does not say which alarms those are. */
+/** A page without a table has no alarms. Throws if the table has no ID column. */
 export function readAlarms(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
   const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.alarms), text))
   const rows = seen.rows({ severity: anyOf(words.severity), id: anyOf(words.alarmId) })
@@ -488,23 +487,23 @@ export function readAlarms(seen: Seen, words: ExpresswayWording = wordingFor({})
   return isThere ? [...new Set((rows ?? []).flatMap(({ id }) => /\d{5}/.exec(id)?.[0] ?? []))].sort() : undefined
 }
 
-/** A page without a table has no entry to show. */
+/** A page without a table has no entries. */
 export function readDenied(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
   const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.denyList), text))
   const heads = { type: anyOf(words.patternType), string: anyOf(words.patternString) }
-  // Below an empty table stand other things.
+  // Other content follows an empty table and could be read as rows.
   const rows = seen.rows(heads)?.filter(({ type }) => anyOf(words.patternTypes).test(type))
   return rows?.map(({ string }) => string) ?? (isThere ? [] : undefined)
 }
 
-/** A page without a table has no authority to show. */
+/** A page without a table has no CAs. */
 export function readTrusted(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
   const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.trustedCa), text))
   const rows = seen.rows({ subject: anyOf(words.subject), issuer: anyOf(words.issuer) }) ?? []
   return isThere ? rows.map(({ subject }) => subject) : undefined
 }
 
-/** The title of a page ends with these words: `Registration Deny List`, `You are here: Status > Alarms`. */
+/** Whether a title ends with these words: `Registration Deny List`, `You are here: Status > Alarms`. */
 function titled({ source }: RegExp, text: string): boolean {
   return new RegExp(`(?:^|\\s)(?:${source})\\s*$`, 'i').test(text)
 }

@@ -1,4 +1,4 @@
-// Every peer of an Expressway cluster serves, each at its own address.
+// The endpoints of an Expressway cluster: every peer serves at its own address.
 import { readSecret } from '../../access/secrets.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import { certifiedName, type ExpresswayTarget } from './target.ts'

@@ -1,4 +1,4 @@
-// What a peer says of the cluster, whichever way it is asked: its alarms, and which peers it is in touch with.
+// Interprets what a peer reports about the cluster: its alarms, and which peers are connected.
 import type { XStatus } from './parse/xstatus.ts'
 import { certifiedName, type ExpresswayTarget } from './target.ts'
 import { wordingFor, type ExpresswayWording } from './words.ts'
@@ -9,45 +9,47 @@ const databaseFailure = '20006'
 const communicationFailure = '20004'
 /** The ids of the alarms that a peer raises when it loses contact with another. */
 export const lostPeerAlarms = [communicationFailure, databaseFailure]
-/** The primary's configuration could not be copied. Only the next copy ends this alarm. */
+/** The id of the alarm for a failed replication from the primary. Only the next replication clears it. */
 export const noPrimaryAlarm = '20016'
-/** What may follow from a lost peer: no connection to its ports; and on a subordinate, no primary. */
+/** The alarms that may accompany a lost peer: its ports are unreachable, or a subordinate has no primary. */
 export const followingAlarms = [noPrimaryAlarm, '20021']
-/** A setting of the cluster's was saved, and takes effect with the next restart. */
+/** The id of the alarm that says that a saved cluster setting needs a restart. */
 export const restartAlarm = '20007'
-/** What may go with it: TLS verifies otherwise than is set, or the peer's settings are not the primary's yet. */
+/**
+ * `restartAlarm` and the alarms that may accompany it: settings differ from the primary's, or the TLS mode is pending.
+ */
 export const restartAlarms = [restartAlarm, '20012', '20020']
-/** While peers are told of a new primary: its settings are others, it cannot be reached, or peers disagree who it is. */
+/** The alarms that may appear while the primary is changed: its settings differ, or it is unreachable. */
 export const primaryAlarms = ['20012', ...followingAlarms]
 
-/** Of a peer whose database is damaged or could not be loaded, or whose system key is another than the primary's. */
+/** The database is damaged or could not be loaded, or the system key differs from the primary's. */
 const brokenPeerAlarms = ['15005', '15008', '40055']
 
-/** Those about the cluster: a peer may have others that its administrator lives with. */
+/** Keeps only the cluster alarms. A peer may have others that its administrator accepts. */
 export function clusterAlarms(alarms: string[]): string[] {
   return alarms.filter(id => /^20\d{3}$/.test(id) || brokenPeerAlarms.includes(id))
 }
 
-/** Why the cluster is not whole by what a peer says; undefined where it is. */
+/** Why a peer considers the cluster unhealthy; undefined if it is healthy. */
 export function troubleIn({ alarms, peers }: { alarms: string[]; peers: Record<string, boolean> }): string | undefined {
   const away = Object.keys(peers).filter(peer => !peers[peer])
-  if (away.length > 0) return `not in touch with ${away.join(', ')}`
+  if (away.length > 0) return `not connected to ${away.join(', ')}`
   const own = clusterAlarms(alarms)
   return own.length > 0 ? `alarms ${own.join(', ')}` : undefined
 }
 
 /**
- * Identities of the alarms in `xStatus Alarm`, however the console nests them: as a value, or in the name of a block. Throws
- * where it tells of others.
+ * The alarm ids in `xStatus Alarm`, whether they appear as values or in block names. Throws if it lists alarms without
+ * an id.
  */
 export function alarmsIn(status: XStatus): string[] {
-  const told = leavesOf(status)
+  const leaves = leavesOf(status)
   const ids = [
-    ...told.flatMap(([name, value]) => (/^(alarm ?)?id$/i.test(name) ? [value] : [])),
+    ...leaves.flatMap(([name, value]) => (/^(alarm ?)?id$/i.test(name) ? [value] : [])),
     ...namesOf(status).flatMap(name => /^(?:alarm )?(\d{5})$/i.exec(name)?.[1] ?? []),
   ]
-  if (ids.length === 0 && told.length > 0)
-    throw new Error(`its alarms have no ID, but ${told.map(([name]) => name).join(', ')}`)
+  if (ids.length === 0 && leaves.length > 0)
+    throw new Error(`expected an ID for each alarm; got only ${leaves.map(([name]) => name).join(', ')}`)
   return [...new Set(ids)].sort()
 }
 
@@ -66,9 +68,9 @@ export function peersIn(status: XStatus, words: ExpresswayWording = wordingFor({
   return Object.fromEntries(
     Object.values(status).flatMap((value): [string, string][] => {
       if (typeof value === 'string') return []
-      const told = (keys: readonly string[]): string | undefined =>
+      const firstOf = (keys: readonly string[]): string | undefined =>
         keys.map(key => value[key]).find((one): one is string => typeof one === 'string' && one !== '')
-      const [address, state] = [told(words.peerOf), told(words.peerState)]
+      const [address, state] = [firstOf(words.peerOf), firstOf(words.peerState)]
       return address !== undefined && state !== undefined
         ? [[address.replace(/^([^:]+):\d+$/, '$1'), state]]
         : Object.entries(peersIn(value, words))
@@ -76,7 +78,7 @@ export function peersIn(status: XStatus, words: ExpresswayWording = wordingFor({
   )
 }
 
-/** The node that this address of a peer means: its name with a domain, or its own address. */
+/** The node that has this name, FQDN or address. */
 export function nodeAt(address: string, target: Pick<ExpresswayTarget, 'nodes' | 'web'>): string | undefined {
   const wanted = address.toLowerCase()
   return target.nodes.find(
@@ -87,8 +89,8 @@ export function nodeAt(address: string, target: Pick<ExpresswayTarget, 'nodes' |
 }
 
 /**
- * Whether each peer is in touch, by the node's name where that can be told: a console may list addresses, a page names that
- * it has resolved, and either may leave the peer itself out.
+ * Whether each peer is connected, keyed by node name if possible. A console may list addresses and a page resolved
+ * names, and either may omit the peer itself.
  */
 export function inTouchBy(
   peers: Record<string, string>,
@@ -105,7 +107,7 @@ export function inTouchBy(
   )
 }
 
-/** Whether that peer is in touch, by what stands beside its address, or by what the console has as its state. */
+/** Whether a state from the Clustering page or the console means connected. */
 export function isInTouch(state: string): boolean {
   return /^(?:This ?system|Active)\b/i.test(state)
 }

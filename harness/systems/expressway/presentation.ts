@@ -1,4 +1,4 @@
-// How an Expressway cluster reads in reports and in the live view.
+// How an Expressway cluster is shown in reports and on the dashboard.
 import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { settings } from './writes.ts'
@@ -14,8 +14,8 @@ export const presentation: Presentation = {
   product: 'Expressway',
   present: sample => presentEndpoint(sample, { web: 'web of' }) ?? presenters[sample.probe]?.(sample),
   legend: {
-    good: 'answers, or in touch with all peers',
-    warning: 'with an alarm, or without a peer',
+    good: 'answers, or is connected to all peers',
+    warning: 'has an alarm, or has lost a peer',
     marked: 'is the configuration primary',
   },
   allWrites: [settings],
@@ -31,7 +31,7 @@ const presenters: Record<string, (sample: SampleEvent) => Lane> = {
   'long-call': longCall,
 }
 
-/** The node's own record. It is fetched after the last heal, so the live view hardly sees it. */
+/** The node's flight recorder. It is fetched after the last heal, so the live dashboard rarely shows it. */
 function flight({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: '' } as const
   if (error !== undefined) return { ...lane, style: 'bad', text: error }
@@ -60,9 +60,9 @@ function page({ node = '', value, error }: SampleEvent): Lane {
   return { ...lane, ...said(alarms, peers) }
 }
 
-/** The endpoint that is at home with that peer. */
+/** The SIP endpoint that prefers this peer. */
 function registration({ node = '', value, error }: SampleEvent): Lane {
-  const lane = { about: 'node', name: node, by: 'by its endpoint' } as const
+  const lane = { about: 'node', name: node, by: 'by its SIP endpoint' } as const
   return error === undefined
     ? {
         ...lane,
@@ -81,7 +81,7 @@ function call({ node = '', value, error }: SampleEvent): Lane {
     style: status === 200 ? 'good' : 'bad',
     text:
       status === 200
-        ? message('state.takes-calls', 'takes calls')
+        ? message('state.takes-calls', 'accepts calls')
         : message('state.answered', 'answered {status}', { status }),
     more: `through ${through} to ${to}`,
   }
@@ -92,8 +92,8 @@ function longCall({ node = '', value, error }: SampleEvent): Lane {
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-call', 'no call'), more: error }
   const { state, by } = value as LongCallSample
   return state === 'over'
-    ? { ...lane, style: 'bad', text: message('state.call-over', 'the call is over'), more: by ?? '' }
-    : { ...lane, style: 'good', text: message('state.call-goes', 'the call goes on') }
+    ? { ...lane, style: 'bad', text: message('state.call-over', 'call dropped'), more: by ?? '' }
+    : { ...lane, style: 'good', text: message('state.call-goes', 'call in progress') }
 }
 
 function said(alarms: string[], peers: Record<string, boolean>): Pick<Lane, 'style' | 'text' | 'more'> {
@@ -103,10 +103,10 @@ function said(alarms: string[], peers: Record<string, boolean>): Pick<Lane, 'sty
     style: lost.length > 0 || troubled ? 'warning' : 'good',
     text:
       lost.length > 0
-        ? message('state.without', 'without {peer}', { peer: lost.join(', ') })
+        ? message('state.without', 'lost {peer}', { peer: lost.join(', ') })
         : troubled
-          ? message('state.with-alarm', 'with an alarm')
-          : message('state.with-all-peers', 'with all peers'),
+          ? message('state.with-alarm', 'has an alarm')
+          : message('state.with-all-peers', 'all peers connected'),
     more: alarms.length > 0 ? `alarms ${alarms.join(', ')}` : 'no alarm',
   }
 }

@@ -1,11 +1,11 @@
-// All that scenarios read of an Expressway cluster, as it is read of a healthy one: each peer's console, pages, XML and REST.
+// Everything that scenarios read from a healthy Expressway cluster: each peer's console, web UI, XML and REST API.
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { MayDiffer } from '../../history/history.ts'
 import type { ReadingResult, Reader, Reading } from '../reading.ts'
-import { capacityTold } from './capacity-told.ts'
+import { reportedCapacity } from './reported-capacity.ts'
 import { documentedFields } from './clustering-fields.ts'
 import { ExpresswayConsole } from './console.ts'
-import { lonerAt } from './sip-endpoints.ts'
+import { singlePeerEndpoint } from './sip-endpoints.ts'
 import { expectOwnCertificate } from './faults/certified.ts'
 import { PeerPages } from './pages.ts'
 import { inTouchBy, nodeAt } from './peers.ts'
@@ -19,7 +19,7 @@ type Parts = Reader<ExpresswayTarget> & { node: string; console: ExpresswayConso
 interface Kind {
   called: string
   source: string
-  /** where not every target has it */
+  /** whether the target has it; by default all do */
   where?(target: ExpresswayTarget): boolean
   factless?: true
   sameDuringLoss?: true
@@ -27,12 +27,12 @@ interface Kind {
 }
 
 const console = 'Administrator Guide X15.0, Reference Material, Command Reference'
-const xml = 'public monitoring plug-ins ask `/getxml?location=…`'
+const xml = 'public monitoring plug-ins request `/getxml?location=…`'
 
-/** By their names, in which scenarios and checks say what they need. */
+/** Keyed by the names that scenarios and checks use in `needs`. */
 const kinds = {
   'cluster-settings': {
-    called: 'the cluster’s settings (`xConfiguration Alternates`)',
+    called: 'the cluster settings (`xConfiguration Alternates`)',
     source: console,
     sameDuringLoss: true,
     async read({ node, console, target, signal }) {
@@ -43,14 +43,14 @@ const kinds = {
       return {
         told: `${primary ?? address} is the configuration primary`,
         ...(primary === undefined
-          ? { differs: `it calls ${address ?? 'nobody'} primary, which is no node of the target` }
+          ? { differs: `its primary is ${address ?? 'not set'}, which matches no node of the target` }
           : {}),
         facts: Object.fromEntries(settings.map(({ path, value }) => [path.join(' '), value])),
       }
     },
   },
   settings: {
-    called: 'the whole configuration (`xConfiguration`)',
+    called: 'the full configuration (`xConfiguration`)',
     source: console,
     sameDuringLoss: true,
     async read({ node, console, signal }) {
@@ -58,7 +58,7 @@ const kinds = {
       if (settings.length === 0) throw new Error('the console shows no settings')
       return {
         told: `${settings.length} settings`,
-        // An entry of a list may get another number: what counts is which there are, in their order.
+        // List entries may be renumbered, so compare only their content and order.
         facts: listsIn(settings.map(({ path, value }) => ({ path: path.join(' '), value }))),
       }
     },
@@ -66,31 +66,31 @@ const kinds = {
   'alarms-by-console': {
     called: 'the peer’s alarms (`xStatus Alarm`)',
     source: console,
-    read: async ({ node, console, signal }) => alarmsTold(await console.alarms(node, signal)),
+    read: async ({ node, console, signal }) => alarmsResult(await console.alarms(node, signal)),
   },
   'peers-by-console': {
     called: 'the other peers (`xStatus Alternates`, or `xStatus Cluster`)',
     source: console,
     read: async ({ node, console, target, signal }) =>
-      peersTold(inTouchBy(await console.peers(node, signal), node, target), node, target),
+      peersResult(inTouchBy(await console.peers(node, signal), node, target), node, target),
   },
   'deny-list-by-console': {
     called: 'the registration deny list (`xConfiguration Registration DenyList`)',
     source: console,
     sameDuringLoss: true,
     read: async ({ node, console, signal }) =>
-      listTold((await deniedOn(console, node, signal)).map(({ name }) => name)),
+      listResult((await deniedOn(console, node, signal)).map(({ name }) => name)),
   },
   'event-log': {
     called: 'the event log (`eventlog`)',
-    source: 'a public guide to health checks of these machines enters `eventlog N`',
+    source: 'a public guide to Expressway health checks uses `eventlog N`',
     factless: true,
     async read({ node, console, signal }) {
       const lines = (await console.enter(node, 'eventlog 5', signal)).split(/\r?\n/)
       const records = lines.filter(line => /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/.test(line))
       if (records.length === 0)
         throw new Error(
-          `expected records with a time, a host and NAME="VALUE"; it has ${JSON.stringify(lines.join(' ').slice(0, 120))}`,
+          `expected records with a time, a host and NAME="VALUE"; got ${JSON.stringify(lines.join(' ').slice(0, 120))}`,
         )
       return { told: `${records.length} records` }
     },
@@ -106,11 +106,11 @@ const kinds = {
     },
   },
   capacity: {
-    called: 'what the cluster carries, by the peer’s own word (`xStatus Hardware`)',
-    source: 'none: no document says where a peer tells it',
+    called: 'the cluster capacity that the peer reports (`xStatus Hardware`)',
+    source: 'none: no document says where a peer reports it',
     factless: true,
     async read({ node, console, signal }) {
-      const { platform, registrations, calls } = await capacityTold(console, node, signal)
+      const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
       return { told: `${platform}: ${registrations} registrations, ${calls} calls` }
     },
   },
@@ -120,7 +120,7 @@ const kinds = {
     async read({ node, pages, target, signal }) {
       const page = await pages.clusteringLayout(signal, documentedFields)
       const missing = documentedFields.filter(label => !page.labels.includes(label))
-      const told = peersTold(inTouchBy(page.peers, node, target), node, target)
+      const told = peersResult(inTouchBy(page.peers, node, target), node, target)
       const unfinished = missing.length > 0 ? `it has no ${missing.join(', no ')}` : told.differs
       return {
         told: `${told.told}; the database is ${page.database}`,
@@ -133,19 +133,19 @@ const kinds = {
   'alarms-by-page': {
     called: 'the page Status > Alarms',
     source: words.alarms.source,
-    read: async ({ pages, signal }) => alarmsTold(await pages.alarms(signal)),
+    read: async ({ pages, signal }) => alarmsResult(await pages.alarms(signal)),
   },
   'deny-list-by-page': {
     called: 'the page Configuration > Registration > Deny List',
     source: words.denyList.source,
-    // The last of the pages: the session is given back.
+    // This is the last page to be read, so log out afterwards.
     async read({ node, console, pages, signal }) {
       const [first] = await deniedOn(console, node, signal)
       try {
         const names = await pages.denied(signal)
         const differs =
-          first && !names.includes(first.name) ? `it does not list ${first.name}, as the console does` : undefined
-        return { ...listTold(names), ...(differs === undefined ? {} : { differs }) }
+          first && !names.includes(first.name) ? `it does not list ${first.name}, but the console does` : undefined
+        return { ...listResult(names), ...(differs === undefined ? {} : { differs }) }
       } finally {
         await pages.close()
       }
@@ -155,10 +155,10 @@ const kinds = {
     called: 'the alarms as XML',
     source: xml,
     read: async ({ node, target, signal }) =>
-      alarmsTold(alarmsInXml(await xmlAt('/Status/Alarm', node, target, signal))),
+      alarmsResult(alarmsInXml(await xmlAt('/Status/Alarm', node, target, signal))),
   },
   'cluster-settings-by-xml': {
-    called: 'the cluster’s settings as XML',
+    called: 'the cluster settings as XML',
     source: xml,
     factless: true,
     async read({ node, target, signal }) {
@@ -175,17 +175,17 @@ const kinds = {
     async read({ node, console, target, signal }) {
       const told = await xmlAt(deniedLocation, node, target, signal)
       const missing = (await deniedOn(console, node, signal)).find(({ name }) => !isDeniedIn(told, name))
-      return { told: 'as by console', ...(missing ? { differs: `${missing.name} is not in it` } : {}) }
+      return { told: 'matches the console', ...(missing ? { differs: `${missing.name} is missing` } : {}) }
     },
   },
   'cluster-by-xml': {
-    called: 'what peers have for programs to compare (`/alternatesconfiguration.xml`)',
+    called: 'the cluster configuration for comparing peers (`/alternatesconfiguration.xml`)',
     source: 'Cluster Creation and Maintenance Guide X15.4, Troubleshooting',
     factless: true,
     read: async ({ node, target, signal }) => ({ told: `digest ${await clusterDigest(node, target, signal)}` }),
   },
   'peers-by-rest': {
-    called: 'the peers by REST (`/api/v1/provisioning/common/cluster/peers`)',
+    called: 'the peer list in the REST API (`/api/v1/provisioning/common/cluster/peers`)',
     source: 'public scripts read `PeerAddress` there',
     factless: true,
     async read({ node, target, signal }) {
@@ -195,24 +195,24 @@ const kinds = {
     },
   },
   'own-certificate': {
-    called: 'the certificate that is put back in the end',
+    called: 'the certificate that healing restores',
     source: 'the target file: `certificates`, `valid`',
     factless: true,
     where: ({ certificates }) => certificates !== undefined,
     async read({ node, target, signal }) {
       if (target.certificates?.[node]) await expectOwnCertificate(target, node, signal)
-      return { told: 'it is the one that the peer has' }
+      return { told: 'the peer uses it' }
     },
   },
   registration: {
-    called: 'a SIP endpoint that registers for a moment',
+    called: 'a brief registration of a SIP endpoint',
     source: 'the target file: `sip`',
     factless: true,
     where: ({ sip }) => sip !== undefined,
     async read({ node, target, signal }) {
       const own = target.nodes.find(({ name }) => name === node)
-      if (!own || !target.sip) return { told: 'nobody asked' }
-      const endpoint = lonerAt(own, target.sip)
+      if (!own || !target.sip) return { told: 'not tried' }
+      const endpoint = singlePeerEndpoint(own, target.sip)
       try {
         return { told: `registered with ${await endpoint.register(signal)}` }
       } finally {
@@ -243,13 +243,13 @@ export function readings(target: ExpresswayTarget): Reading<ExpresswayTarget>[] 
   )
 }
 
-/** What of it is another one from one minute to the next, or is told of a moment. */
+/** Facts that may differ between the start and the end of a scenario. */
 export const mayDiffer: MayDiffer[] = [
   { fact: '^version: .*(?:Uptime|Time)$', why: 'it is a time' },
   { fact: '^settings: SystemUnit Maintenance', why: 'a restart ends the maintenance mode' },
 ]
 
-/** Pages of all peers are read at the same time, and nobody waits for a person. */
+/** The pages of all peers load at the same time, and their speed is not being judged. */
 const timeoutFactor = 5
 /** One login for all pages of a peer. */
 const opened = new WeakMap<KeptBrowser, Map<string, PeerPages>>()
@@ -257,40 +257,40 @@ const opened = new WeakMap<KeptBrowser, Map<string, PeerPages>>()
 function pagesFor(browser: KeptBrowser, node: string, target: ExpresswayTarget): PeerPages {
   const all = opened.get(browser) ?? new Map<string, PeerPages>()
   opened.set(browser, all)
-  // Other words are other readers.
+  // A reader is tied to its labels, so different labels need a new one.
   const key = `${node} ${JSON.stringify(target.words ?? {})}`
   const pages = all.get(key) ?? new PeerPages(target, node, browser, timeoutFactor)
   all.set(key, pages)
   return pages
 }
 
-/** Gives back the sessions that reading has begun. */
+/** Logs out of the sessions that the readings opened. */
 export async function closeReadings(browser: KeptBrowser): Promise<void> {
   await Promise.all(Array.from(opened.get(browser)?.values() ?? [], pages => pages.close()))
 }
 
-function alarmsTold(alarms: string[]): ReadingResult {
+function alarmsResult(alarms: string[]): ReadingResult {
   return { told: alarms.join(', ') || 'none', facts: { alarms: alarms.join('\n') } }
 }
 
-function listTold(names: string[]): ReadingResult {
+function listResult(names: string[]): ReadingResult {
   return { told: `${names.length} entries`, facts: { entries: names.join('\n') } }
 }
 
-function peersTold(peers: Record<string, boolean>, own: string, { alone, nodes }: ExpresswayTarget): ReadingResult {
+function peersResult(peers: Record<string, boolean>, own: string, { alone, nodes }: ExpresswayTarget): ReadingResult {
   const others = Object.keys(peers).filter(peer => peer !== own)
   const unknown = alone ? [] : nodes.flatMap(({ name }) => (name === own || name in peers ? [] : [name]))
-  const told = others.map(peer => `${peer} ${peers[peer] ? 'in touch' : 'out of touch'}`).join(', ') || 'nobody'
+  const told = others.map(peer => `${peer} ${peers[peer] ? 'connected' : 'not connected'}`).join(', ') || 'no peers'
   return {
     told,
     ...(unknown.length > 0
-      ? { differs: `it does not tell of ${unknown.join(' and ')}, but of ${others.join(', ') || 'nobody'}` }
+      ? { differs: `it does not list ${unknown.join(' and ')}; it lists ${others.join(', ') || 'no peers'}` }
       : {}),
     facts: Object.fromEntries(others.map(peer => [peer, peers[peer] ? 'in touch' : 'out of touch'])),
   }
 }
 
-/** Settings by their paths; what has numbers is a list, with a line for each of its entries and all that belongs to it. */
+/** Groups settings by path. Numbered settings form a list, with one line for each entry and its fields. */
 export function listsIn(settings: { path: string; value: string }[]): Record<string, string> {
   const lists = new Map<string, Map<string, string[]>>()
   for (const { path, value } of settings) {

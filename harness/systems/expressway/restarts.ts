@@ -1,4 +1,4 @@
-// A cluster is restarted one peer after the other: whichever comes first, copying goes on from the primary.
+// The rolling restart scenario. In any order, replication from the primary must continue.
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds } from '../../time/duration.ts'
 import { message } from '../../message.ts'
@@ -9,7 +9,7 @@ import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 
 interface Restarts {
   title: string
-  /** what it proves that all are green after each restart */
+  /** the requirements that a healthy cluster after each restart proves */
   rows?: string[]
   order: (primary: ClusterNode, others: ClusterNode[]) => ClusterNode[]
 }
@@ -30,7 +30,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
       const { primary, others } = await expressway.roles()
 
       story.stage('fault')
-      // Consoles are asked every 5 s whether the cluster is whole: in between none of them would be.
+      // Pause so that the probes sample a healthy cluster between two restarts.
       await restartEach(expressway, order(primary, others), { rows, pause: '10s' })
       const change = await expressway.change(primary, 'after-the-restarts')
       story.stage('settle')
@@ -49,7 +49,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
             /Detail="Synchronisation completed successfully"/,
           ],
           {
-            what: message('step.each-copy', 'each copy'),
+            what: message('step.each-copy', 'a complete replication cycle'),
             rows: [isPrimary ? 'EXP-54' : 'EXP-55'],
             within: `${2 * milliseconds(timeouts.copy)}ms`,
           },

@@ -1,4 +1,4 @@
-// A scenario for Cisco Expressway: its body gets the cluster and what its peers show of it.
+// Builds Expressway scenarios, with the checks and limits that each kind gets by default.
 import type { Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
@@ -19,7 +19,9 @@ export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<vo
 
 type Definition = OptionsFor<Omit<ExpresswayScenario, 'id' | 'system' | 'body'>>
 
-/** One in which nothing is broken: the product is set up, and shows what it documents. */
+/**
+ * Builds a scenario that has only its own checks, plus those for leaked state, unintended changes and fatal log lines.
+ */
 export function plainScenario(
   id: `expressway/${string}` | `any/${string}`,
   options: Definition,
@@ -42,11 +44,11 @@ export function plainScenario(
 }
 
 interface Administered extends Definition {
-  /** Gatekeepers cannot ask each other who is registered where: endpoints of different peers do not find each other. */
+  /** The fault stops gatekeepers from looking up each other's registrations, so calls between peers may fail. */
   cutsCalls?: true
 }
 
-/** What is promised whatever is done to a cluster, and the limits that go with it. */
+/** Builds a scenario with the checks and limits that apply under any fault, but without a workload. */
 export function administeredScenario(
   id: `expressway/${string}` | `any/${string}`,
   options: Administered,
@@ -87,7 +89,7 @@ export function administeredScenario(
   )
 }
 
-/** The same while clients change the primary's configuration all the time. */
+/** Builds an `administeredScenario` with a workload that keeps changing the primary's configuration. */
 export function expresswayScenario(
   id: `expressway/${string}` | `any/${string}`,
   options: Administered,

@@ -1,9 +1,9 @@
-// One setting, as a peer's console shows it.
+// Asserts the value of one setting on a peer's console.
 import { message } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway, Nodes } from './expectations.ts'
 
-/** Each has that value. */
+/** Expects the setting at `path` to have `value` on each of `nodes`. */
 export function expectSetting(
   expressway: Expressway,
   nodes: Nodes,

@@ -1,4 +1,5 @@
-// A setting that all peers share and that harms nobody: a name that nobody has, on the list of those that may not register.
+// Reads and changes a peer's settings. Test data goes on the registration deny list, which all peers share and where an
+// unused name is harmless.
 import type { NodeLike } from '../../cluster.ts'
 import type { ContentField } from '../../workload/content.ts'
 import { Refused, type ExpresswayConsole } from './console.ts'
@@ -6,7 +7,7 @@ import type { Setting } from './parse/xconfiguration.ts'
 import { nodeAt } from './peers.ts'
 import type { ExpresswayTarget } from './target.ts'
 
-/** Of such a name, in characters. */
+/** The maximum length of a deny list name, in characters. */
 export const longestName = 60
 /** "Each list can contain up to 2,500 entries": Administrator Guide, Configuring the registration deny list. */
 export const mostDenied = 2500
@@ -20,7 +21,7 @@ export const descriptionField: ContentField = { longest: 64, excluded: /[^\w=+@,
 const element = 'Registration DenyList'
 
 interface DeniedName {
-  /** by which the console deletes it; another one may have that number as soon as anything is deleted */
+  /** the number by which the console deletes it; any deletion may renumber the entries */
   id: string
   name: string
   description: string
@@ -41,9 +42,9 @@ export async function deny(
 }
 
 /**
- * Takes the names that are `ours` off the list: how many there were, and how many are left. A product may number its list
- * anew after each deletion, and administrators change it, too. So each entry is looked at again just before it goes, and a
- * round that removed nothing is the last.
+ * Removes the names that are `ours`, and returns how many it found and how many are left. The product may renumber the
+ * list after a deletion and administrators may change it, so each entry is read again just before it is deleted. Stops
+ * after a round that removes nothing.
  */
 export async function allow(
   console: ExpresswayConsole,
@@ -58,7 +59,7 @@ export async function allow(
   const found = entries.length
   for (let before = Infinity; entries.length > 0 && entries.length < before; entries = await listed()) {
     before = entries.length
-    // The last one first: those before it keep their numbers where the list closes up.
+    // Delete from the end, so that earlier entries keep their numbers if the list is renumbered.
     for (const { id, name } of entries.toSorted((a, b) => Number(b.id) - Number(a.id))) {
       if ((await nameAt(console, node, id, signal)) !== name) break
       await console.enter(node, `xCommand DenyListDelete DenyListId: ${id}`, signal)
@@ -68,7 +69,7 @@ export async function allow(
   return { found, left: entries.length }
 }
 
-/** Asks for that entry alone, since the list may be long. */
+/** Reads only this entry, because the list may be long. */
 async function nameAt(
   console: ExpresswayConsole,
   node: NodeLike,
@@ -90,7 +91,7 @@ export async function deniedOn(
 ): Promise<DeniedName[]> {
   const settings = await console.settings(node, element, signal).catch((error: unknown) => {
     if (!(error instanceof Refused)) throw error
-    // An empty list may be unknown to the console. What it is a part of never is.
+    // The console may reject an empty list, but never its parent element.
     return console.settings(node, 'Registration', signal)
   })
   return deniedIn(settings)
@@ -108,13 +109,13 @@ function deniedIn(settings: Setting[]): DeniedName[] {
   return byId('pattern string').map(([id, name]) => ({ id, name, description: descriptions.get(id) ?? '' }))
 }
 
-/** The same in the XML of `/Configuration/Registration/DenyList`. */
+/** Where the XML API has the deny list. */
 export const deniedLocation = '/Configuration/Registration/DenyList'
 export function isDeniedIn(xml: string, name: string): boolean {
   return xml.includes(`>${name}<`)
 }
 
-/** In `xConfiguration Alternates`, the addresses that are set. */
+/** The peer addresses that are set in `xConfiguration Alternates`. */
 export function peerAddresses(settings: Setting[]): { number: number; address: string }[] {
   return settings.flatMap(({ path, value }) => {
     const [, number] = /^alternates (?:peer )?(\d) (?:peer )?address$/i.exec(path.join(' ')) ?? []
@@ -122,13 +123,13 @@ export function peerAddresses(settings: Setting[]): { number: number; address: s
   })
 }
 
-/** Its number in `xConfiguration Alternates`. Before X14 it was called the master. */
+/** The primary's number in `xConfiguration Alternates`. Before X14 it was called the master. */
 export function primaryNumber(settings: Setting[]): number | undefined {
   const found = settings.find(({ path }) => /^alternates configuration(primary|master)$/i.test(path.join(' ')))
   return found && Number(found.value)
 }
 
-/** The peer from which the others copy, by what the first one says that answers. Rejects where none does. */
+/** The configuration primary, according to the first peer that answers. Rejects if none does. */
 export async function primaryOf(
   console: ExpresswayConsole,
   target: ExpresswayTarget,
@@ -145,7 +146,7 @@ export async function primaryOf(
     const node = address === undefined ? undefined : nodeAt(address, target)
     if (node !== undefined) return node
     if (settings.length > 0)
-      failures.push(`${name} calls ${address ?? 'nobody'} primary, which is no node of the target`)
+      failures.push(`the primary of ${name} is ${address ?? 'not set'}, which matches no node of the target`)
   }
-  throw new Error(`no peer says which one is the configuration primary: ${failures.join('; ')}`)
+  throw new Error(`no peer reports the configuration primary: ${failures.join('; ')}`)
 }

@@ -1,4 +1,4 @@
-// What a first evening with Cisco Expressway takes.
+// The questions and lookups with which `target new` creates an Expressway target file.
 import { isIP } from 'node:net'
 import { shownAt } from '../../access/tab.ts'
 import type { Acquaintance, Setup } from '../setup.ts'
@@ -12,16 +12,16 @@ export const setup: Setup<ExpresswayTarget> = {
   entries: [undefined],
   networks: ['public'],
   asks: [
-    { key: 'web.username', asks: 'User of the web pages', usual: () => 'admin' },
-    { key: 'web.password', asks: 'Password of the web pages', secret: true },
+    { key: 'web.username', asks: 'Web UI username', usual: () => 'admin' },
+    { key: 'web.password', asks: 'Web UI password', secret: true },
     {
       key: 'web.domain',
-      asks: 'Domain, where the certificates of peers are made out to NODE.DOMAIN',
+      asks: 'Domain, if the peers’ certificates are issued to NODE.DOMAIN',
       usual: () => '',
     },
     {
       key: 'sip.domain',
-      asks: 'SIP domain, where endpoints may be registered as long as a run lasts',
+      asks: 'SIP domain, if Haywire may register SIP endpoints during a run',
       usual: () => '',
     },
   ],
@@ -33,7 +33,7 @@ export const setup: Setup<ExpresswayTarget> = {
     const console = new ExpresswayConsole(access)
     const peers = Object.keys(await console.peers(node, signal))
     const own = Object.values(access.target.nodes.find(({ name }) => name === node)?.addresses ?? {})
-    // It cannot be told while the target is not whole.
+    // The primary may not be among the target's nodes yet.
     const primary = await primaryOf(console, access.target, signal).catch(() => undefined)
     return {
       role: primary === node ? 'the configuration primary' : 'a peer',
@@ -52,7 +52,7 @@ export const setup: Setup<ExpresswayTarget> = {
         const pages = new PeerPages(target, name, browser)
         try {
           await shownAt(pages.url, pages.overview(signal))
-          return `${name} lets in`
+          return `logged in to ${name}`
         } finally {
           await pages.close()
         }

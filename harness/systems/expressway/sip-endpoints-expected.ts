@@ -1,16 +1,15 @@
-// What endpoints find of the peers that a scenario has in hand: whom they are registered with, and that a peer which is back
-// takes them again.
+// Assertions made with SIP endpoints: where they are registered, and whether a peer accepts registrations and calls.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import type { PollResult } from '../../time/eventually.ts'
-import { lonerAt, type SipEndpoint } from './sip-endpoints.ts'
+import { singlePeerEndpoint, type SipEndpoint } from './sip-endpoints.ts'
 import type { ExpectOptions } from '../expectations.ts'
 import type { Expressway } from './expectations.ts'
 
 const check = 'endpoints-are-served'
 const follows = 'configuration-follows-the-primary'
 
-/** The endpoint that is at home with each of these peers is registered with one that takes it. */
+/** Expects the SIP endpoint of each `lost` peer to be registered with one of the `running` peers. */
 export async function expectSipEndpointsElsewhere(
   { cluster, console, story, timeouts }: Expressway,
   lost: ClusterNode[],
@@ -20,7 +19,7 @@ export async function expectSipEndpointsElsewhere(
   if (!sip) return
   for (const node of lost)
     await story.expect(
-      message('step.where-endpoint-registered', 'where the endpoint of {node} is registered', { node }),
+      message('step.where-endpoint-registered', 'where the SIP endpoint of {node} is registered', { node }),
       {
         check,
         needs: ['registration'],
@@ -29,8 +28,8 @@ export async function expectSipEndpointsElsewhere(
         within: timeouts.endpoints,
         every: '500ms',
         look: async signal => {
-          const told = await Promise.all(running.map(peer => console.enter(peer, 'xStatus Registrations', signal)))
-          const at = running.filter((_, index) => told[index]?.includes(`${sip.prefix}-${node.name}-`))
+          const lists = await Promise.all(running.map(peer => console.enter(peer, 'xStatus Registrations', signal)))
+          const at = running.filter((_, index) => lists[index]?.includes(`${sip.prefix}-${node.name}-`))
           return { value: at, satisfied: at.length > 0, observed: at.join(' and ') || 'nowhere' }
         },
       },
@@ -38,17 +37,17 @@ export async function expectSipEndpointsElsewhere(
 }
 
 /**
- * An endpoint that knows no other peer is registered with each of these, and can be called there: those at home with it may
- * long be served elsewhere, and would not notice that it answers nobody.
+ * Expects each of `nodes` to register a new SIP endpoint and connect a call to it. The probes' SIP endpoints cannot
+ * show this, because they may have moved to another peer.
  */
 export async function expectToServe(expressway: Expressway, nodes: readonly ClusterNode[]): Promise<void> {
-  await expectOfLoner(expressway, nodes, {
+  await expectOnEachPeer(expressway, nodes, {
     check,
     expected: message(
       'reason.it-registered-there-called-through',
-      'it is registered there, called through it, and told when the call is over',
+      'it registers, receives a call through that peer, and receives the hang-up',
     ),
-    within: expressway.timeouts.whole,
+    within: expressway.timeouts.healthy,
     look: async (endpoint, signal) => {
       await endpoint.register(signal)
       const { status } = await endpoint.call(endpoint, signal)
@@ -56,28 +55,28 @@ export async function expectToServe(expressway: Expressway, nodes: readonly Clus
       return {
         value: status,
         satisfied: isOver,
-        observed: `its call was answered ${status}${status === 200 && !isOver ? ', and it got no BYE' : ''}`,
+        observed: `its call got status ${status}${status === 200 && !isOver ? ', and it got no BYE' : ''}`,
       }
     },
   })
 }
 
-/** Whichever peer an endpoint calls through, it reaches one that is registered with another. */
+/** Expects a call through any peer to reach a SIP endpoint that is registered with `home`. */
 export async function expectRouted(expressway: Expressway, home: ClusterNode, options: ExpectOptions): Promise<void> {
   const { nodes, sip } = expressway.cluster.target
   const at = nodes.find(({ name }) => name === home.name)
   if (!sip || !at) return
-  await expectOfLoner(expressway, expressway.cluster.nodes, {
+  await expectOnEachPeer(expressway, expressway.cluster.nodes, {
     check,
-    expected: `it reaches one that is registered with ${home}`,
-    within: expressway.timeouts.whole,
+    expected: `it can call a SIP endpoint that is registered with ${home}`,
+    within: expressway.timeouts.healthy,
     ...options,
     look: async (endpoint, signal) => {
-      const called = lonerAt(at, sip)
+      const called = singlePeerEndpoint(at, sip)
       try {
         await Promise.all([endpoint.register(signal), called.register(signal)])
         const { status } = await endpoint.call(called, signal)
-        return { value: status, satisfied: status === 200, observed: `its call was answered ${status}` }
+        return { value: status, satisfied: status === 200, observed: `its call got status ${status}` }
       } finally {
         await called.leave()
       }
@@ -85,14 +84,14 @@ export async function expectRouted(expressway: Expressway, home: ClusterNode, op
   })
 }
 
-/** Each of these registers endpoints for so many seconds, however long they ask for. */
+/** Expects each of `nodes` to grant registrations for `seconds`, even if a SIP endpoint asks for longer. */
 export async function expectRegistrationsFor(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
   seconds: number,
   options: ExpectOptions,
 ): Promise<void> {
-  await expectOfLoner(expressway, nodes, {
+  await expectOnEachPeer(expressway, nodes, {
     check: follows,
     expected: `it is registered there for ${seconds} s`,
     within: expressway.timeouts.copy,
@@ -103,23 +102,23 @@ export async function expectRegistrationsFor(
       return {
         value: found,
         satisfied: found === seconds,
-        observed: found === undefined ? 'nobody says for how long' : `for ${found} s`,
+        observed: found === undefined ? 'the response has no expiry' : `for ${found} s`,
       }
     },
   })
 }
 
-/** None of these registers an endpoint of that address. */
+/** Expects each of `nodes` to refuse a registration for this SIP address. */
 export async function expectDenied(
   expressway: Expressway,
   nodes: readonly ClusterNode[],
   address: string,
   options: ExpectOptions,
 ): Promise<void> {
-  await expectOfLoner(expressway, nodes, {
+  await expectOnEachPeer(expressway, nodes, {
     check: follows,
     alias: address.replace(/@.*/, ''),
-    expected: 'its registration is refused: 403',
+    expected: 'its registration is refused with 403',
     within: expressway.timeouts.copy,
     ...options,
     look: async (endpoint, signal) => {
@@ -132,7 +131,7 @@ export async function expectDenied(
   })
 }
 
-/** An endpoint registers there and is not heard of again; by which the peer lists it. */
+/** Registers a SIP endpoint with a peer and disconnects it without unregistering. Returns its alias. */
 export async function registerAndVanish(
   { cluster: { target }, console, timeouts, story }: Expressway,
   node: ClusterNode,
@@ -140,26 +139,33 @@ export async function registerAndVanish(
   const { sip, nodes } = target
   const own = nodes.find(({ name }) => name === node.name)
   if (!sip || !own) return undefined
-  return story.expect(message('step.endpoint-that-vanishes', 'an endpoint that vanishes, at {node}', { node }), {
-    check: follows,
-    needs: ['registration'],
-    expected: 'it is listed there before',
-    within: timeouts.whole,
-    every: '500ms',
-    look: async signal => {
-      const endpoint = lonerAt(own, sip)
-      try {
-        await endpoint.register(signal)
-        const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(endpoint.alias)
-        return { value: endpoint.alias, satisfied: isListed, observed: isListed ? 'it is' : 'it is not' }
-      } finally {
-        await endpoint.vanish()
-      }
+  return story.expect(
+    message('step.endpoint-that-vanishes', 'a SIP endpoint registers with {node}, then vanishes', { node }),
+    {
+      check: follows,
+      needs: ['registration'],
+      expected: 'the peer lists it before it vanishes',
+      within: timeouts.healthy,
+      every: '500ms',
+      look: async signal => {
+        const endpoint = singlePeerEndpoint(own, sip)
+        try {
+          await endpoint.register(signal)
+          const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(endpoint.alias)
+          return {
+            value: endpoint.alias,
+            satisfied: isListed,
+            observed: isListed ? 'it is listed' : 'it is not listed',
+          }
+        } finally {
+          await endpoint.vanish()
+        }
+      },
     },
-  })
+  )
 }
 
-/** Nobody refreshes its registration, so that ends by itself. */
+/** Expects the registration from `registerAndVanish` to expire. */
 export async function expectForgotten(
   { console, story }: Expressway,
   node: ClusterNode,
@@ -168,25 +174,25 @@ export async function expectForgotten(
 ): Promise<void> {
   if (alias === undefined) return
   await story.expect(
-    message('step.registration-which-has-vanished', 'the registration of {name}, which has vanished, at {node}', {
+    message('step.registration-which-has-vanished', 'the registration of the vanished {name} expires on {node}', {
       name: alias,
       node,
     }),
     {
       check: follows,
-      expected: 'it has ended',
+      expected: 'it is no longer listed',
       ...options,
       every: '500ms',
       look: async signal => {
         const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(alias)
-        return { value: isListed, satisfied: !isListed, observed: isListed ? 'it is listed' : 'it has' }
+        return { value: isListed, satisfied: !isListed, observed: isListed ? 'it is listed' : 'it is not listed' }
       },
     },
   )
 }
 
-/** Of each peer, what an endpoint finds that knows no other one: a new one for each look. */
-async function expectOfLoner(
+/** Makes an assertion on each peer with a SIP endpoint that knows only that peer. Each attempt uses a new one. */
+async function expectOnEachPeer(
   { cluster: { target }, story }: Expressway,
   nodes: readonly ClusterNode[],
   {
@@ -204,13 +210,13 @@ async function expectOfLoner(
   if (!sip) return
   for (const node of target.nodes.filter(({ name }) => nodes.some(each => each.name === name)))
     await story.expect(
-      message('step.endpoint-that-knows-only', 'an endpoint that knows only {node}', { node: node.name }),
+      message('step.endpoint-that-knows-only', 'a SIP endpoint that uses only {node}', { node: node.name }),
       {
         needs: ['registration'],
         ...expectation,
         every: '500ms',
         look: async signal => {
-          const endpoint = lonerAt(node, sip, alias)
+          const endpoint = singlePeerEndpoint(node, sip, alias)
           try {
             return await observe(endpoint, signal)
           } finally {

@@ -1,5 +1,5 @@
-// Endpoints as an organization has them: each is registered with a peer, with another one while that is gone, and calls
-// the others.
+// Simulated SIP endpoints. Each registers with its home peer, fails over to another while that is down, and calls the
+// others.
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { readSecret } from '../../access/secrets.ts'
@@ -9,20 +9,20 @@ import { parameterIn, valueOf, type SipResponse } from './sip/message.ts'
 import { openUserAgent, type UserAgent } from './sip/user-agent.ts'
 import type { ExpresswayTarget, SipAccess } from './target.ts'
 
-/** A registration is refreshed long before it ends, and ends by itself should nobody end it. */
+/** Long enough to be refreshed in time, and short enough to expire soon if a run is killed. */
 export const expiresS = 60
-/** A peer answers in some ms; a lost packet comes again after half a second. */
+/** A peer answers within milliseconds, and a lost packet is retransmitted after half a second. */
 const registrationLimitMs = 1500
-/** A peer asks the others where an alias is registered, and one of them may have fallen silent. */
+/** A peer asks the others where an alias is registered, and one of them may be unresponsive. */
 const callLimitMs = 5000
 const farewellMs = 1000
 
 export interface CallSample {
-  /** the peer that was asked */
+  /** the peer through which the call was placed */
   through: string
-  /** the peer with which the other endpoint was registered last */
+  /** the peer with which the callee last registered */
   to: string
-  /** 200 where the call came about */
+  /** 200 if the call connected */
   status: number
 }
 
@@ -33,16 +33,16 @@ interface Peer {
 
 export class SipEndpoint {
   readonly alias: string
-  /** the peer with which it is registered when it can choose */
+  /** the peer that it prefers to register with */
   readonly home: string
   readonly #peers: readonly Peer[]
   readonly #sip: SipAccess
   readonly #tag = randomBytes(4).toString('hex')
   readonly #agents = new Map<string, Promise<UserAgent>>()
   #registeredAt: Peer | undefined
-  /** seen since the last registration, which was elsewhere */
+  /** the home peer has answered since the last registration, which was with another peer */
   #homeIsBack = false
-  /** peers that have listed its registration when they were asked: not every product may */
+  /** peers that have listed its registration when queried; a product may never do so */
   readonly #listedBy = new Set<string>()
   #forgottenBy: string | undefined
   #registeredForS: number | undefined
@@ -50,7 +50,7 @@ export class SipEndpoint {
 
   constructor(peers: readonly Peer[], sip: SipAccess, alias?: string) {
     this.home = peers[0]?.name ?? ''
-    // Another name in each run: what a killed one has left behind is not taken for this one.
+    // A new alias in each run, so that a registration left by a killed run is not mistaken for this one.
     this.alias = alias ?? `${sip.prefix}-${this.home}-${this.#tag}`
     this.#peers = peers
     this.#sip = sip
@@ -60,26 +60,25 @@ export class SipEndpoint {
     return this.#registeredAt?.name
   }
 
-  /** So long its last registration counts unless it is refreshed, in seconds, by the peer's word. */
+  /** How many seconds the peer granted for the last registration. */
   get registeredForS(): number | undefined {
     return this.#registeredForS
   }
 
-  /** Whether it has been told that a call of others is over: the caller may know a moment sooner. */
+  /** Whether it has received a BYE. Waits briefly, because the caller may get its response first. */
   async wasHungUp(signal: AbortSignal): Promise<boolean> {
     using limit = limited(farewellMs, signal)
     while (!this.#hungUp && !limit.signal.aborted) await pause(20, undefined, { signal }).catch(() => undefined)
     return this.#hungUp
   }
 
-  /** The peer that did not know any more, at its last registration, that it was registered there. */
+  /** The peer that had lost this registration when it was last refreshed. */
   get forgottenBy(): string | undefined {
     return this.#forgottenBy
   }
 
   /**
-   * With its own peer, and with the next that does it while that is gone; rejects with what each of them said where none
-   * does.
+   * Registers with the home peer, or with the next peer that accepts. Rejects with every peer's reason if none does.
    */
   async register(signal: AbortSignal): Promise<string> {
     const refusals: string[] = []
@@ -106,7 +105,7 @@ export class SipEndpoint {
       refusals.push([peer.name, ...(status === 0 ? [] : [status]), reason].join(' '))
     }
     this.#registeredAt = undefined
-    throw new Error(`no peer registers it: ${refusals.join(', ')}`)
+    throw new Error(`no peer accepts the registration: ${refusals.join(', ')}`)
   }
 
   #remember(peer: string, isListed: boolean | undefined): void {
@@ -114,7 +113,7 @@ export class SipEndpoint {
     else if (isListed === false && this.#listedBy.has(peer)) this.#forgottenBy = peer
   }
 
-  /** Through the peer with which this endpoint is registered. */
+  /** Calls another SIP endpoint through the peer with which this one is registered. */
   async call({ alias, registeredAt }: SipEndpoint, signal: AbortSignal): Promise<CallSample> {
     const through = this.#registeredAt
     if (!through || registeredAt === undefined) throw new Error('not registered')
@@ -122,7 +121,7 @@ export class SipEndpoint {
     return { through: through.name, to: registeredAt, status }
   }
 
-  /** Ends its registration, where its peer still answers. */
+  /** Unregisters, if its peer still answers. */
   async leave(): Promise<void> {
     const last = this.#registeredAt
     this.#registeredAt = undefined
@@ -130,12 +129,12 @@ export class SipEndpoint {
     await this.vanish()
   }
 
-  /** As one that has lost its power: its peer hears nothing more of it. */
+  /** Disconnects without unregistering, like a phone that loses power. */
   async vanish(): Promise<void> {
     await Promise.all(this.#peers.map(peer => this.#close(peer)))
   }
 
-  /** Meanwhile it stays where it is: a silent peer must not hold up its registration. */
+  /** Runs in the background, so that an unresponsive home peer does not delay the registration. */
   async #findHome(signal: AbortSignal): Promise<void> {
     const [home] = this.#peers
     if (!home || this.#registeredAt === home) return
@@ -149,7 +148,7 @@ export class SipEndpoint {
     await this.#at(peer, farewellMs, undefined, (agent, until) => agent.register(0, until)).catch(() => undefined)
   }
 
-  /** A connection on which something got no answer is given up. */
+  /** Closes the connection if a request fails. */
   async #at(
     peer: Peer,
     limitMs: number,
@@ -196,25 +195,29 @@ export function agentAt(
   )
 }
 
-/** Of the contact that was registered, or of the answer as a whole. */
+/** The expiry of the registered contact, or else of the response. */
 function expiryIn(answer: SipResponse): number | undefined {
-  const told = parameterIn(valueOf(answer, 'contact') ?? '', 'expires') ?? valueOf(answer, 'expires')
-  return told === undefined ? undefined : Number(told)
+  const expires = parameterIn(valueOf(answer, 'contact') ?? '', 'expires') ?? valueOf(answer, 'expires')
+  return expires === undefined ? undefined : Number(expires)
 }
 
 function isGood(status: number): boolean {
   return status >= 200 && status < 300
 }
 
-/** One at home with each peer; each has the other peers in another order, so that those of a lost one spread. */
+/** One SIP endpoint per peer. Each tries the peers in a different order, so that they spread out after a loss. */
 export function endpointsOf({ nodes, sip, alone }: ExpresswayTarget): SipEndpoint[] {
   if (!sip || alone) return []
   const peers = nodes.map(node => peerAt(node, sip))
   return peers.map((_, index) => new SipEndpoint([...peers.slice(index), ...peers.slice(0, index)], sip))
 }
 
-/** One that knows no other peer. */
-export function lonerAt(node: ExpresswayTarget['nodes'][number], sip: SipAccess, alias?: string): SipEndpoint {
+/** A SIP endpoint that knows only this peer. */
+export function singlePeerEndpoint(
+  node: ExpresswayTarget['nodes'][number],
+  sip: SipAccess,
+  alias?: string,
+): SipEndpoint {
   return new SipEndpoint([peerAt(node, sip)], sip, alias)
 }
 

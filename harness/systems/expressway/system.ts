@@ -1,4 +1,4 @@
-// Cisco Expressway as the harness knows it.
+// The driver for Cisco Expressway.
 import { join } from 'node:path'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import type { Story } from '../../steps/story.ts'
@@ -33,9 +33,9 @@ import type { ExpresswayTarget } from './target.ts'
 import { presentation } from './presentation.ts'
 import { words } from './words.ts'
 
-/** Each assertion has a limit of its own: a page that is late on a busy machine is worth the wait. */
+/** Each assertion has its own timeout, so pages may take longer to load on a busy host. */
 const timeoutFactor = 3
-/** Where peers talk to each other, from X8.8 on. */
+/** The database replication port, from X8.8 on. */
 const clusterPort = 4372
 
 export const expressway = systemWith<Expressway, ExpresswayTarget>({
@@ -57,7 +57,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   words,
   readings,
   mayDiffer,
-  // No document says where a peer keeps its settings: its consoles show them.
+  // No document says where a peer stores its settings, so they are read from the console.
   configuration,
   capabilities,
   faults: [
@@ -94,7 +94,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   rehearse: ({ cluster, story }) => new RehearsedExpressway(cluster, story),
 })
 
-/** Nobody is asked who is primary: in a rehearsal it is the first peer. */
+/** For a dry run: it contacts no peer, and treats the first one as the primary. */
 class RehearsedExpressway extends Expressway {
   constructor(cluster: Cluster<ExpresswayTarget>, story: Story) {
     super({
@@ -124,7 +124,7 @@ class RehearsedExpressway extends Expressway {
 
   override async primary(): Promise<ClusterNode> {
     const [first] = this.cluster.nodes
-    if (!first) throw new Error('a cluster without nodes')
+    if (!first) throw new Error('the target has no nodes')
     return first
   }
 

@@ -1,58 +1,57 @@
-// What a target of Cisco Expressway has besides what every cluster has: the pages of its peers, certificates to install,
-// and what endpoints have to know.
+// The target keys specific to Expressway: the web UI, certificates to install, and the settings for SIP endpoints.
 import type { SecretRef, SoftwarePackage, Target } from '../../target.ts'
 import type { Transport } from './sip/connection.ts'
 
 export interface ExpresswayTarget extends Target {
-  /** pages, XML and REST, which every peer has at its own address */
+  /** the web UI, XML and REST API, which every peer serves at its own address */
   web: {
     port: number
     username: string
     password: SecretRef
-    /** whose certificates are believed; absent: those of the system */
+    /** the CA that signed the peers' certificates; by default the system's trust store */
     ca?: SecretRef
-    /** a peer's certificate is made out to NODE.DOMAIN; absent: to its address */
+    /** each peer's certificate is issued to NODE.DOMAIN; by default to its address */
     domain?: string
   }
-  /** leave to register endpoints and to place calls between them */
+  /** permission to register SIP endpoints and to place calls between them */
   sip?: SipAccess
-  /** its machines are not clustered with each other yet: scenarios may do that */
+  /** the machines are not clustered yet, and scenarios may cluster them */
   alone?: true
-  /** machines of the smallest size, which carry no more together than one */
+  /** the peers are small VMs, whose cluster has no more capacity than one of them */
   small?: true
-  /** by node, why it can be in no cluster with the others, or cannot be reset */
+  /** for each node, why it cannot join the cluster or cannot be reset */
   unfit?: Readonly<Record<string, UnfitReason>>
-  /** a software package that the peers take, and the version that they have then */
+  /** the upgrade package for the peers, and its version */
   upgrade?: SoftwarePackage
-  /** by node, server certificates that scenarios may install there */
+  /** for each node, the server certificates that scenarios may install */
   certificates?: Record<string, NodeCertificates>
 }
 
 export const unfitReasons = ['version', 'platform', 'role', 'name server', 'time server', 'never upgraded'] as const
-/** A reason why a certificate is not valid for a peer. */
+/** Why a machine cannot join the cluster or cannot be reset. */
 export type UnfitReason = (typeof unfitReasons)[number]
 
 export interface SipAccess {
-  /** of the endpoints' addresses: ALIAS@DOMAIN */
+  /** the SIP endpoints' addresses are ALIAS@DOMAIN */
   domain: string
-  /** with which each alias begins */
+  /** the prefix of each alias */
   prefix: string
   port: number
   transport: Transport
-  /** on which endpoints reach the peers */
+  /** the network on which SIP endpoints reach the peers */
   network: string
-  /** where the peers let only those register who prove who they are */
+  /** needed if the peers require authentication to register */
   username?: string
   password?: SecretRef
 }
 
-/** Each by itself is what an administrator uploads. The valid one is also what a scenario leaves behind. */
+/** The certificates that scenarios upload. Healing installs `valid`. */
 export interface NodeCertificates {
   valid: ServerCertificate
-  /** made out to somebody else, by a CA that the peers trust */
+  /** issued to another name, by a CA that the peers trust */
   otherName?: ServerCertificate
   expired?: ServerCertificate
-  /** made out to the peer, by a CA that no peer trusts */
+  /** issued to the peer, by a CA that no peer trusts */
   unknownCa?: ServerCertificate
 }
 
@@ -62,12 +61,12 @@ export interface ServerCertificate {
   privateKey: SecretRef
 }
 
-/** Where a peer has its pages and its XML. */
+/** The address of a peer's web UI and XML API. */
 export function webAddress(node: string, { nodes }: Pick<ExpresswayTarget, 'nodes'>): string {
   return nodes.find(({ name }) => name === node)?.addresses.public ?? node
 }
 
-/** By which a peer proves at its web port who it is. */
+/** The name that a peer's HTTPS certificate must contain. */
 export function certifiedName(node: string, { web: { domain } }: Pick<ExpresswayTarget, 'web'>): string | undefined {
   return domain === undefined ? undefined : `${node}.${domain}`
 }

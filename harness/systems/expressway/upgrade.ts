@@ -1,4 +1,4 @@
-// A peer gets new software by its page, and reboots into it.
+// Upgrades one peer through its web UI, and checks its version and settings afterwards.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import type { SoftwarePackage } from '../../target.ts'
@@ -8,7 +8,7 @@ import { haveOptionKey } from './factory-reset.ts'
 import { installByPage, newSoftware } from './faults/new-software.ts'
 import { systemUnit } from './system-unit.ts'
 
-/** With the package of the target; it may be there already. Its pages answer again in the end. */
+/** Upgrades a peer with the target's package, even if it already has that version, and waits until it answers again. */
 export function upgrade(expressway: Expressway, node: ClusterNode, options: ExpectOptions = {}): Promise<void> {
   const { story } = expressway
   return expectUpgraded(expressway, node, options, async ({ file, version }) => {
@@ -19,7 +19,7 @@ export function upgrade(expressway: Expressway, node: ClusterNode, options: Expe
   })
 }
 
-/** The same where clients are watched meanwhile: as a fault, by which checks know why the peer is away. */
+/** Upgrades a peer as a fault, so that the checks on clients know why the peer is down. */
 export function upgradeAsFault(expressway: Expressway, node: ClusterNode): Promise<void> {
   return expectUpgraded(expressway, node, {}, async software => {
     const rebooting = await expressway.cluster.inject(newSoftware(node, software), { for: '60min' })
@@ -28,7 +28,7 @@ export function upgradeAsFault(expressway: Expressway, node: ClusterNode): Promi
   })
 }
 
-/** After `install` the peer has the new version, and all settings of its own. */
+/** Expects the peer to have the new version and all of its own settings after `install`. */
 async function expectUpgraded(
   expressway: Expressway,
   node: ClusterNode,
@@ -40,12 +40,12 @@ async function expectUpgraded(
   await haveOptionKey(expressway, node)
   const before = await ownSettings(expressway, node, story.signal)
   await install({ file, version })
-  // What its page shows leads nowhere any more.
+  // The reboot has ended the browser session.
   await expressway.pagesOf(node).close()
   await story.expect(message('step.version', 'the version of {node}', { node }), {
     check: 'console-as-documented',
     expected: version,
-    within: timeouts.whole,
+    within: timeouts.healthy,
     ...options,
     every: '500ms',
     look: async signal => {
@@ -53,9 +53,9 @@ async function expectUpgraded(
       return { value: found, satisfied: found === version, observed: found ?? 'none' }
     },
   })
-  await story.expect(message('step.own-settings', 'the own settings of {node}', { node }), {
+  await story.expect(message('step.own-settings', 'the per-peer settings of {node}', { node }), {
     check: 'console-as-documented',
-    expected: `those of before: ${pathsOf(before)}`,
+    expected: `unchanged: ${pathsOf(before)}`,
     ...options,
     look: async signal => {
       const found = await ownSettings(expressway, node, signal)
@@ -63,7 +63,7 @@ async function expectUpgraded(
       return {
         value: missing,
         satisfied: missing.length === 0,
-        observed: missing.length === 0 ? 'they are there' : `not as before: ${pathsOf(missing)}`,
+        observed: missing.length === 0 ? 'unchanged' : `changed or missing: ${pathsOf(missing)}`,
       }
     },
   })
@@ -74,7 +74,7 @@ interface OwnSetting {
   value: string
 }
 
-/** Of which no other peer has a copy. What is encrypted may be encrypted anew. */
+/** The settings that do not replicate. Passwords are skipped, because an upgrade may encrypt them again. */
 async function ownSettings({ console }: Expressway, node: ClusterNode, signal: AbortSignal): Promise<OwnSetting[]> {
   const settings: OwnSetting[] = []
   for (const part of ['SystemUnit Name', 'Option', 'DNS', 'NTP'])
@@ -83,7 +83,7 @@ async function ownSettings({ console }: Expressway, node: ClusterNode, signal: A
   return settings.filter(({ path, value }) => value !== '' && !/pass(phrase|word)/i.test(path))
 }
 
-/** Keys are no reader's business. */
+/** Only the paths, because the values include option keys. */
 function pathsOf(settings: OwnSetting[]): string {
   return settings.map(({ path }) => path).join(', ') || 'none'
 }

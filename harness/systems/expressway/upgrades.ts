@@ -1,5 +1,5 @@
-// Peers are upgraded by the product's own page, the primary first. While they have two versions they copy nothing,
-// and say so by an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
+// A rolling upgrade through the web UI, the primary first. While their versions differ, peers do not replicate and
+// raise an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import type { Upgrades } from '../scenario-context.ts'
@@ -17,7 +17,7 @@ export class PeerUpgrades implements Upgrades {
     this.#expressway = expressway
   }
 
-  /** Those that still have the former version while others have the new one. */
+  /** The peers that still have the old version while others have the new one. */
   get behind(): ClusterNode[] {
     const { nodes } = this.#expressway.cluster
     return this.#upgraded.size === 0 ? [] : nodes.filter(node => !this.#upgraded.has(node))
@@ -39,25 +39,28 @@ export class PeerUpgrades implements Upgrades {
     await expectToServe(this.#expressway, cluster.nodes)
   }
 
-  /** Else no two versions would meet. Nothing has been done to the cluster by then. */
+  /** Without an older version there is no upgrade to test. This runs before any fault. */
   async #requireOlder(): Promise<void> {
     const { cluster, story } = this.#expressway
     const { version } = cluster.target.upgrade ?? {}
     for (const node of cluster.nodes)
       if ((await systemUnit(this.#expressway, node, 'Version', story.signal)) === version)
-        throw new Error(`${node} runs ${version} already: \`upgrade\` has to name a newer package`)
+        throw new Error(`${node} already runs ${version}. Set \`upgrade\` to a newer package.`)
   }
 
-  /** The product takes no older version. */
+  /** The product cannot be downgraded. */
   async bringBack(): Promise<void> {}
 
-  /** All that peers of two versions have of a whole cluster. */
+  /** Expects connected peers, which is as healthy as a cluster with two versions can be. */
   async expectInTouch(): Promise<void> {
     const { cluster, story } = this.#expressway
     await expectGreen(this.#expressway, cluster.nodes)
     if (this.behind.length > 0)
       await story.step(
-        message('step.peers-of-two-versions-copy-no', 'peers of two versions copy no configuration, and say so'),
+        message(
+          'step.peers-of-two-versions-copy-no',
+          'peers with different versions report that they do not replicate',
+        ),
         () => this.#expressway.expectAlarms(this.behind, ['20008'], { besides: ['20012', '40055'] }),
       )
   }

@@ -1,4 +1,4 @@
-// What a peer tells programs: its status as XML, with the administrator's name and password in each request.
+// A client for a peer's XML and REST APIs. Each request carries the administrator's username and password.
 import { createHash } from 'node:crypto'
 import { request, type RequestOptions } from 'node:https'
 import { connect, type ConnectionOptions } from 'node:tls'
@@ -10,10 +10,10 @@ import { note } from '../../steps/notes.ts'
 import { limited } from '../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from './target.ts'
 
-/** An answer takes some 10 ms, and up to a second while another peer has just fallen silent. In ms. */
+/** A response takes about 10 ms, and up to a second just after another peer has failed. In ms. */
 const answerLimitMs = 5000
 
-/** The XML of a place in status or configuration: `/Status/Alarm`. Rejects unless the peer answers with it. */
+/** The XML at a status or configuration path such as `/Status/Alarm`. Rejects if the peer does not return it. */
 export function xmlAt(
   location: string,
   node: NodeLike,
@@ -23,28 +23,35 @@ export function xmlAt(
   return xmlOf(`/getxml?location=${encodeURIComponent(location)}`, node, target, signal)
 }
 
-/** A few signs that stand for a peer's cluster configuration: what management suites compare between peers. */
+/** A short digest of a peer's cluster configuration, which management suites compare between peers. */
 export async function clusterDigest(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
   const xml = await xmlOf('/alternatesconfiguration.xml', node, target, signal)
   return createHash('sha256').update(xml.replaceAll(/\s+/g, ' ').trim()).digest('hex').slice(0, 8)
 }
 
-/** Addresses in the cluster's list, by REST. */
+/** The cluster's peer addresses, from the REST API. */
 export async function peersByRest(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string[]> {
-  const peers = JSON.parse(await toldAt('/api/v1/provisioning/common/cluster/peers', node, target, signal)) as unknown
+  const peers = JSON.parse(
+    await getAsAdministrator('/api/v1/provisioning/common/cluster/peers', node, target, signal),
+  ) as unknown
   const addresses = Array.isArray(peers) ? peers.map(peer => (peer as Record<string, unknown>).PeerAddress) : []
   return addresses.filter(address => typeof address === 'string' && address !== '') as string[]
 }
 
 async function xmlOf(path: string, node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
-  const xml = await toldAt(path, node, target, signal)
+  const xml = await getAsAdministrator(path, node, target, signal)
   if (!xml.includes('XPathError')) return xml
   const why = /<Reason\b[^>]*>([^<]*)/.exec(xml)?.[1] ?? xml.slice(0, 200)
   throw new Error(`nothing at ${decodeURIComponent(path)}: ${why.trim()}`)
 }
 
-/** For who has the administrator's password. */
-async function toldAt(path: string, node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
+/** Sends a GET request as the administrator. */
+async function getAsAdministrator(
+  path: string,
+  node: NodeLike,
+  target: ExpresswayTarget,
+  signal: AbortSignal,
+): Promise<string> {
   const { username, password, ca } = target.web
   const { status, text } = await ask(path, node, target, signal, {
     auth: `${username}:${readSecret(password)}`,
@@ -57,8 +64,8 @@ async function toldAt(path: string, node: NodeLike, target: ExpresswayTarget, si
 }
 
 /**
- * Whether a peer asks who wants to log in, which it does not while it starts. Its certificate does not matter: a reset may
- * have taken it away.
+ * Whether a peer serves its login form, which it does not while it starts. The certificate is not verified, because a
+ * reset may have replaced it.
  */
 export async function showsLogin(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<boolean> {
   const { status, text } = await ask('/login', node, target, signal, { rejectUnauthorized: false })
@@ -100,7 +107,7 @@ function ask(
   }).finally(() => limit[Symbol.dispose]())
 }
 
-/** The fingerprint of the certificate that a peer shows, whoever signed it. */
+/** The fingerprint of the certificate that a peer presents, without verifying it. */
 export function certificateOf(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
   const host = webAddress(nameOf(node), target)
   const limit = limited(answerLimitMs, signal)
@@ -110,16 +117,19 @@ export function certificateOf(node: NodeLike, target: ExpresswayTarget, signal: 
       socket.destroy()
     })
     socket.once('error', reject)
-    limit.signal.addEventListener('abort', () => socket.destroy(new Error('no handshake in time')), { once: true })
+    limit.signal.addEventListener('abort', () => socket.destroy(new Error('the TLS handshake timed out')), {
+      once: true,
+    })
   }).finally(() => limit[Symbol.dispose]())
 }
 
-/** Identities of the alarms in the XML of `/Status/Alarm`. Throws where it tells of others. */
+/** The alarm ids in the XML of `/Status/Alarm`. Throws if it lists alarms without an id. */
 export function alarmsInXml(xml: string): string[] {
   const ids = [
     ...xml.matchAll(/<(?:Alarm)?ID\b[^>]*>\s*([^<\s]+)\s*</gi),
     ...xml.matchAll(/<Alarm\b[^>]*\sitem="(\d{5})"/gi),
   ].map(([, id = '']) => id)
-  if (ids.length === 0 && />[^<]*[^<\s][^<]*</.test(xml)) throw new Error(`its alarms have no ID: ${xml.slice(0, 200)}`)
+  if (ids.length === 0 && />[^<]*[^<\s][^<]*</.test(xml))
+    throw new Error(`expected an ID for each alarm; got ${xml.slice(0, 200)}`)
   return [...new Set(ids)].sort()
 }

@@ -1,4 +1,4 @@
-// What readers of an Expressway look for on its pages, at its console and in its answers.
+// The labels by which Haywire finds things in Expressway's web UI and console output, each with its source.
 import { alternatives, wordingOf, type Wording, type Words } from '../words.ts'
 import type { ExpresswayTarget } from './target.ts'
 
@@ -19,10 +19,11 @@ export const words = {
   login: { is: 'Login', source: interfaces },
   logOut: { is: ['Log out', 'Logout', 'Log off', 'Sign out'], source: interfaces },
   save: { is: 'Save', source: interfaces },
-  /** with which the yellow bar begins that says what became of a change */
+  /** the first word of the yellow bar that reports the result of a change */
   outcome: {
     is: ['Success', 'Failed', 'Failure', 'Error', 'Warning', 'Information'],
-    source: `${interfaces} (information bar); public tests that drive these pages read \`Success\` and \`Failed\` there`,
+    source:
+      `${interfaces} (information bar); ` + `public tests that drive these pages read \`Success\` and \`Failed\` there`,
   },
   nextPage: { is: ['Next', 'Next page'], source: interfaces },
 
@@ -90,7 +91,7 @@ export const words = {
   subject: { is: 'Subject', source: maintenance },
   issuer: { is: 'Issuer', source: maintenance },
 
-  /** in `xStatus Alternates`, and where that lists nobody in `xStatus Cluster`: of whom a line tells, and what */
+  /** the fields for a peer's address and state in `xStatus Alternates` or, if that is empty, `xStatus Cluster` */
   peerOf: { is: ['Address', 'Peer', 'IPAddress'], source: `${console}, xStatus Alternates; xStatus Cluster` },
   peerState: { is: ['Status', 'State'], source: `${console}, xStatus Alternates; xStatus Cluster` },
 } satisfies Words
@@ -101,12 +102,12 @@ export function wordingFor(target: Pick<ExpresswayTarget, 'words'>): ExpresswayW
   return wordingOf(words, target)
 }
 
-/** Any of them. */
+/** A pattern that matches any of the labels. */
 export function anyOf(all: readonly string[]): RegExp {
   return new RegExp(alternatives(all))
 }
 
-/** What stands for that label of the document: scenarios and journals call fields and buttons as it does. */
+/** The pattern for a documented label. Scenarios and journals name fields and buttons as Cisco's document does. */
 export function labelled(label: string, wording: ExpresswayWording): RegExp {
   const peer = /^Peer (\d) address$/.exec(label)?.[1]
   if (peer !== undefined) return anyOf(peerLabels(peer, wording))
@@ -114,7 +115,7 @@ export function labelled(label: string, wording: ExpresswayWording): RegExp {
   return anyOf(key === undefined ? [label] : wording[key])
 }
 
-/** By key, under which of these names a page may have what it does not have under its own: one that shares most words. */
+/** For each missing label, suggests the name on the page that shares the most words with it. Keyed as in `words`. */
 export function insteadOf(labels: string[], names: string[]): Record<string, string> {
   const spoken = (text: string): string[] => text.toLowerCase().match(/[a-z]{3,}/g) ?? []
   return Object.fromEntries(

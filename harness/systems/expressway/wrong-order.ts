@@ -1,5 +1,5 @@
-// A subordinate is upgraded before the primary: the two have other system keys then, and nothing can be copied until one of
-// the document's remedies is applied.
+// The scenario in which a subordinate is upgraded before the primary. Their system keys then differ, and replication
+// fails until one of Cisco's remedies is applied.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { repaired } from './limits.ts'
@@ -10,7 +10,7 @@ import { upgrade } from './upgrade.ts'
 
 interface WrongOrder {
   title: string
-  /** the one that has the remedy */
+  /** the requirement that describes the remedy */
   row: string
   remedy: (expressway: Expressway, primary: ClusterNode) => Promise<unknown>
 }
@@ -48,7 +48,7 @@ export function wrongOrder(id: `expressway/${string}`, { title, row, remedy }: W
         look: async signal => {
           const said = await console.enter(peer, 'xStatus Alarm', signal)
           const satisfied = /manual synchronization of configuration is required/i.test(said)
-          return { value: said, satisfied, observed: satisfied ? 'just that' : said.trim() }
+          return { value: said, satisfied, observed: satisfied ? 'a manual synchronization' : said.trim() }
         },
       })
       const change = await expressway.change(primary, 'in-conflict')

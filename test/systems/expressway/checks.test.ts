@@ -1,4 +1,4 @@
-// What peers say of themselves, held against what was set on the primary and against what was done to the cluster.
+// Tests the Expressway checks, which compare what peers report with the primary's changes and with the faults.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
@@ -72,7 +72,7 @@ function judged(
 
 const copied = (s: number): number => Math.floor(s / 10) * 10
 
-test('a joined peer has what was set a copy cycle before', () => {
+test('a connected peer is at most one replication cycle behind', () => {
   const keepUp = (story: Story): string => judged('joined-peers-keep-up', story)
   const apart = (s: number): boolean => s > 27 && s < 42
   expect({
@@ -82,24 +82,24 @@ test('a joined peer has what was set a copy cycle before', () => {
       inTouch: s => !apart(s),
       has: s => (s > 20 && s < 52 ? 20 : copied(s)),
     }),
-    'its gatekeeper alone is in touch for a while': keepUp({
+    'only its gatekeeper is connected for a while': keepUp({
       faults: [{ ...lost, ...closed('tcp 4372'), to: 55 }],
       has: s => (s > 20 && s < 60 ? 20 : copied(s)),
     }),
     'it is apart for good, and says that it is not': keepUp({ faults: [lost], has: s => Math.min(copied(s), 20) }),
-    'it never says that it is in touch': keepUp({ inTouch: () => false, has: copied }),
+    'it never reports that it is connected': keepUp({ inTouch: () => false, has: copied }),
   }).toMatchInlineSnapshot(`
     {
-      "it copies every 10 s": "pass: in 22 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
-      "it is apart for a while, and says so": "pass: in 10 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
-      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s before, for the console of expc02 called the two in touch all that time; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); allowed are 15 s (replicationLag)",
-      "it never says that it is in touch": "unknown: expc02 was never seen in touch with the primary for 15 s",
-      "its gatekeeper alone is in touch for a while": "pass: in 5 looks each joined peer had what expc01 had acknowledged; allowed are 15 s (replicationLag)",
+      "it copies every 10 s": "pass: in 22 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
+      "it is apart for a while, and says so": "pass: in 10 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
+      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s earlier, as the console of expc02 showed them connected throughout; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); limit 15 s (replicationLag)",
+      "it never reports that it is connected": "unknown: expc02 was never seen connected to the primary for 15 s",
+      "only its gatekeeper is connected for a while": "pass: in 5 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
     }
   `)
 })
 
-test('an alarm comes once for each thing that is done', () => {
+test('an alarm is raised once for each fault', () => {
   const once = (story: Story): string => judged('alarms-come-once', story)
   const there = (s: number): string[] => (s > 25 && s < 45 ? ['15015', '20004'] : [])
   expect({
@@ -108,14 +108,14 @@ test('an alarm comes once for each thing that is done', () => {
     'it comes without a cause': once({ alarms: there }),
   }).toMatchInlineSnapshot(`
     {
-      "it comes and goes by itself": "fail: the console of expc02 had the alarm 20004 at 36.2 s once more since 27.2 s, and nothing had been done to the cluster in between",
-      "it comes and goes with its cause": "pass: each of 1 alarms came once after something was done to the cluster",
-      "it comes without a cause": "fail: the console of expc02 had the alarm 20004 at 27.2 s, before anything was done to the cluster",
+      "it comes and goes by itself": "fail: the console of expc02 raised alarm 20004 again at 36.2 s, with no fault or heal since it was raised at 27.2 s",
+      "it comes and goes with its cause": "pass: no spurious alarm among the 1 raised",
+      "it comes without a cause": "fail: the console of expc02 raised alarm 20004 at 27.2 s, before the first fault",
     }
   `)
 })
 
-/** The endpoint at home with expc02, and the calls of the one at home with expc01. */
+/** The registration of expc02's SIP endpoint, and the calls of expc01's. */
 function served(
   registered: (s: number) => boolean,
   called: (s: number, to: string) => number = () => 200,
@@ -162,7 +162,7 @@ function calleeOf(t: number): string {
   return nodes[Math.floor(t / 2000) % 2] ?? ''
 }
 
-test('endpoints find another peer', () => {
+test('SIP endpoints fail over to another peer', () => {
   const verdict = (...story: Parameters<typeof served>): string => served(...story).split(':')[0] ?? ''
   const always = (): boolean => true
   expect({
@@ -182,7 +182,7 @@ test('endpoints find another peer', () => {
   })
 })
 
-test('what a slow page shows of the next fault does not tell that the cluster was not whole before', () => {
+test('a slow page that shows the next fault does not count as an unhealthy cluster before it', () => {
   const converges = (tookMs: number): string => {
     const peers = { 'expc01.apolo.local': true, 'expc02.apolo.local': true }
     const sample = { type: 'sample', value: { alarms: [], peers, has: {}, database: true, cluster: 'same' } } as const
@@ -206,7 +206,7 @@ test('what a slow page shows of the next fault does not tell that the cluster wa
   expect([converges(800), converges(100)]).toEqual(['pass', 'unknown'])
 })
 
-test('the loss of a peer ends no call through another one', () => {
+test('the loss of a peer drops no call through another peer', () => {
   const verdict = (node: string, over: number): string => {
     const history = inOrder([
       ...frame({
@@ -233,27 +233,27 @@ test('the loss of a peer ends no call through another one', () => {
   }
   expect([verdict('expc01', -1), verdict('expc02', 26_000), verdict('expc01', 26_000)]).toMatchInlineSnapshot(`
     [
-      "pass: each call went on for as long as its peer was left alone",
-      "pass: each call went on for as long as its peer was left alone",
-      "fail: expected the call through expc01 to go on, as nothing was done to that peer; it was over at 26.2 s (481; 6.11 s after power-off on expc02 was proven (20.1 s))",
+      "pass: no call was dropped while its peer had no fault",
+      "pass: no call was dropped while its peer had no fault",
+      "fail: expected the call through expc01 to continue, as that peer had no fault; it was dropped at 26.2 s (481; 6.11 s after power-off on expc02 was proven (20.1 s))",
     ]
   `)
 })
 
-test('how far each workload has come', () => {
+test('finds the highest setting number of each workload', () => {
   expect(highestOf(['hw-a-000007', 'hw-a-000010', 'hw-b-000002', 'hw-seed-before', 'hw-7'])).toEqual({
     'hw-a-': 10,
     'hw-b-': 2,
   })
 })
 
-test('what is removed after the last setting is not missed', () => {
+test('settings that are deleted after the last write do not count as missing', () => {
   const story = (at: number) => ({ has: (s: number): number => (s > at ? 0 : copied(s)), setUntil: 50 })
   expect(judged('joined-peers-keep-up', story(56)).split(':')[0]).toBe('pass')
   expect(judged('joined-peers-keep-up', story(40)).split(':')[0]).toBe('fail')
 })
 
-test('console and page may call the peers otherwise, and need not list the peer itself', () => {
+test('console and web UI may name the peers differently, and need not list the peer itself', () => {
   const agree = (console: Record<string, boolean>, page: Record<string, boolean>): string => {
     const observe = (probe: string, peers: Record<string, boolean>) =>
       nodes.flatMap(node =>
@@ -285,7 +285,7 @@ test('console and page may call the peers otherwise, and need not list the peer 
   })
 })
 
-test('gatekeepers may hear each other across a cut that parts the databases, and only then', () => {
+test('a console may disagree only during a partition that spares the gatekeepers', () => {
   /** From 20 s to that second the page of expc01 has lost expc02, and its console has not. */
   const agree = (fault: Partial<Fault>, toS = 40): string => {
     const samples = ['console', 'page'].flatMap(probe =>
@@ -319,7 +319,7 @@ test('gatekeepers may hear each other across a cut that parts the databases, and
   })
 })
 
-test('what a peer lacks is lost, unless the scenario ended while it had another version than the primary', () => {
+test('a setting that a peer lacks is lost, unless the scenario ended during an upgrade', () => {
   const check = 'no-acknowledged-setting-lost'
   const op = (s: number, f: string, node: string, value: unknown): HistoryEvent[] =>
     (['invoke', 'ok'] as const).map((phase, n) => ({

@@ -1,4 +1,4 @@
-// What was put on a peer's deny list is taken off it, and nothing of anybody else's.
+// Haywire removes its own entries from a peer's deny list, and no others.
 import { expect, test } from 'vitest'
 import { ExpresswayConsole } from '../../../harness/systems/expressway/console.ts'
 import { Administrators } from '../../../harness/systems/expressway/administrators.ts'
@@ -6,7 +6,7 @@ import { allow, deniedOn } from '../../../harness/systems/expressway/settings.ts
 
 const node = 'expc01'
 
-/** The console of a peer with this list, which closes up after each deletion unless its numbers are `fixed`. */
+/** A peer's console with this list, which is renumbered after each deletion unless its numbers are `fixed`. */
 function peer(names, { fixed = false, onDelete = () => {}, refuses = () => false } = {}) {
   const list = names.map((name, index) => ({ id: index + 1, name }))
   const commands = []
@@ -44,13 +44,13 @@ function peer(names, { fixed = false, onDelete = () => {}, refuses = () => false
 
 const ours = name => name.startsWith('hw-')
 
-test.each([false, true])('others keep their entries, where numbers stay: %s', async fixed => {
+test.each([false, true])('other entries are kept, with fixed numbers: %s', async fixed => {
   const { console, names } = peer(['sales', 'hw-1', 'hw-2', 'support', 'hw-3', 'guests'], { fixed })
   expect(await allow(console, node, ours)).toEqual({ found: 3, left: 0 })
   expect(names()).toEqual(['sales', 'support', 'guests'])
 })
 
-test('an administrator who deletes an entry meanwhile loses no other one', async () => {
+test('no other entry is lost if an administrator deletes one meanwhile', async () => {
   let busy = true
   const { console, names } = peer(['sales', 'hw-1', 'support', 'guests', 'hw-2', 'hw-3'], {
     onDelete(list) {
@@ -64,13 +64,13 @@ test('an administrator who deletes an entry meanwhile loses no other one', async
   expect(names()).toEqual(['support', 'guests'])
 })
 
-test('a console that shows no single entry is asked for the whole list', async () => {
+test('the full list is read if the console cannot show a single entry', async () => {
   const { console, names } = peer(['hw-1', 'sales', 'hw-2'], { refuses: command => /DenyList \d+$/.test(command) })
   expect(await allow(console, node, ours)).toEqual({ found: 2, left: 0 })
   expect(names()).toEqual(['sales'])
 })
 
-test('a list that does not get shorter is left after one round', async () => {
+test('removal stops after a round in which the list does not get shorter', async () => {
   const { console, commands } = peer(['hw-1', 'hw-2'])
   const keeps = {
     settings: (...asked) => console.settings(...asked),
@@ -80,23 +80,23 @@ test('a list that does not get shorter is left after one round', async () => {
   expect(commands.filter(command => command.includes('Delete'))).toHaveLength(2)
 })
 
-test('an empty list that the console calls no element is empty', async () => {
+test('a list that the console rejects as unknown counts as empty', async () => {
   const { console } = peer([], { refuses: command => command.endsWith('DenyList') })
   expect(await deniedOn(console, node)).toEqual([])
 })
 
 const target = { nodes: [{ name: node, addresses: { public: '10.15.13.15' } }], web: {}, bounds: {} }
 
-test('half of what is free is left to administrators', async () => {
+test('half of the free entries are left to administrators', async () => {
   const { access } = peer(Array.from({ length: 500 }, (_, index) => `guest-${index}`))
   const administrators = new Administrators(target, access)
   await administrators.logIn(new AbortController().signal)
   expect(administrators.room).toBe(1000)
 })
 
-test('a list that is nearly full is left alone', async () => {
+test('the workload refuses a list that is nearly full', async () => {
   const { access } = peer(Array.from({ length: 2400 }, (_, index) => `guest-${index}`))
   await expect(new Administrators(target, access).logIn(new AbortController().signal)).rejects.toThrow(
-    'the registration deny list of expc01 has 2400 of at most 2500 entries: there is no room for those of a workload',
+    'the registration deny list of expc01 has 2400 of at most 2500 entries, too many to run a workload. Delete some entries.',
   )
 })

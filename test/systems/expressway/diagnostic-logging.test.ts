@@ -1,4 +1,4 @@
-// Diagnostic logging keeps the contract of faults, on a page whose buttons can be pressed only when they do something.
+// Diagnostic logging meets the fault contract, on a page whose buttons are enabled only when they apply.
 import { createServer } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -49,11 +49,11 @@ faultContract({
   timeoutMs: 120_000,
 })
 
-test('a log that an administrator has begun is left alone', { timeout: 120_000 }, async () => {
+test('refuses to replace a log that an administrator has started', { timeout: 120_000 }, async () => {
   logs = true
   const context = { access: access(), lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
   await expect(diagnosticLoggingKind.prepare?.({}, node, context)).rejects.toThrow(
-    'the page of primary-node has no button Start new log: an administrator may be logging',
+    'the page of primary-node has no button Start new log: an administrator may have started a log. Stop it first.',
   )
   expect(logs).toBe(true)
 })

@@ -1,4 +1,4 @@
-// Each step has its evidence, whatever it has read: here a peer's console, its page and its XML.
+// Every step keeps what it read as evidence: here a peer's console, web UI and XML.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
@@ -34,7 +34,7 @@ describe.skipIf(findBrowser() === undefined)('evidence', () => {
   afterAll(() => browser.close())
 
   test(
-    'an alarm by console, page and XML; what a console tells of keys is left out',
+    'keeps an alarm from console, web UI and XML, without the keys in the console output',
     { timeout: 120_000 },
     async () => {
       vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'right')

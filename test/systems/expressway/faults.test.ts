@@ -1,4 +1,4 @@
-// What is done by a peer's console keeps the contract of faults.
+// The faults that use a peer's console meet the fault contract.
 import type { Access, Shell } from '../../../harness/access.ts'
 import { mapped, mappedKind } from '../../../harness/systems/expressway/faults/mapped.ts'
 import { setting, settingKind } from '../../../harness/systems/expressway/faults/setting.ts'
@@ -7,7 +7,7 @@ import { MemoryCluster } from '../../memory-cluster.ts'
 
 const node = 'primary-node'
 
-/** Whose console has these settings, and takes commands that change them. */
+/** A node whose console has these settings and accepts commands that change them. */
 function peer(settings: Map<string, string>, change: (command: string, values: string[]) => void): Access {
   const shell: Shell = {
     async run(command: string) {

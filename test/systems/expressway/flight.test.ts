@@ -1,4 +1,4 @@
-// A peer knows by its own console whether it is the configuration primary.
+// The flight recorder asks the peer's own console whether it is the configuration primary.
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

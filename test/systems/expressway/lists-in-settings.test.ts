@@ -1,4 +1,4 @@
-// What belongs to an entry of a list stays with it, whatever its number is.
+// The fields of a list entry stay together, whatever the entry's number.
 import { expect, test } from 'vitest'
 import { listsIn } from '../../../harness/systems/expressway/readings.ts'
 

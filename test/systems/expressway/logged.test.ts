@@ -1,4 +1,4 @@
-// Lines of a log count in their order, whatever stands between them.
+// Log lines must match in order, whatever comes between them.
 import { expect, test } from 'vitest'
 import { firstMissing } from '../../../harness/systems/expressway/logged.ts'
 

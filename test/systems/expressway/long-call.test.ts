@@ -3,7 +3,7 @@ import { LongCall } from '../../../harness/systems/expressway/long-call.ts'
 import { untilEnd } from '../../until-end.ts'
 import { startRegistrars } from './registrars.ts'
 
-test.each(['tcp', 'udp'] as const)('a call goes on until its peer has lost it, by %s', async transport => {
+test.each(['tcp', 'udp'] as const)('a call continues until its peer loses it, over %s', async transport => {
   const signal = untilEnd()
   const { port, registrars } = await startRegistrars(1, transport, signal)
   const [registrar] = registrars

@@ -1,4 +1,4 @@
-// The pages are read by their words: the same words in other markup say the same.
+// Pages are read by their visible text, so different markup gives the same result.
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { isInTouch } from '../../../harness/systems/expressway/peers.ts'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
@@ -53,7 +53,7 @@ test.each([
   })
 })
 
-test('which states mean that a peer is in touch', () => {
+test('which states mean that a peer is connected', () => {
   expect(['This system', 'Active as expc01', 'Failed', 'Unknown', 'Inactive', 'not told'].map(isInTouch)).toEqual([
     true,
     true,
@@ -67,7 +67,7 @@ test('which states mean that a peer is in touch', () => {
 const alarm = id =>
   `<tr><td><input type=checkbox><td>Cluster failure<td>Raised<td>Warning<td>expc01<td><a href=#>${id}</a>`
 
-test('Status > Alarms: each identity once, none where there is no table', { timeout: 60_000 }, async () => {
+test('Status > Alarms: each id once, none if there is no table', { timeout: 60_000 }, async () => {
   const table = `<table><tr><th><th>Alarm<th>State<th>Severity<th>Peer<th>ID${alarm(20006)}${alarm(20004)}${alarm(20004)}</table>`
   expect(readAlarms(await seen(`<h1>Alarms</h1>${table}`))).toEqual(['20004', '20006'])
   expect(readAlarms(await seen(`<h1>Alarms</h1>${table.replace('>ID', '>Alarm ID')}`))).toEqual(['20004', '20006'])
@@ -105,7 +105,7 @@ test('a page of plain cells, without a heading, a label or a head of a column', 
   expect(readDenied(await seen('<div>Registration Deny List</div><p>Records: 0'))).toEqual([])
 })
 
-test('below an empty list stand other things', { timeout: 60_000 }, async () => {
+test('content below an empty list is not read as entries', { timeout: 60_000 }, async () => {
   const table = '<h1>Deny List</h1><table><tr><th>Description<th>Pattern type<th>Pattern string</table>'
   expect(readDenied(await seen(`${table}<dl><dt>User<dd>admin<dt>System host name<dd>expc01</dl>`))).toEqual([])
 })

@@ -1,4 +1,4 @@
-// What consoles, XML and logs of the peers say, as the harness understands it.
+// Parses what the peers' consoles, XML and logs report.
 import { expect, test } from 'vitest'
 import { productLog } from '../../../harness/systems/expressway/logs.ts'
 import { parseXStatus } from '../../../harness/systems/expressway/parse/xstatus.ts'
@@ -11,7 +11,9 @@ test('alarms by the console, however they are nested', () => {
   expect(alarmsIn(parseXStatus(flat))).toEqual(['15015', '20006'])
   expect(alarmsIn(parseXStatus(nested))).toEqual(['15015', '20006'])
   expect(alarmsIn(parseXStatus('*s Alarm: /\n*s/end\nOK\n'))).toEqual([])
-  expect(() => alarmsIn(parseXStatus('*s Alarm 1: /\n    Name: "Lost"\n*s/end\nOK\n'))).toThrow('its alarms have no ID')
+  expect(() => alarmsIn(parseXStatus('*s Alarm 1: /\n    Name: "Lost"\n*s/end\nOK\n'))).toThrow(
+    'expected an ID for each alarm',
+  )
   expect(clusterAlarms(['15015', '20006'])).toEqual(['20006'])
 })
 
@@ -20,7 +22,9 @@ test('alarms by XML', () => {
     alarmsInXml('<Status><Alarm item="1"><ID item="1">20006</ID></Alarm><Alarm><ID>20004</ID></Alarm></Status>'),
   ).toEqual(['20004', '20006'])
   expect(alarmsInXml('<?xml version="1.0"?>\n<Status>\n  <Alarm item="1">\n  </Alarm>\n</Status>\n')).toEqual([])
-  expect(() => alarmsInXml('<Status><Alarm><Name>Lost</Name></Alarm></Status>')).toThrow('its alarms have no ID')
+  expect(() => alarmsInXml('<Status><Alarm><Name>Lost</Name></Alarm></Status>')).toThrow(
+    'expected an ID for each alarm',
+  )
 })
 
 test('the state of each peer by its address', () => {
@@ -82,7 +86,7 @@ test('alarms that are known by the name of their block, or by an attribute', () 
   ).toEqual(['40049'])
 })
 
-test('whom a peer is in touch with, by the nodes’ own names, however the cluster calls them', () => {
+test('connected peers are keyed by node name, however the cluster names them', () => {
   const target = {
     nodes: ['expc01', 'expc02', 'expc03'].map((name, index) => ({
       name,

@@ -1,4 +1,4 @@
-// What is read of a healthy cluster, and compared with what it shows in the end.
+// The readings of a healthy cluster, which are compared with its state at the end.
 import { expect, test } from 'vitest'
 import { readings } from '../../../harness/systems/expressway/readings.ts'
 
@@ -16,11 +16,11 @@ async function factsOf(name, answer) {
   return reading?.read({ target, access, browser, signal: new AbortController().signal } as never)
 }
 
-test('a console without settings, and a primary that is no node, are told', async () => {
+test('reports a console without settings, and a primary that matches no node', async () => {
   await expect(factsOf('settings', '\nOK\n')).rejects.toThrow('the console shows no settings')
   const other =
     '*c xConfiguration Alternates ConfigurationPrimary: 1\n*c xConfiguration Alternates Peer 1 Address: "10.1.1.1"\n*c/end\nOK\n'
   expect((await factsOf('cluster-settings', other))?.differs).toBe(
-    'it calls 10.1.1.1 primary, which is no node of the target',
+    'its primary is 10.1.1.1, which matches no node of the target',
   )
 })

@@ -1,5 +1,5 @@
-// Registrars in memory that know each other's endpoints, as the peers of a cluster do: enough of SIP for endpoints to be
-// registered and called through any of them.
+// In-memory registrars that share their registrations, as the peers of a cluster do. They implement enough SIP to
+// register and call through any of them.
 import { createSocket } from 'node:dgram'
 import { createServer, type Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
@@ -23,12 +23,12 @@ export interface Registrar {
   host: string
   /** aliases that are registered here */
   registered(): string[]
-  /** It answers nothing any more, and forgets everything; as without power, nobody is told. */
+  /** Stops answering and forgets everything without notice, as after a power loss. */
   falls(): void
   returns(): void
   /** It loses its registrations, and goes on. */
   forgets(): void
-  /** From now on nobody may register. */
+  /** Refuses every registration from now on. */
   refuses(reason: string): void
 }
 

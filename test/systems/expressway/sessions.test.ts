@@ -1,5 +1,5 @@
-// A peer has few sessions for one administrator, and keeps them for half an hour: each is given back, also one whose page
-// was given up.
+// A peer allows few sessions per administrator and keeps them for half an hour, so Haywire logs out of each one, even
+// if its page was abandoned.
 import { once } from 'node:events'
 import { createServer } from 'node:https'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -7,12 +7,12 @@ import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { PeerPages } from '../../../harness/systems/expressway/pages.ts'
 import { certificate, key } from '../../probes/misbehaving-server.ts'
 
-/** by how many times longer pages may take here: what is tried are sessions */
+/** multiplies the page timeouts, because these tests are about sessions and not speed */
 const slowHost = 10
 
 const sessions = new Set()
 let begun = 0
-/** the peer thinks about a login until then */
+/** the peer delays a login until then */
 let answer = Promise.resolve()
 /** called when the overview is asked for, which then never comes */
 let withheld: (() => void) | undefined
@@ -53,7 +53,7 @@ afterAll(async () => {
   peer.closeAllConnections()
 })
 
-test('a session whose last page never came is given back', { timeout: 120_000 }, async () => {
+test('logs out of a session whose last page never loaded', { timeout: 120_000 }, async () => {
   expect(await pages.overview(signal)).toContain('all is well')
   expect(sessions.size).toBe(1)
   const impatient = new AbortController()
@@ -64,22 +64,18 @@ test('a session whose last page never came is given back', { timeout: 120_000 },
   expect(sessions.size).toBe(0)
 })
 
-test(
-  'a session that begins after its page was given up is the next one, and given back',
-  { timeout: 120_000 },
-  async () => {
-    const { promise, resolve } = Promise.withResolvers<void>()
-    answer = promise
-    const before = begun
-    const impatient = new AbortController()
-    const seen = pages.overview(impatient.signal)
-    while (begun === before) await new Promise(setImmediate)
-    impatient.abort(new Error('given up'))
-    await expect(seen).rejects.toThrow('given up')
-    resolve()
-    expect(await pages.overview(signal)).toContain('all is well')
-    expect(begun).toBe(before + 1)
-    await pages.close()
-    expect(sessions.size).toBe(0)
-  },
-)
+test('a login that finishes after its page was abandoned is reused, and logged out', { timeout: 120_000 }, async () => {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  answer = promise
+  const before = begun
+  const impatient = new AbortController()
+  const seen = pages.overview(impatient.signal)
+  while (begun === before) await new Promise(setImmediate)
+  impatient.abort(new Error('given up'))
+  await expect(seen).rejects.toThrow('given up')
+  resolve()
+  expect(await pages.overview(signal)).toContain('all is well')
+  expect(begun).toBe(before + 1)
+  await pages.close()
+  expect(sessions.size).toBe(0)
+})

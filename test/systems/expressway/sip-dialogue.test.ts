@@ -15,7 +15,7 @@ const callee: Speaker = { ...caller, alias: 'hw-b', tag: 'bbb', own: '192.0.2.8:
 const turn = { branch: 'z9hG4bK1', callId: 'call-1', sequence: 7 }
 const lines = (message: SipMessage | undefined): string[] => (message ? written(message).split('\r\n') : [])
 
-test('an endpoint registers for a minute', () => {
+test('a SIP endpoint registers for a minute', () => {
   expect(lines(registration(caller, turn, 60))).toMatchInlineSnapshot(`
     [
       "REGISTER sip:example.test SIP/2.0",
@@ -41,7 +41,7 @@ const taken = answerTo(callee, {
   headers: [['Record-Route', '<sip:192.0.2.1;lr>, <sip:192.0.2.2;lr>'], ...invite.headers],
 }) as SipResponse
 
-test('an endpoint takes a call', () => {
+test('a SIP endpoint accepts a call', () => {
   expect(lines(taken)).toMatchInlineSnapshot(`
     [
       "SIP/2.0 200 OK",
@@ -69,7 +69,7 @@ test('an endpoint takes a call', () => {
   `)
 })
 
-test('a taken call is acknowledged and hung up where the other endpoint is, by the way that the peers asked for', () => {
+test('ACK and BYE go to the callee’s contact, along the recorded route', () => {
   expect(lines(acknowledgement(caller, taken, 'z9hG4bK2'))).toMatchInlineSnapshot(`
     [
       "ACK sip:hw-b@192.0.2.8:40001;transport=tcp SIP/2.0",
@@ -132,7 +132,7 @@ test('a refusal is acknowledged as part of the invitation, which can be cancelle
   `)
 })
 
-test('what an endpoint does not know it refuses, and an acknowledgement has no answer', () => {
+test('a SIP endpoint refuses unknown methods, and does not answer an ACK', () => {
   expect(answerTo(callee, { ...invite, method: 'PUBLISH' })?.status).toBe(405)
   expect(answerTo(callee, { ...invite, method: 'ACK' })).toBeUndefined()
 })

@@ -20,7 +20,7 @@ test.each([
   ])
 })
 
-test('nothing is proven where nobody asks for it, or in a way that is not known', () => {
+test('sends no credentials without a challenge, or for an unsupported one', () => {
   expect(proof(asked, { status: 403, reason: 'Forbidden', headers: [] }, credentials, clientNonce)).toBeUndefined()
   const other = { status: 407, reason: '', headers: [['Proxy-Authenticate', 'Digest algorithm=other']] as const }
   expect(proof(asked, other, credentials, clientNonce)).toBeUndefined()

@@ -19,11 +19,11 @@ async function start(transport: 'tcp' | 'tls' | 'udp'): Promise<{
   return { signal, registrars, endpoints: endpoints as [SipEndpoint, SipEndpoint, SipEndpoint] }
 }
 
-/** The homes of those that are registered with each. */
+/** For each peer, the home peers of the SIP endpoints that are registered with it. */
 const registered = (registrars: Registrar[]): string[][] =>
   registrars.map(registrar => registrar.registered().map(alias => /^hw-(.*)-\w+$/.exec(alias)?.[1] ?? alias))
 
-test.each(['tcp', 'tls', 'udp'] as const)('endpoints are served by any peer that lives, by %s', async transport => {
+test.each(['tcp', 'tls', 'udp'] as const)('any running peer serves the SIP endpoints, over %s', async transport => {
   const { signal, registrars, endpoints } = await start(transport)
   const [first, second, third] = endpoints
   expect(await Promise.all(endpoints.map(endpoint => endpoint.register(signal)))).toEqual([
@@ -54,7 +54,7 @@ test.each(['tcp', 'tls', 'udp'] as const)('endpoints are served by any peer that
   expect(registered(registrars)).toEqual([[], [], []])
 })
 
-test('a peer that has lost a registration is told by the next one', async () => {
+test('the next registration reports a peer that lost the previous one', async () => {
   const { signal, registrars, endpoints } = await start('tcp')
   const [endpoint] = endpoints
   const told = async (): Promise<unknown> => [await endpoint.register(signal), endpoint.forgottenBy]
@@ -69,11 +69,11 @@ test('a peer that has lost a registration is told by the next one', async () => 
   ])
 })
 
-test('an endpoint that no peer takes says what each of them said', async () => {
+test('a SIP endpoint that every peer refuses reports each reason', async () => {
   const { signal, registrars, endpoints } = await start('tcp')
   for (const registrar of registrars) registrar.refuses('Forbidden')
   await expect(endpoints[1].register(signal)).rejects.toThrow(
-    'no peer registers it: peer-2 403 Forbidden, peer-3 403 Forbidden, peer-1 403 Forbidden',
+    'no peer accepts the registration: peer-2 403 Forbidden, peer-3 403 Forbidden, peer-1 403 Forbidden',
   )
   await expect(endpoints[1].call(endpoints[0], signal)).rejects.toThrow('not registered')
 })

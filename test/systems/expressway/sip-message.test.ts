@@ -62,9 +62,9 @@ test('short names, long lines and lists are read', () => {
   })
 })
 
-test('what is not SIP is called that', () => {
+test('rejects input that is not SIP', () => {
   expect(() => firstIn(Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n'))).toThrow(
-    'no message of SIP: HTTP/1.1 400 Bad Request',
+    'not a SIP message: HTTP/1.1 400 Bad Request',
   )
-  expect(() => firstIn(Buffer.from('SIP/2.0 200 OK\r\nnothing\r\n\r\n'))).toThrow('no header of SIP: nothing')
+  expect(() => firstIn(Buffer.from('SIP/2.0 200 OK\r\nnothing\r\n\r\n'))).toThrow('not a SIP header: nothing')
 })

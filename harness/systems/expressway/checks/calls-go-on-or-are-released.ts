@@ -1,5 +1,5 @@
-// A call from before the first fault goes on or ends, and its peer counts it no longer once it has ended. A call that
-// stays listed keeps a licence of the cluster's pool.
+// Checks that a peer releases each call from before the first fault once it has ended. A call that stays listed holds a
+// licence from the cluster's pool.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { isRecord } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
@@ -10,27 +10,27 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 
 export interface CallFate {
-  /** until it was hung up after the recovery */
+  /** the call lasted until it was hung up after the recovery */
   wentOn: boolean
   /** the peer accepted the hang-up, or said that there is no such call */
   confirmed: boolean
-  /** by `xStatus Calls`, after the hang-up */
+  /** `xStatus Calls` still lists it after the hang-up */
   listed: boolean
 }
 
-/** Its name in a history. */
+/** The name of a held call in the history. */
 export const callName = 'call'
 
 const unheardHangUp: Tolerance = {
   name: 'unheard-hang-up',
   allows: 'an ended call that a peer still lists, if the peer never confirmed the hang-up and did not lose power',
-  reason: 'A peer that was cut off learns only from its session timer, 30 minutes by default, that the call is over.',
+  reason: 'A partitioned peer learns that the call is over only from its session timer, 30 minutes by default.',
 }
 
 export const callsGoOnOrAreReleased: Check = {
   name: 'calls-go-on-or-are-released',
   title: 'No stuck calls',
-  statement: 'A call from before the first fault goes on or ends, and once it has ended its peer no longer lists it.',
+  statement: 'A call from before the first fault continues or ends, and its peer no longer lists it once it has ended.',
   bounds: [],
   needs: ['sip', 'second-peer', 'registration'],
   tolerances: [unheardHangUp],
@@ -38,7 +38,7 @@ export const callsGoOnOrAreReleased: Check = {
   unwatched(view) {
     const takes = operationsOn(view, callName, 'take')
     return takes.length > 0 && takes.every(taken => fateIn(taken).listed === false)
-      ? 'before any fault, `xStatus Calls` did not name a running call'
+      ? 'before any fault, `xStatus Calls` did not list the call in progress'
       : undefined
   },
   judge(view) {
@@ -49,9 +49,9 @@ export const callsGoOnOrAreReleased: Check = {
       const { listed, confirmed } = fateIn(revisited)
       const t = revisited.completed
       if (fateIn(taken).listed !== true || listed === undefined)
-        missing.push(finding(`it was not seen whether ${node} lists its call`, t))
+        missing.push(finding(`it is unknown whether ${node} lists its call`, t))
       else if (listed && (confirmed || lostPower(view, node))) {
-        const why = confirmed ? 'it had confirmed the end' : 'it had lost power since'
+        const why = confirmed ? 'it had confirmed the hang-up' : 'it had lost power since'
         broken.push(finding(`expected ${node} to release its call, as ${why}; it still listed it ${atTime(t)}`, t))
       } else unheard ||= listed
     }
@@ -63,7 +63,7 @@ export const callsGoOnOrAreReleased: Check = {
       tolerated: [unheard && unheardHangUp],
       seen: () =>
         finding(
-          `${wentOn} of ${pairs.length} calls went on until they were hung up, and ${released} were released in the end`,
+          `${wentOn} of ${pairs.length} calls lasted until they were hung up, and ${released} were released`,
           ...pairs.map(({ revisited }) => revisited.completed),
         ),
     })

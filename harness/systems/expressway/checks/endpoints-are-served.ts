@@ -1,4 +1,4 @@
-// Whichever peer is lost, endpoints register with another one and call each other: every live peer serves them.
+// Checks that SIP endpoints register with another peer and can call each other, whichever peer is lost.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import {
   evidenceOf,
@@ -15,59 +15,62 @@ import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
 
-/** One attempt that got no answer, and the pause before the next, in ms: networks lose packets. */
+/** One unanswered attempt plus the pause before the next, in ms. Networks lose packets. */
 const oneLostMs = 7500
 
 const oneFailedAttempt: Tolerance = {
   name: 'one-failed-sip-attempt',
   allows: `a SIP endpoint that is not served for at most ${sayMs(oneLostMs)}, with no fault to explain it`,
-  reason: 'Networks lose packets, and one attempt without an answer takes that long with the pause before the next.',
+  reason: 'Networks lose packets, and one unanswered attempt plus the pause before the next takes that long.',
 }
 
-/** What an endpoint does all the time, and whether it came about. */
-const doings = {
+/** What each SIP endpoint does continuously, and how to tell that it worked. */
+const activities = {
   registration: {
-    called: 'was registered',
+    called: 'register',
     isServed: (value: Record<string, unknown>) => typeof value.at === 'string',
   },
-  call: { called: 'could call another one', isServed: (value: Record<string, unknown>) => value.status === 200 },
+  call: { called: 'place calls', isServed: (value: Record<string, unknown>) => value.status === 200 },
 } as const
 
-interface Doing {
-  probe: keyof typeof doings
-  what: string
+interface Attempt {
+  caller: string
+  action: string
+}
+
+interface Activity {
+  probe: keyof typeof activities
+  what: Attempt
   readings: ProbeReading<{ served: boolean }>[]
 }
 
 interface Gap {
-  what: string
+  what: Attempt
   from: number
   to: number
-  /** it ended because the endpoint was served again */
+  /** the gap ended because the SIP endpoint was served again */
   closed?: true
 }
 
 export const endpointsAreServed = served({
   name: 'endpoints-are-served',
   title: 'SIP endpoints can call',
-  statement:
-    'Each endpoint is registered with a peer and can call the others, but for the time that it needs to find another peer after a loss or a return.',
+  statement: 'Every SIP endpoint is registered and can call the others, except while it moves to another peer.',
   probes: ['registration', 'call'],
 })
 
-/** Where peers cannot ask each other who is registered where. */
+/** For faults under which peers cannot look up each other's registrations. */
 export const endpointsStayRegistered = served({
   name: 'endpoints-stay-registered',
   title: 'SIP endpoints stay registered',
-  statement:
-    'Each endpoint is registered with a peer, but for the time that it needs to find another one after a loss or a return.',
+  statement: 'Every SIP endpoint is registered, except while it moves to another peer.',
   probes: ['registration'],
 })
 
 function served({
   probes,
   ...named
-}: Pick<Check, 'name' | 'title' | 'statement'> & { probes: (keyof typeof doings)[] }): Check {
+}: Pick<Check, 'name' | 'title' | 'statement'> & { probes: (keyof typeof activities)[] }): Check {
   return {
     ...named,
     bounds: ['endpointsMs'],
@@ -77,12 +80,12 @@ function served({
     judge(view) {
       const appliedLimit = limitOf(view, 'endpointsMs')
       if (!appliedLimit) return unknown(missingLimit('endpointsMs'))
-      const seen = doingsOf(view).filter(({ probe }) => probes.includes(probe))
+      const seen = activitiesOf(view).filter(({ probe }) => probes.includes(probe))
       const gaps = [...seen.flatMap(gapsOf), ...(probes.includes('call') ? refusedPairs(view, appliedLimit.limit) : [])]
       const done = evidenceOf(view).faults.map(({ t }) => t)
       const [longest] = gaps.toSorted((a, b) => b.to - b.from - (a.to - a.from))
       const said = ({ what, from, to }: Gap): string =>
-        `nobody ${what} ${fromTo(from, to)} (${sayMs(to - from)}; ${sinceFault(view, from)})`
+        `${what.caller} could not ${what.action} ${fromTo(from, to)} (${sayMs(to - from)}; ${sinceFault(view, from)})`
       const isExplained = ({ from, to }: Gap): boolean => done.some(t => t <= to && from - t <= appliedLimit.limit)
       const overMs = (gap: Gap): number =>
         gap.to - gap.from - (isExplained(gap) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
@@ -97,7 +100,8 @@ function served({
             .filter(({ by, t }) => isUntouched(view, by, t))
             .map(({ by, node, t }) =>
               finding(
-                `expected ${by} to keep its registrations, as nothing was done to it; that of the endpoint at home with ${node} was gone ${atTime(t)} (${sinceFault(view, t)})`,
+                `expected ${by} to keep its registrations, as it had no fault; ` +
+                  `it had lost the SIP endpoint of ${node} ${atTime(t)} (${sinceFault(view, t)})`,
                 t,
               ),
             ),
@@ -106,18 +110,19 @@ function served({
             .map(gap => {
               const { from, to, closed } = gap
               const limit = isExplained(gap) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
-              const unserved = finding(`expected every endpoint to be served within ${limit}; ${said(gap)}`, from)
+              const unserved = finding(`expected every SIP endpoint to be served within ${limit}; ${said(gap)}`, from)
               return closed ? tooLate({ byMs: overMs(gap), from, to }, unserved) : unserved
             }),
         ],
         missing: seen
           .filter(({ readings }) => readings.length === 0)
-          .map(({ what }) => finding(`it was never seen whether an endpoint ${what}`)),
+          .map(({ what }) => finding(`there is no sample of whether ${what.caller} could ${what.action}`)),
         seen: () =>
           finding(
             longest
-              ? `the longest time for an endpoint to be served again was ${sayMs(longest.to - longest.from)}; allowed are ${appliedLimit.said}: ${margin(longest.to - longest.from, appliedLimit.limit)}`
-              : `every endpoint ${probes.map(probe => doings[probe].called).join(' and ')} all the time`,
+              ? `the longest outage of a SIP endpoint was ${sayMs(longest.to - longest.from)}; ` +
+                  `limit ${appliedLimit.said}: ${margin(longest.to - longest.from, appliedLimit.limit)}`
+              : `every SIP endpoint could ${probes.map(probe => activities[probe].called).join(' and ')} at all times`,
           ),
       })
     },
@@ -125,8 +130,8 @@ function served({
 }
 
 /**
- * Registrations that a peer lost. An endpoint that refreshes its own soon has a new one; others
- * cannot be called until they do.
+ * Registrations that a peer lost. The probe's SIP endpoints register again within seconds, but real ones cannot be
+ * called until their next refresh.
  */
 function forgotten(view: ScenarioView): { by: string; node: string; t: number }[] {
   return nodesOf(view).flatMap(node => {
@@ -137,13 +142,13 @@ function forgotten(view: ScenarioView): { by: string; node: string; t: number }[
   })
 }
 
-const doingsOf = memoized((view: ScenarioView): Doing[] =>
+const activitiesOf = memoized((view: ScenarioView): Activity[] =>
   nodesOf(view).flatMap(node =>
-    (Object.keys(doings) as (keyof typeof doings)[]).map(probe => {
-      const { called, isServed } = doings[probe]
+    (Object.keys(activities) as (keyof typeof activities)[]).map(probe => {
+      const { called, isServed } = activities[probe]
       return {
         probe,
-        what: `at home with ${node} ${called}`,
+        what: { caller: `the SIP endpoint of ${node}`, action: called },
         readings: readingsOf(view, { probe, node }, value =>
           isRecord(value) ? { served: isServed(value) } : undefined,
         ).readings,
@@ -152,7 +157,7 @@ const doingsOf = memoized((view: ScenarioView): Doing[] =>
   ),
 )
 
-/** Calls to endpoints of the same peer that were refused in a row, though others may have come about in between. */
+/** Consecutive refused calls to SIP endpoints of the same peer, even if calls to other peers succeeded in between. */
 function refusedPairs(view: ScenarioView, limitMs: number): Gap[] {
   return nodesOf(view).flatMap(node => {
     const { readings } = readingsOf(view, { probe: 'call', node }, value =>
@@ -166,11 +171,15 @@ function refusedPairs(view: ScenarioView, limitMs: number): Gap[] {
       refused.delete(to)
       if (served && open) open.closed = true
       if (served) return []
-      // Nobody may have been registered there for a while.
+      // That peer may have had no SIP endpoint to call for a while.
       const goesOn = open && t - open.to <= limitMs
       const gap: Gap = goesOn
         ? open
-        : { what: `at home with ${node} could call one registered with ${to}`, from: t, to: end }
+        : {
+            what: { caller: `the SIP endpoint of ${node}`, action: `call one registered with ${to}` },
+            from: t,
+            to: end,
+          }
       gap.to = end
       refused.set(to, gap)
       return goesOn ? [] : [gap]
@@ -178,8 +187,8 @@ function refusedPairs(view: ScenarioView, limitMs: number): Gap[] {
   })
 }
 
-/** From the first attempt in vain to the next that came about, or to the last. */
-function gapsOf({ what, readings }: Doing): Gap[] {
+/** Each gap runs from a failed attempt to the next successful one, or to the last sample. */
+function gapsOf({ what, readings }: Activity): Gap[] {
   const gaps: Gap[] = []
   let from: number | undefined
   for (const { t, end, value } of readings) {

@@ -1,4 +1,4 @@
-// Names the tolerance of the checks that disregard a console while only the databases of two peers are partitioned.
+// The tolerance that ignores a console while only the databases of two peers are partitioned.
 import type { Check } from '../../../check.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
@@ -7,8 +7,8 @@ import { consolesOf, isHalfApart } from './readings.ts'
 
 const halfLink: Tolerance = {
   name: 'half-link',
-  allows: "whatever a console says of its peers while a fault drops only one direction, or only the databases' port",
-  reason: 'A console reports on the gatekeepers, which may still hear each other, and a page on the databases.',
+  allows: 'a console’s view of its peers while a fault drops only one direction, or only the database port',
+  reason: 'The console shows the gatekeepers, which may still be connected; the web UI shows the databases.',
 }
 
 export function withHalfLink(check: Check): Check {

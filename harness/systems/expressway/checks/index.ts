@@ -1,5 +1,5 @@
-// What an Expressway cluster promises: mostly what every cluster does, given that each peer serves by itself and that the
-// primary's configuration flows to all.
+// The checks for an Expressway cluster. Most are the standard checks, adapted to a cluster in which every peer serves
+// independently and the primary's configuration replicates to all.
 import type { Check } from '../../../check.ts'
 import { clusterConverges } from '../../../checks/cluster-converges.ts'
 import { consoleAsDocumented } from '../../../checks/console-as-documented.ts'
@@ -48,13 +48,13 @@ export const expresswayChecks: Check[] = [
     name: 'alarms-as-documented',
     title: 'Alarms as documented',
     statement:
-      'Each alarm of the cluster’s comes with its cause, on the peers that it concerns, and goes with its remedy, by console, page and XML.',
+      'Each cluster alarm is raised on the affected peers and clears with its cause, in console, web UI and XML.',
   }),
   assertedCheck({
     name: 'configuration-follows-the-primary',
     title: 'Configuration follows the primary',
     statement:
-      'What is changed on the primary is on every peer within a copy cycle, what is changed on another peer is overwritten, by console, page and XML.',
+      'Changes on the primary reach every peer within a replication cycle; changes on other peers are overwritten.',
   }),
   alarmsComeOnce,
   withHalfLink(joinedPeersKeepUp),
@@ -65,14 +65,14 @@ export const expresswayChecks: Check[] = [
     nothingAcknowledgedLost({
       name: 'no-acknowledged-setting-lost',
       statement:
-        'Every setting that the primary acknowledged is on every peer at the end, exactly once; no refused one is.',
+        'Every setting that the primary acknowledged ends up on every peer exactly once, and no refused setting does.',
       writes: settings,
       readers: nodesOf,
     }),
   ),
   noWriteFails(settings),
   outageShorterThanLimit({
-    statement: 'A peer that was away serves again within the bound, by TCP and HTTPS.',
+    statement: 'A peer that was down answers TCP and HTTPS again within the limit.',
     doors: endpoints,
   }),
   lastFailoverIsLikeTheFirst({ doors: endpoints }),
@@ -81,16 +81,15 @@ export const expresswayChecks: Check[] = [
   readsSeeNoGap({ door: 'the other peers', doors: endpoints }),
   withHalfLink({
     ...viewsAgree({
-      statement:
-        'Console and page of a peer never disagree for longer than the bound on which peers it is in touch with.',
-      agreed: 'console and page of each peer agree on whom it is in touch with',
+      statement: 'A peer’s console and web UI never disagree about its connected peers for longer than the limit.',
+      agreed: 'the console and web UI of each peer agree on its connected peers',
       applies: view => ['console', 'page'].every(probe => evidenceOf(view).samples.has(probe)),
       questions: view =>
         nodesOf(view).map(node => {
           const surfaces = surfacesOf(view).filter(surface => surface.node === node)
           const says = lostBy(view, node, surfaces)
           return {
-            what: `whom ${node} is out of touch with`,
+            what: `the peers that ${node} has lost`,
             views: surfaces.map(surface => lossesShownBy(view, surface, says)),
           }
         }),
@@ -106,14 +105,15 @@ export const expresswayChecks: Check[] = [
     ...viewsAgree({
       name: 'one-cluster-configuration',
       title: 'No configuration drift',
-      // What is changed on one peer is copied to the others in a cycle.
+      // A change on one peer takes a replication cycle to reach the others.
       bound: 'copyMs',
-      statement: 'While the pages of all peers are green, the cluster’s configuration is the same in the XML of all.',
-      agreed: 'all green peers had the same cluster configuration',
+      statement:
+        'While the web UI of every peer shows a healthy cluster, all have the same cluster configuration in XML.',
+      agreed: 'all healthy peers had the same cluster configuration',
       applies: view => pagesOf(view).some(({ readings }) => readings.some(({ value }) => value?.cluster !== undefined)),
       questions: view => [
         {
-          what: 'the cluster’s configuration (by its digest)',
+          what: 'the digest of the cluster configuration',
           views: pagesOf(view).map(({ node, name, readings }) =>
             viewOf(`the XML of ${node}`, readings, gapMs, sample =>
               sample.database === true && complaintOf(name, sample) === undefined ? (sample.cluster ?? null) : null,
@@ -132,7 +132,7 @@ export const expresswayChecks: Check[] = [
   },
   clusterConverges<ConsoleSample>({
     statement:
-      'After each heal every peer is in touch with all others and has no alarm of the cluster’s within the bound, until the next fault.',
+      'After each heal, all peers are connected and free of cluster alarms within the limit, until the next fault.',
     probe: 'console',
     limitMs: gapMs,
     wrong: latest => latest.map(([node, sample]) => complaintOf(node, sample)).find(why => why !== undefined),
@@ -140,7 +140,7 @@ export const expresswayChecks: Check[] = [
       nodes: new Map(consolesOf(view).map(({ node, readings }) => [node, readings])),
       odd: (pagesAreRead(view) ? surfacesOf(view) : consolesOf(view)).flatMap(({ odd }) => odd),
       others: (pagesAreRead(view) ? pagesOf(view) : []).map(({ node, name, readings }) => ({
-        absent: `${name} did not speak`,
+        absent: `${name} did not answer`,
         places: [readings],
         limitMs: gapMs,
         objections: readings.flatMap(({ t, end, value }) => (value ? [{ t, end, why: complaintOf(node, value) }] : [])),
@@ -155,7 +155,7 @@ export const expresswayChecks: Check[] = [
   showsTheSameAsBefore,
   nothingLeftBehind({
     statement:
-      'Firewall, addresses, routes, clocks, power and processes of each peer are as before, and nothing of ours is left.',
+      'Each peer’s firewall, addresses, routes, clocks, power and processes are as before, and Haywire left nothing.',
     sections: {},
   }),
   noFatalLogLines,

@@ -1,5 +1,5 @@
-// A peer that says it is in touch with the primary has what was set there: what looks joined is joined. And whatever
-// becomes of it, it keeps what it had.
+// Checks that a peer that reports being connected to the primary really has the primary's changes, and that no peer
+// ever loses changes that it already had.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import type { ProbeReading } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
@@ -15,7 +15,7 @@ export const joinedPeersKeepUp: Check = {
   name: 'joined-peers-keep-up',
   title: 'Connected peers stay in sync',
   statement:
-    'While console or page of a peer says that it is in touch with the primary, it has all that was set there a copy cycle before; and it never has less than it had.',
+    'A peer that shows the primary as connected is at most one replication cycle behind, and never loses changes.',
   bounds: ['copyMs', 'alarmsMs'],
   needs: ['workload', 'second-peer', 'peers-by-console', 'deny-list-by-console'],
   applies: view =>
@@ -31,31 +31,31 @@ export const joinedPeersKeepUp: Check = {
     )
     const primary = acknowledged[0]?.node
     const others = consolesOf(view).filter(({ node }) => node !== primary)
-    // After the last one all of them are removed, and that is copied, too.
+    // After the last write the workload deletes its settings, and the deletions replicate too.
     const to = Math.max(...attemptsOf(view, settings).map(({ completed }) => completed))
     const judged = others.map(({ node, readings }) => {
-      const telling = readings.map(reading =>
+      const usable = readings.map(reading =>
         isHalfApart(view, [node, primary ?? node], reading) ? { ...reading, value: undefined } : reading,
       )
       const surfaces = [
-        { name: `the console of ${node}`, readings: telling },
+        { name: `the console of ${node}`, readings: usable },
         ...pagesOf(view).filter(page => page.node === node),
       ]
       const samples = readings.flatMap(({ t, value }) => {
         if (!value?.has || primary === undefined || t > to) return []
         const { has } = value
-        const calm = calmSince(view, t)
-        // A silent peer is called in touch until it is found out.
-        const allowedMs = copy.limit + (calm.broken ? alarms.limit : 0)
+        const lastChange = lastChangeBefore(view, t)
+        // An unresponsive peer is shown as connected until its timeout expires.
+        const allowedMs = copy.limit + (lastChange.broken ? alarms.limit : 0)
         const joined = surfaces.filter(
-          surface => t - Math.max(calm.since, inTouchSince(view, surface.readings, primary, t)) >= allowedMs,
+          surface => t - Math.max(lastChange.since, inTouchSince(view, surface.readings, primary, t)) >= allowedMs,
         )
         if (joined.length === 0) return []
         const due = acknowledged.filter(one => one.t <= t - allowedMs)
         const lacking = Object.entries(highestOf(due.map(({ name }) => name))).find(
           ([series, number]) => (has[series] ?? 0) < number,
         )
-        // It is overdue by as long as the oldest missing setting has been.
+        // The peer is as overdue as its oldest missing setting.
         const oldest =
           lacking &&
           due.find(({ name }) =>
@@ -71,7 +71,7 @@ export const joinedPeersKeepUp: Check = {
           },
         ]
       })
-      return { node, looks: samples }
+      return { node, samples }
     })
     return conclude({
       broken: [
@@ -83,7 +83,7 @@ export const joinedPeersKeepUp: Check = {
             acknowledged.map(({ name }) => name),
           ),
         ),
-        ...judged.flatMap(({ node, looks: samples }): Finding[] => {
+        ...judged.flatMap(({ node, samples }): Finding[] => {
           const lacks = samples.filter(({ lacking }) => lacking)
           const [first] = lacks
           return first?.lacking
@@ -95,7 +95,10 @@ export const joinedPeersKeepUp: Check = {
                     to: lacks.at(-1)?.t ?? first.t,
                   },
                   finding(
-                    `expected ${node} to have what ${primary} acknowledged ${sayMs(first.allowedMs)} before, for ${first.joined.join(' and ')} called the two in touch all that time; it lacked ${first.lacking.join('')} ${atTime(first.t)} (${sinceFault(view, first.t)}); allowed are ${copy.said}`,
+                    `expected ${node} to have what ${primary} acknowledged ${sayMs(first.allowedMs)} earlier, ` +
+                      `as ${first.joined.join(' and ')} showed them connected throughout; ` +
+                      `it lacked ${first.lacking.join('')} ${atTime(first.t)} ` +
+                      `(${sinceFault(view, first.t)}); limit ${copy.said}`,
                     first.t,
                   ),
                 ),
@@ -104,28 +107,27 @@ export const joinedPeersKeepUp: Check = {
         }),
       ],
       missing: [
-        ...(primary === undefined
-          ? [finding('no setting was acknowledged, so there was nothing to keep up with')]
-          : []),
-        ...judged.flatMap(({ node, looks: samples }) =>
+        ...(primary === undefined ? [finding('no setting was acknowledged, so there was nothing to replicate')] : []),
+        ...judged.flatMap(({ node, samples }) =>
           samples.length > 0
             ? []
-            : [finding(`${node} was never seen in touch with the primary for ${sayMs(copy.limit)}`)],
+            : [finding(`${node} was never seen connected to the primary for ${sayMs(copy.limit)}`)],
         ),
         ...others.flatMap(({ odd }) => odd),
       ],
       seen: () =>
         finding(
-          `in ${judged.reduce((sum, { looks: samples }) => sum + samples.length, 0)} looks each joined peer had what ${primary} had acknowledged; allowed are ${copy.said}`,
+          `in ${judged.reduce((sum, { samples }) => sum + samples.length, 0)} samples, ` +
+            `each connected peer had what ${primary} had acknowledged; limit ${copy.said}`,
         ),
     })
   },
 }
 
-/** By these a peer loses its database, and is to. */
+/** Faults that are meant to wipe a peer's database. */
 const emptying = ['database-destroyed', 'database-damaged']
 
-/** The first time that it had less of what clients had set than before, as after a start without its database. */
+/** Finds the first sample in which a peer had fewer settings than before, as after a start without its database. */
 function fallenBack(
   view: ScenarioView,
   node: string,
@@ -133,7 +135,7 @@ function fallenBack(
   names: string[],
 ): Finding[] {
   const emptied = faultsOf(view).some(fault => fault.node === node && emptying.includes(fault.fault))
-  // What an earlier scenario made may be deleted now.
+  // Only this scenario's settings count: those of an earlier one may be deleted at any time.
   const own = Object.keys(highestOf(names))
   const had: Record<string, number> = {}
   for (const { t, value } of emptied ? [] : readings) {
@@ -143,7 +145,9 @@ function fallenBack(
       if (now < highest)
         return [
           finding(
-            `expected ${node} to keep what it had; it had ${series}${highest} before, and ${now === 0 ? 'nothing of it' : `${series}${now}`} ${atTime(t)} (${sinceFault(view, t)})`,
+            `expected ${node} to keep its settings; it had ${series}${highest} before, ` +
+              `and ${now === 0 ? 'none of them' : `${series}${now}`} ${atTime(t)} ` +
+              `(${sinceFault(view, t)})`,
             t,
           ),
         ]
@@ -153,14 +157,14 @@ function fallenBack(
   return []
 }
 
-/** When something was done to the cluster last, and whether any of it is in force. */
-function calmSince(view: ScenarioView, t: number): { since: number; broken: boolean } {
+/** The time of the last fault or heal, and whether any fault is still active. */
+function lastChangeBefore(view: ScenarioView, t: number): { since: number; broken: boolean } {
   const faults = faultsOf(view).filter(({ began }) => began <= t)
   const done = faults.flatMap(({ began, phases }) => [began, ...Object.values(phases)]).filter(at => at <= t)
   return { since: Math.max(-Infinity, ...done), broken: faults.some(fault => ended(fault) > t) }
 }
 
-/** Since when that surface has said so without a break; `t` itself where it does not. */
+/** Since when the readings have continuously shown the primary as connected; `t` if they do not. */
 function inTouchSince(view: ScenarioView, readings: ProbeReading<ConsoleSample>[], primary: string, t: number): number {
   let since = t
   for (const { t: at, value } of readings.filter(reading => reading.t <= t).toReversed()) {

@@ -1,4 +1,4 @@
-// What consoles and pages of the peers said, as the checks rely on it.
+// Reads what each peer's console and web UI showed from the history, for the checks.
 import type { ScenarioView } from '../../../check.ts'
 import {
   isRecord,
@@ -16,15 +16,15 @@ import { troubleIn } from '../peers.ts'
 import type { ConsoleSample, WatchedSample } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'
 
-/** How long a surface may be silent and still mean what it said before, in ms: some periods of the slower probe. */
+/** How long a sample stays valid if no newer one arrives, in ms: a few periods of the slower probe. */
 export const gapMs = 20_000
 
-/** Consoles say how much of the settings has come, pages what the cluster's configuration is. */
+/** Console samples add the replicated settings, and page samples add the cluster configuration. */
 type Seen = ConsoleSample & Partial<WatchedSample & WatchedPage>
 
 export interface PeerSurface extends Readings<Seen> {
   node: string
-  /** as verdicts call it: `the console of expc01` */
+  /** its name in verdicts: `the console of expc01` */
   name: string
 }
 
@@ -41,14 +41,14 @@ export const consolesOf = surfacesBy('console')
 export const pagesOf = surfacesBy('page')
 export const surfacesOf = (view: ScenarioView): PeerSurface[] => [...consolesOf(view), ...pagesOf(view)]
 
-/** Of a cluster whose pages could not be read when it was healthy, they tell nothing later either. */
+/** If the web UI could not be read while the cluster was healthy, later samples of it prove nothing. */
 export function pagesAreRead(view: ScenarioView): boolean {
   return !['clustering-page', 'alarms-by-page'].some(reading => lacks(view, reading))
 }
 
 /**
- * What a look says of the peers that this one has lost: their names, or how many they are where one of the surfaces has
- * another name or address for them. A peer need not list itself.
+ * Describes the peers that a sample shows as lost: by name, or by count if the console or web UI uses an address that
+ * matches no node. A peer need not list itself.
  */
 export function lostBy(view: ScenarioView, own: string, surfaces: PeerSurface[]): (sample: ConsoleSample) => string {
   const lost = ({ peers }: ConsoleSample): string[] =>
@@ -59,14 +59,14 @@ export function lostBy(view: ScenarioView, own: string, surfaces: PeerSurface[])
   const isNamed = surfaces.every(({ readings }) => readings.every(({ value }) => !value || !lost(value).includes('?')))
   return sample => {
     const names = lost(sample).sort()
-    if (names.length === 0) return 'nobody'
+    if (names.length === 0) return 'none'
     return isNamed ? names.join(' and ') : `${names.length} of the others`
   }
 }
 
 /**
- * Whether the databases of two peers are parted during that look, while their gatekeepers may still hear each other. A
- * console goes by the gatekeepers, a page by the databases.
+ * Whether the databases of two peers are partitioned during this sample while their gatekeepers may still be connected.
+ * The console shows the gatekeepers, and the web UI shows the databases.
  */
 export function isHalfApart(
   view: ScenarioView,
@@ -78,14 +78,14 @@ export function isHalfApart(
   )
 }
 
-/** Half a link; or the databases' port is closed, and the gatekeepers' is not. */
+/** True for a one-way partition, or if the database port is blocked and the gatekeeper port is not. */
 function sparesGatekeepers({ drops }: FaultTimeline): boolean {
   if (!drops) return false
   const { direction, ports } = drops
   return ports ? ports.includes('tcp 4372') && !ports.includes('udp 1719') : direction !== 'both'
 }
 
-/** What a surface says of the peers that its own has lost; a console says nothing while one is half apart. */
+/** The lost peers that a console or web UI shows. A console is ignored while only the databases are partitioned. */
 export function lossesShownBy(view: ScenarioView, surface: PeerSurface, says: (sample: ConsoleSample) => string): View {
   const shown = viewOf(surface.name, surface.readings, gapMs, says)
   if (!consolesOf(view).includes(surface)) return shown
@@ -95,7 +95,7 @@ export function lossesShownBy(view: ScenarioView, surface: PeerSurface, says: (s
   return { ...shown, looks: samples }
 }
 
-/** By its name, its name with a domain, or one of its addresses. */
+/** The node that has this name, FQDN or address. */
 export function nodeCalled(view: ScenarioView, address: string): string | undefined {
   return targetNodes(view).find(
     ({ name, addresses }) =>
@@ -103,7 +103,7 @@ export function nodeCalled(view: ScenarioView, address: string): string | undefi
   )?.name
 }
 
-/** Why the cluster is not whole by what this peer says; undefined where it is. */
+/** Why this peer considers the cluster unhealthy; undefined if it is healthy. */
 export function complaintOf(node: string, sample: ConsoleSample | undefined): string | undefined {
   if (sample === undefined) return `${node} did not answer`
   const trouble = troubleIn(sample)

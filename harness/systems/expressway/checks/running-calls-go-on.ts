@@ -1,4 +1,4 @@
-// A call through one peer is no concern of the others: it goes on when they are lost, and when they come back.
+// Checks that a call through one peer survives the loss and the return of other peers.
 import type { Check } from '../../../check.ts'
 import { evidenceOf, isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { sinceFault } from '../../../checks/analysis/faults.ts'
@@ -9,7 +9,7 @@ import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
 export const runningCallsGoOn: Check = {
   name: 'running-calls-go-on',
   title: 'No dropped calls',
-  statement: 'A call goes on while nothing is done to the peer that it goes through, whatever becomes of the others.',
+  statement: 'A call is not dropped while its peer has no fault, whatever happens to the other peers.',
   bounds: [],
   tolerances: [restartAfterHeal],
   needs: ['sip', 'second-peer', 'registration'],
@@ -31,7 +31,8 @@ export const runningCallsGoOn: Check = {
           value?.state === 'over' && isUntouched(view, node, t, end)
             ? [
                 finding(
-                  `expected the call through ${node} to go on, as nothing was done to that peer; it was over ${atTime(t)} (${value.by}; ${sinceFault(view, t)})`,
+                  `expected the call through ${node} to continue, as that peer had no fault; ` +
+                    `it was dropped ${atTime(t)} (${value.by}; ${sinceFault(view, t)})`,
                   t,
                 ),
               ]
@@ -40,8 +41,8 @@ export const runningCallsGoOn: Check = {
       ),
       missing: lines
         .filter(({ readings }) => !readings.some(({ value }) => value?.state === 'goes on'))
-        .map(({ node }) => finding(`no call through ${node} was ever seen to go on`)),
-      seen: () => finding('each call went on for as long as its peer was left alone'),
+        .map(({ node }) => finding(`no call through ${node} was ever seen in progress`)),
+      seen: () => finding('no call was dropped while its peer had no fault'),
     })
   },
 }

@@ -1,5 +1,5 @@
-// A scenario that ends in the middle of an upgrade leaves peers of two versions, which copy nothing: what the others
-// lack then is not lost, and only the primary's word counts.
+// Judges only the primary if a scenario ends in the middle of an upgrade. Peers with different versions do not
+// replicate, so a setting that the others lack is not lost.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
@@ -9,8 +9,8 @@ import { settings } from '../writes.ts'
 
 const twoVersions: Tolerance = {
   name: 'peers-of-two-versions',
-  allows: 'settings that other peers than the primary lack count as unknown, if the scenario ended during an upgrade',
-  reason: 'Peers of two versions copy no configuration. This never makes a pass.',
+  allows: 'settings that subordinates lack count as unknown, if the scenario ended during an upgrade',
+  reason: 'Peers with different versions do not replicate. This never turns the verdict into a pass.',
 }
 
 export function unlessOfTwoVersions(check: Check): Check {

@@ -1,5 +1,4 @@
-// A peer is given another server certificate by its page, and in the end its valid one. Each is in use from the next
-// restart on.
+// A fault that uploads another server certificate to a peer. Each upload takes effect at the next restart.
 import { X509Certificate } from 'node:crypto'
 import { readSecret } from '../../../access/secrets.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
@@ -13,14 +12,14 @@ import { certificateOf } from '../wire.ts'
 import { restarted } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 
-/** Certificate and key have been changed, and wait for a restart. */
+/** The id of the alarm that says that a new certificate and key take effect after a restart. */
 export const changedCertificate = '15028'
 
 const what: Record<keyof NodeCertificates, string> = {
   valid: 'its valid certificate',
-  otherName: message('fault.certificate-with-another-name', 'a certificate with another name'),
-  expired: message('fault.certificate-that-has-expired', 'a certificate that has expired'),
-  unknownCa: message('fault.certificate-of-unknown-authority', 'a certificate of an unknown authority'),
+  otherName: message('fault.certificate-with-another-name', 'a certificate with the wrong name'),
+  expired: message('fault.certificate-that-has-expired', 'an expired certificate'),
+  unknownCa: message('fault.certificate-of-unknown-authority', 'a certificate from an unknown CA'),
 }
 
 interface Certified {
@@ -39,8 +38,8 @@ export function certified(node: NodeLike, which: keyof NodeCertificates): Fault<
 
 export const certifiedKind: FaultKind<Certified> = {
   name: 'certified',
-  what: 'A peer gets another server certificate (Maintenance > Security > Server certificate), and in the end its valid one.',
-  details: 'Each is in use from the next restart on.',
+  what: 'Uploads another server certificate to a peer (Maintenance > Security > Server certificate).',
+  details: 'Healing uploads the valid one again. Each upload takes effect at the next restart.',
   effect: () => 'unharmed',
   needs: ['certificates'],
 
@@ -53,7 +52,9 @@ export const certifiedKind: FaultKind<Certified> = {
   prove: (_parameters, node, context) => proveState(({ isValid, waits }) => isValid && waits, node, context),
   heal: (_parameters, node, context) => upload('valid', node, context),
 
-  /** If the peer was restarted meanwhile, the valid one waits for a restart; any upload may raise that alarm. */
+  /**
+   * If the peer was restarted meanwhile, the valid certificate is pending a restart. Any upload may raise that alarm.
+   */
   proveHealed: (_parameters, node, context) => proveState(({ isValid, waits }) => isValid || waits, node, context),
 
   afterwards: async (node, context) => ((await stateOf(node, context)).waits ? restarted(node) : undefined),
@@ -63,13 +64,14 @@ export const certifiedKind: FaultKind<Certified> = {
 }
 
 /**
- * A peer gives away its certificate, but not the key to it: what the target has as `valid` is all that can be put back.
- * Rejects where that is not what the peer has.
+ * Rejects unless the peer uses the target's `valid` certificate. Its private key cannot be downloaded, so that is the
+ * only certificate that healing can restore.
  */
 export async function expectOwnCertificate(target: ExpresswayTarget, node: string, signal: AbortSignal): Promise<void> {
   if (await isShown('valid', node, { target, signal })) return
   throw new Error(
-    `${node} has another certificate than \`certificates.${node}.valid\`, which is what a scenario leaves there: its own one would be lost`,
+    `${node} does not use the certificate in \`certificates.${node}.valid\`, so healing would overwrite its own. ` +
+      `Put the peer’s current certificate and key there.`,
   )
 }
 
@@ -109,7 +111,7 @@ async function isShown(
 interface State {
   /** the certificate in use is the valid one */
   isValid: boolean
-  /** an uploaded one waits for a restart */
+  /** an uploaded certificate is pending a restart */
   waits: boolean
 }
 
@@ -122,14 +124,14 @@ async function stateOf(node: string, { access, signal }: Pick<FaultContext, 'acc
 function proveState(isWanted: (state: State) => boolean, node: string, context: FaultContext): Promise<Proof> {
   return proofOf(
     eventually(
-      `${node} has it`,
+      `${node} has the uploaded certificate`,
       async signal => {
         const state = await stateOf(node, { access: context.access, signal })
-        const shown = state.isValid ? 'its valid certificate' : 'another one'
+        const shown = state.isValid ? 'its valid certificate' : 'another certificate'
         return {
           value: state,
           satisfied: isWanted(state),
-          observed: `${node} shows ${shown}${state.waits ? ', and one waits for a restart' : ''}`,
+          observed: `${node} presents ${shown}${state.waits ? ', and an upload is pending a restart' : ''}`,
         }
       },
       { within: '20s', every: '500ms', signal: context.signal },

@@ -1,5 +1,4 @@
-// Fields of a peer's page System > Clustering get other values, as an administrator saves them, and in the end their old
-// ones.
+// A fault that changes fields on a peer's System > Clustering page, as an administrator would.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -8,12 +7,12 @@ import { restartAlarm } from '../peers.ts'
 import { restarted } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 
-/** By label: `{ 'Configuration primary': '2' }` */
+/** Field values by label, such as `{ 'Configuration primary': '2' }`. */
 export type ClusteringFields = Record<string, string>
 
 interface Clustered {
   fields: ClusteringFields
-  /** what stood there, once it is known */
+  /** the previous values, once they have been read */
   before?: ClusteringFields
 }
 
@@ -33,8 +32,8 @@ export function clustered(node: NodeLike, fields: ClusteringFields): Fault<Clust
 
 export const clusteredKind: FaultKind<Clustered> = {
   name: 'clustered',
-  what: 'Fields of a peer’s page System > Clustering get other values, and in the end their old ones.',
-  details: 'Where a change takes effect after a restart, so does its undoing.',
+  what: 'Changes fields on a peer’s System > Clustering page. Healing restores their old values.',
+  details: 'If a change needs a restart to take effect, so does undoing it.',
   effect: () => 'unharmed',
   needs: [],
 
@@ -61,14 +60,14 @@ export const clusteredKind: FaultKind<Clustered> = {
   undo: ({ fields, before }, node) =>
     `on ${node}: System > Clustering, ${Object.keys(fields)
       .map(label => `${label} ${before ? `= ${before[label] ?? ''}` : 'as it was'}`)
-      .join(', ')}, Save; then a restart where the page asks for one`,
+      .join(', ')}, Save; then restart if the page asks for it`,
 }
 
 async function areThere(fields: ClusteringFields, node: string, context: FaultContext): Promise<Proof> {
   const found = await valuesOf(fields, node, context)
   const others = Object.keys(fields).filter(label => found[label] !== fields[label])
   return others.length === 0
-    ? { proven: true, evidence: `the page of ${node} shows it` }
+    ? { proven: true, evidence: `the page of ${node} shows the saved values` }
     : { proven: false, why: `the page of ${node} shows ${others.map(each => `${each} = ${found[each]}`).join(', ')}` }
 }
 

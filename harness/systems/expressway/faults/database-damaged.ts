@@ -1,4 +1,4 @@
-// The file by which a peer's database knows its tables is unreadable, as after a failing disk, and its software restarts.
+// A fault that corrupts the schema file of a peer's database, as a failing disk would, and restarts its software.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
@@ -8,7 +8,7 @@ import { timeoutsFor } from '../limits.ts'
 import { ExpresswayConsole, observeWhetherAway } from '../console.ts'
 import { restartedKind } from './restarted.ts'
 
-/** Mnesia, the database of these peers, calls it that wherever it lies. */
+/** The peers use Mnesia, which always gives its schema file this name. */
 const file = 'schema.DAT'
 const kept = `${file}.undamaged`
 const places = (name: string): string =>
@@ -27,14 +27,14 @@ export function databaseDamaged(node: NodeLike): Fault<Record<string, never>> {
 export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   ...restartedKind,
   name: 'database-damaged',
-  what: `The file of a peer’s database that lists its tables (${file}) is overwritten, and its software restarts.`,
-  details: 'Healing puts it back, unless the peer has a new one, and waits until its pages are back.',
+  what: `Overwrites the schema file of a peer’s database (${file}) and restarts its software.`,
+  details: 'Healing restores the file, unless the peer has a new one, and waits until the web UI is back.',
   needs: ['root-shell'],
 
   async prepare(parameters, node, context) {
     const found = (await asRoot(node, `${places(file)} || :`, context)).split('\n').filter(path => path !== '')
     if (found.length > 1)
-      throw new Error(`${node} has several files ${file}, and some may belong to a backup: ${found.join(', ')}`)
+      throw new Error(`${node} has several files named ${file}, and some may belong to a backup: ${found.join(', ')}`)
     return parameters
   },
 
@@ -45,8 +45,8 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   },
 
   async heal(parameters, node, context) {
-    // Only where its folder is still the one that was damaged: a reset deletes it, and a repair is not undone. The copy
-    // goes last: until then whoever heals again does all of it.
+    // Restore only a file that is still damaged: a reset deletes the folder, and a repair must not be undone. Delete
+    // the copy last, so that an interrupted heal is repeated in full.
     const restore = `${places(kept)} | while read -r it; do to="\${it%.undamaged}"; if [ "$(head -c 7 "$to")" = damaged ] || cmp -s "$it" "$to"; then cp -p "$it" "$to" && echo mended; fi; done`
     if ((await asRoot(node, restore, context)).trim() !== '') {
       // The restart that followed the damage may still be under way, and the console refuses commands meanwhile.
@@ -59,7 +59,7 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   },
 
   undo: (_parameters, node) =>
-    `on ${node}, as root: put each ${kept} back in the place of the ${file} beside it, and restart its software`,
+    `on ${node}, as root: copy each ${kept} over the ${file} beside it, and restart the software`,
 }
 
 async function untilConsoleAnswers(node: string, { access, signal }: FaultContext): Promise<void> {
@@ -70,6 +70,6 @@ async function untilConsoleAnswers(node: string, { access, signal }: FaultContex
       const away = await observeWhetherAway(console, node, until)
       return { ...away, satisfied: !away.satisfied }
     },
-    { within: timeoutsFor(access.target).whole, signal },
+    { within: timeoutsFor(access.target).healthy, signal },
   )
 }

@@ -1,5 +1,4 @@
-// As root a peer's database is destroyed, by the product's own command for the last resort. Its software restarts with
-// none.
+// A fault that destroys a peer's database with the product's last-resort command. The software restarts empty.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
@@ -16,8 +15,8 @@ export function databaseDestroyed(node: NodeLike): Fault<Record<string, never>> 
 export const databaseDestroyedKind: FaultKind<Record<string, never>> = {
   ...restartedKind,
   name: 'database-destroyed',
-  what: 'A peer’s database is destroyed (clusterdb_destroy_and_purge_data.sh), and its software restarts.',
-  details: 'Healing waits until its pages are back. The data comes from the other peers, or from a backup.',
+  what: 'Destroys a peer’s database (clusterdb_destroy_and_purge_data.sh), which restarts its software.',
+  details: 'Healing waits until the web UI is back. The data comes from the other peers or from a backup.',
   needs: ['root-shell'],
   async inject(_parameters, node, context) {
     await asRoot(node, command, context)

@@ -1,4 +1,4 @@
-// All peers write a diagnostic log for a while, with what goes over the network, in place of their last one.
+// A fault that turns on diagnostic logging with a packet capture on all peers. It replaces their previous log.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -10,7 +10,7 @@ const stop = 'Stop logging'
 
 type DiagnosticLogging = Record<string, never>
 
-/** Started on the page of one peer. */
+/** Starts diagnostic logging for all peers from the web UI of one. Healing stops it. */
 export function diagnosticLogging(node: NodeLike): Fault<DiagnosticLogging> {
   return {
     kind: 'diagnostic-logging',
@@ -18,7 +18,7 @@ export function diagnosticLogging(node: NodeLike): Fault<DiagnosticLogging> {
     parameters: {},
     title: message(
       'fault.start-diagnostic-logging-with-network-dump',
-      'start diagnostic logging with a network dump on {node}, in place of the last log',
+      'start diagnostic logging with a packet capture on {node}, replacing the previous log',
       { node: nameOf(node) },
     ),
   }
@@ -26,13 +26,13 @@ export function diagnosticLogging(node: NodeLike): Fault<DiagnosticLogging> {
 
 export const diagnosticLoggingKind: FaultKind<DiagnosticLogging> = {
   name: 'diagnostic-logging',
-  what: 'All peers write a diagnostic log with a network dump, in place of their last one, until they are told to stop.',
+  what: 'Starts diagnostic logging with a packet capture on all peers, replacing their previous log.',
   effect: () => 'unharmed',
   needs: [],
 
   async prepare(parameters, node, context) {
     const proof = await offers(start, node, context)
-    if (!proof.proven) throw new Error(`${proof.why}: an administrator may be logging`)
+    if (!proof.proven) throw new Error(`${proof.why}: an administrator may have started a log. Stop it first.`)
     return parameters
   },
 
@@ -42,11 +42,11 @@ export const diagnosticLoggingKind: FaultKind<DiagnosticLogging> = {
     )
   },
 
-  // Whether there is a log in the end is a promise of the product's.
+  // Whether a log is really written is for the scenario to check.
   prove: (_parameters, node, context) => offers(stop, node, context),
 
   async heal(_parameters, node, context) {
-    // The page of a peer that does not log need not have it.
+    // The button may be missing if the peer is not logging.
     await withPages(node, context, async pages => {
       if (await pages.offers(loggingPage, stop, context.signal))
         await pages.administer(loggingPage, [{ press: stop }], context.signal)

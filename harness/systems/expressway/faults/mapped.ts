@@ -1,4 +1,4 @@
-// The cluster is told which address a peer's name means, before it would ask DNS; in the end it is told nothing again.
+// A fault that adds an entry to the cluster's address mapping, which peers consult before DNS.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -9,7 +9,7 @@ interface Mapped {
   address: string
 }
 
-/** On the primary, from which all have it. */
+/** Maps an FQDN to an address on the primary, which replicates it. Healing deletes the mapping. */
 export function mapped(primary: NodeLike, mapping: Mapped): Fault<Mapped> {
   return {
     kind: 'mapped',
@@ -28,24 +28,24 @@ const command = (verb: 'Add' | 'Delete', { fqdn, address }: Mapped): string =>
 
 export const mappedKind: FaultKind<Mapped> = {
   name: 'mapped',
-  what: 'A name gets an address in the cluster’s address mapping (xCommand Cluster Address Mapping Add), and loses it in the end.',
+  what: 'Maps a name to an address for the cluster (xCommand Cluster Address Mapping Add). Healing deletes it.',
   effect: () => 'unharmed',
   needs: ['console'],
 
   async prepare(mapping, node, context) {
-    // Healing would take it away.
+    // Healing would delete the existing mapping.
     if ((await isMapped(mapping.fqdn, true, node, context)).proven)
-      throw new Error(`${node} has a mapping for ${mapping.fqdn} already, which is somebody else's`)
+      throw new Error(`${node} already has a mapping for ${mapping.fqdn}, which healing would delete`)
     return mapping
   },
 
   inject: (mapping, node, { access, signal }) =>
     new ExpresswayConsole(access).enter(node, command('Add', mapping), signal),
-  // Whether peers go by it is a promise of the product's.
+  // Whether the peers use the mapping is for the scenario to check.
   prove: ({ fqdn }, node, context) => isMapped(fqdn, true, node, context),
 
   async heal(mapping, node, { access, signal }) {
-    // It says that there is none where it was never added.
+    // The console rejects the command if the mapping was never added.
     await new ExpresswayConsole(access).enter(node, command('Delete', mapping), signal).catch(ignoreRefusal)
   },
 

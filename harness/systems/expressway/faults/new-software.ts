@@ -1,4 +1,4 @@
-// A peer gets new software by Maintenance > Upgrade, and reboots into it.
+// A fault that upgrades a peer through Maintenance > Upgrade and reboots it.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -8,7 +8,7 @@ import type { PeerPages } from '../pages.ts'
 import { proveAway, proveBack } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 
-/** Real machines unpack some gigabytes, in ms. */
+/** Real machines have several gigabytes to unpack. In ms. */
 const upgradeLimitMs = 1_200_000
 
 export function newSoftware(node: NodeLike, software: SoftwarePackage): Fault<SoftwarePackage> {
@@ -26,8 +26,8 @@ export function newSoftware(node: NodeLike, software: SoftwarePackage): Fault<So
 
 export const newSoftwareKind: FaultKind<SoftwarePackage> = {
   name: 'new-software',
-  what: 'A peer is upgraded by its page, with the software package of the target file.',
-  details: 'It reboots, and the other peers lose it meanwhile. Nothing brings its former version back.',
+  what: 'Upgrades a peer through its web UI, with the software package from the target file.',
+  details: 'The peer reboots, and the others lose it meanwhile. The upgrade cannot be undone.',
   effect: () => 'upgraded',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
@@ -35,18 +35,18 @@ export const newSoftwareKind: FaultKind<SoftwarePackage> = {
   inject: ({ file }, node, context) =>
     withPages(node, context, async pages => {
       await installByPage(pages, file, context.signal)
-      // The page now says only that the peer reboots.
+      // The page now shows only that the peer is rebooting.
       await pages.leavePage()
     }),
 
-  prove: (_parameters, node, context) => proveAway(node, timeoutsFor(context.access.target).whole, context),
+  prove: (_parameters, node, context) => proveAway(node, timeoutsFor(context.access.target).healthy, context),
   heal: () => Promise.resolve(),
-  proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).whole, context),
+  proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).healthy, context),
   by: ({ file }) => `Maintenance > Upgrade, with ${file}`,
-  undo: ({ version }, node) => `nothing undoes it: ${node} keeps ${version}`,
+  undo: ({ version }, node) => `it cannot be undone: ${node} keeps ${version}`,
 }
 
-/** Ends when the peer has been told to reboot. */
+/** Resolves once the reboot has been requested. */
 export async function installByPage(pages: PeerPages, file: string, signal: AbortSignal): Promise<void> {
   await pages.administer(
     ['Maintenance', 'Upgrade'],

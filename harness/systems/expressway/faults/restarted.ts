@@ -1,5 +1,4 @@
-// A peer's software is restarted by its own command. Sessions and calls end, the other peers lose it; it is back when its
-// login page is.
+// A fault that restarts a peer's software. Sessions and calls end, and the peer is back once it serves its login page.
 import { AccessError } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Duration } from '../../../time/duration.ts'
@@ -12,7 +11,7 @@ import { ExpresswayConsole, observeWhetherAway } from '../console.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { showsLogin } from '../wire.ts'
 
-/** The answer to the command comes before what it does. */
+/** The console answers before the restart begins. */
 const goneWithin: Duration = '60s'
 
 type Restarted = Record<string, never>
@@ -23,15 +22,14 @@ export function restarted(node: NodeLike): Fault<Restarted> {
 
 export const restartedKind: FaultKind<Restarted> = {
   name: 'restarted',
-  what: 'A peer’s software restarts (xCommand Restart).',
-  details:
-    'What was saved takes effect, and the other peers lose it meanwhile. Healing waits until its pages are back.',
+  what: 'Restarts a peer’s software (xCommand Restart).',
+  details: 'Saved changes take effect, and the other peers lose it meanwhile. Healing waits until the web UI is back.',
   effect: () => 'off',
   needs: [],
 
   async inject(_parameters, node, { access, signal }) {
     await new ExpresswayConsole(access).enter(node, 'xCommand Restart', signal).catch((error: unknown) => {
-      // Its own session may end with it.
+      // The restart may end the session before the answer arrives.
       if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
     })
   },
@@ -44,7 +42,7 @@ export const restartedKind: FaultKind<Restarted> = {
 
 export function proveAway(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {
   const console = new ExpresswayConsole(access)
-  return proofOf(eventually(`${node} is away`, until => observeWhetherAway(console, node, until), { within, signal }))
+  return proofOf(eventually(`${node} is down`, until => observeWhetherAway(console, node, until), { within, signal }))
 }
 
 export function proveBack(node: string, within: Duration, { access, signal }: FaultContext): Promise<Proof> {
@@ -53,7 +51,11 @@ export function proveBack(node: string, within: Duration, { access, signal }: Fa
       `${node} is back`,
       async until => {
         const isThere = await showsLogin(node, access.target as ExpresswayTarget, until)
-        return { value: isThere, satisfied: isThere, observed: isThere ? 'it shows its login page' : 'not yet' }
+        return {
+          value: isThere,
+          satisfied: isThere,
+          observed: isThere ? 'it shows its login page' : 'no login page yet',
+        }
       },
       { within, every: '100ms', signal },
     ),

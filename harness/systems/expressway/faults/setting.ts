@@ -1,4 +1,4 @@
-// One setting gets another value by a peer's console, and in the end its old one.
+// A fault that changes one setting on a peer's console.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { commandOn } from '../../titles.ts'
@@ -8,7 +8,7 @@ interface Set {
   /** `H323 Mode` */
   path: string
   value: string
-  /** what it was, once that is known */
+  /** the previous value, once it has been read */
   before?: string
 }
 
@@ -24,7 +24,7 @@ export function setting(node: NodeLike, path: string, value: string): Fault<Set>
 
 export const settingKind: FaultKind<Set> = {
   name: 'setting',
-  what: 'One setting of a peer gets another value (xConfiguration), and in the end its old one.',
+  what: 'Changes one setting of a peer (xConfiguration). Healing restores its old value.',
   effect: () => 'unharmed',
   needs: ['console'],
 

@@ -1,18 +1,18 @@
-// The pages of a peer for faults that an administrator makes there. A fault is done, proven and healed in several calls,
-// perhaps by several processes: each keeps one browser for as long as it needs it.
+// Gives faults access to a peer's web UI. A fault is injected, proven and healed in separate calls, possibly in
+// different processes, so each process keeps one browser open while it needs it.
 import { KeptBrowser } from '../../../access/browser.ts'
 import type { FaultContext } from '../../../fault.ts'
 import { PeerPages } from '../pages.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
-/** What is healed late, beside other programs on this machine, is healed all the same. */
+/** A slow heal on a busy host is still a heal, so pages get longer timeouts. */
 const timeoutFactor = 5
-/** After the last use, in ms. Until then the process does not end. */
+/** How long the browser stays open after its last use, in ms. The process cannot exit before then. */
 const keptForMs = 5000
 
 interface Kept {
   browser: KeptBrowser
-  /** by the target's name and the node's */
+  /** keyed by target name and node name */
   pages: Map<string, PeerPages>
   users: number
   closing?: NodeJS.Timeout

@@ -1,9 +1,9 @@
-// Expressway: what its console prints, by command, and its log.
+// The parsers for Expressway's console output and log, by command.
 import { parseLog } from './log.ts'
 import { parseXConfiguration } from './xconfiguration.ts'
 import { parseXStatus } from './xstatus.ts'
 
-/** Each throws NotUnderstood for what it cannot read for certain. */
+/** Each parser throws `NotUnderstood` for input that it cannot read with certainty. */
 export const parsers: Record<string, (transcript: string) => unknown> = {
   log: parseLog,
   xstatus: parseXStatus,

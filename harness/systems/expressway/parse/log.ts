@@ -1,4 +1,4 @@
-// A peer's log as typed data: who said what, and when, in the log's own names and values.
+// Parses a peer's log into records, keeping the log's own field names and values.
 import { endsOutput } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, trimmed, type Line } from '../../transcripts/transcript.ts'
 import { withoutPlaces } from './places.ts'
@@ -7,11 +7,11 @@ interface LogRecord {
   /** as printed: `2020-08-12T14:57:43.353-05:00`; a log server may have `Aug 12 14:57:43` */
   time: string
   host: string
-  /** all that stands before the first field: `httpd[15060]: web`; '' for the cluster's database, which has none */
+  /** the text before the first field, such as `httpd[15060]: web`; empty for the cluster database */
   process: string
   /**
-   * In their order, and one name may come twice. Text between them has the name '', a message of SIP or HTTP its own:
-   * `SIPMSG`.
+   * In log order; a name may repeat. Text between fields has the name '', and a SIP or HTTP message has its own name,
+   * such as `SIPMSG`.
    */
   fields: [name: string, value: string][]
 }
@@ -22,17 +22,17 @@ export function parseLog(transcript: string): LogRecord[] {
   const entries = flows(lines) ? entriesInFlow(lines) : entriesIn(lines)
   const last = entries.at(-1)
   if (!last) throw new NotUnderstood(1, 'expected records that begin with a time and a host: there is none')
-  // No record ends with a blank: after one, another field was to come.
+  // No record ends with a space, so another field was cut off.
   if (!/[\n\r]$/.test(transcript) && (!/["|]$/.test(last.text) || /["|] +$/.test(transcript)))
     throw new NotUnderstood(last.number, `the transcript ends in the record ${quoted(last.text)}`)
   return entries.map(readEntry)
 }
 
-/** The product's own, and that of syslog's older format. */
+/** The product's timestamp, or that of the older syslog format. */
 const stamp = String.raw`(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d)`
 const entry = new RegExp(String.raw`^(${stamp}) +([\w.:-]+)(?: +([^]*))?$`)
 
-/** A record goes on in the lines after it: a message of SIP or HTTP has many. */
+/** A record can span several lines, as a SIP or HTTP message does. */
 function entriesIn(lines: Line[]): Line[] {
   const entries: Line[][] = []
   for (const line of lines)
@@ -48,8 +48,8 @@ function entriesIn(lines: Line[]): Line[] {
 }
 
 /**
- * How many of the lines after its first are the record's own. A message stands between bars, and its text may hold
- * anything; what else looks like a prompt or the end of an answer is one.
+ * How many of the following lines belong to the record. A message between bars may contain anything. Outside it, a
+ * prompt or the end of an answer ends the record.
  */
 function lengthOf(first: Line, more: Line[]): number {
   const opens = [first, ...more].findIndex(({ text }, index, all) =>
@@ -61,13 +61,13 @@ function lengthOf(first: Line, more: Line[]): number {
   return ends < 0 ? more.length : ends
 }
 
-/** Copied from a document, a record begins where the last one ends, in the middle of a line. */
+/** Whether records start in the middle of lines, as in a log that was copied from a document. */
 function flows(lines: Line[]): boolean {
   const host = lines.map(({ text }) => entry.exec(text.trim())?.[2]).find(host => host !== undefined)
   return host !== undefined && lines.some(({ text }) => new RegExp(`\\S ${stamp} ${host} `).test(text))
 }
 
-/** Its lines then break at blanks, and after hyphens. */
+/** Such text wraps at spaces and after hyphens. */
 function entriesInFlow(lines: Line[]): Line[] {
   let flow = ''
   const starts: { offset: number; number: number }[] = []
@@ -103,8 +103,8 @@ function requireOneRecord({ number, text }: Line): void {
 function readEntry({ number, text }: Line): LogRecord {
   requireOneRecord({ number, text })
   const [, time = '', host = '', rest = ''] = entry.exec(text) ?? []
-  const [whole = '', kind, body = ''] = message.exec(rest) ?? []
-  const said = rest.slice(0, rest.length - whole.length)
+  const [matched = '', kind, body = ''] = message.exec(rest) ?? []
+  const said = rest.slice(0, rest.length - matched.length)
   const fields: LogRecord['fields'] = []
   const begins = /(?<![\w.-])([A-Za-z][\w.-]*)=\s?"/g
   let process: string | undefined
@@ -121,13 +121,15 @@ function readEntry({ number, text }: Line): LogRecord {
   return { time, host, process: process ?? '', fields }
 
   function between(text: string): void {
-    const plain = withoutSigns(text)
+    const plain = withoutSeparators(text)
     if (process === undefined) process = plain
     else if (plain !== '') fields.push(['', plain])
   }
 }
 
-/** Values hold quotes, too: `Detail="<proxy timeout="0"/>"`. The last one has a blank, a colon or nothing behind it. */
+/**
+ * Values may contain quotes: `Detail="<proxy timeout="0"/>"`. The closing one is followed by a separator or the end.
+ */
 function closingQuote(text: string, from: number): number {
   let quote = text.indexOf('"', from)
   while (quote >= 0 && /[^\s:,]/.test(text.charAt(quote + 1))) {
@@ -137,8 +139,8 @@ function closingQuote(text: string, from: number): number {
   return quote
 }
 
-/** Without the blanks, colons and commas around it. */
-function withoutSigns(text: string): string {
+/** Trims spaces, colons and commas. */
+function withoutSeparators(text: string): string {
   let end = text.length
   while (/[\s:,]/.test(text.charAt(end - 1))) end -= 1
   return text.slice(0, end).replace(/^[\s:,]+/, '')

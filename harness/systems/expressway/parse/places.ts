@@ -1,16 +1,15 @@
-// What stands in front of a log's records where people have them from: the file in which `grep` found them, a line's
-// number, the header of a log server.
+// Strips the prefixes that tools put before log records: a file name from `grep`, a line number, a log server's header.
 import { endsOutput } from '../../transcripts/prompts.ts'
 import type { Line } from '../../transcripts/transcript.ts'
 
-/** The lines as the peer wrote them. `stamp` is what a record's time looks like. */
+/** Returns the lines as the peer wrote them. `stamp` is the pattern of a record's timestamp. */
 export function withoutPlaces(lines: Line[], stamp: string): Line[] {
-  // Of several times before the first field the last one is the record's own.
+  // If there are several timestamps before the first field, the last is the record's own.
   const record = new RegExp(String.raw`^([^"=|]*)(${stamp} +[\w.:-]+(?: .*)?)$`)
   const found = ({ text }: Line): RegExpExecArray | null => (endsOutput(text.trim()) ? null : record.exec(text))
   const [, first = '', firstRecord = ''] = lines.map(found).find(each => each !== null) ?? []
   if (first.trim() === '') return lines
-  // A server's header is in front of a record, a place in front of each of its lines.
+  // A log server's header precedes each record; a file name or line number precedes each line.
   const isHeader = new RegExp(`<\\d{1,3}>|${stamp}`).test(first) || isRfc5424(first, firstRecord)
   let place: RegExp | undefined
   return lines.flatMap(line => {
@@ -20,12 +19,12 @@ export function withoutPlaces(lines: Line[], stamp: string): Line[] {
       return { ...line, text: isRfc5424(before, own) ? withPlainProcess(own) : own }
     }
     if (isHeader) return line
-    // What has no place is the searching program's own: a file's name, the line between two finds.
+    // A line without a prefix comes from the search tool: a file name, or a separator between matches.
     return place?.test(line.text) ? { ...line, text: line.text.replace(place, '') } : []
   })
 }
 
-/** `expc01.log:12:` and `expc02.log:3407:` are of one kind. */
+/** The shape of a prefix. `expc01.log:12:` and `expc02.log:3407:` have the same one. */
 function kindOf(place: string): string {
   return place
     .trim()
@@ -33,7 +32,7 @@ function kindOf(place: string): string {
     .replaceAll(/\s+/g, ' ')
 }
 
-/** The same place, a few lines on: `grep -C` has a dash there in place of the colon. */
+/** Matches the same prefix on nearby lines, where `grep -C` prints a dash instead of the colon. */
 function alike(place: string): RegExp {
   const source = place
     .trim()
@@ -47,7 +46,7 @@ function alike(place: string): RegExp {
 /** Time, host, process, its id, the message's id, structured data. */
 const rfc5424Header = /^(\S+ \S+) ([^\s"]*[^\s":]) ([^\s"]+) [^\s"]+ (?:-|(?:\[[^\]]*\])+)(?= |$)/
 
-/** Its version, 1, stands before the time. A log server may have stored it without the priority, `<134>`. */
+/** The version, 1, precedes the timestamp. A log server may have stored it without the priority, `<134>`. */
 function isRfc5424(before: string, record: string): boolean {
   return /(?:^|[\s:>])1 *$/.test(before) && rfc5424Header.test(record)
 }

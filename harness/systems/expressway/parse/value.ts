@@ -1,7 +1,7 @@
-// A value as the console prints it: text in quotes, figures and choices without.
+// Parses a console value. Text is quoted; numbers and choices are not.
 import { NotUnderstood, quoted } from '../../transcripts/transcript.ts'
 
-/** Without its quotes. Throws NotUnderstood where the closing one is missing. */
+/** Removes the quotes. Throws `NotUnderstood` if the closing one is missing. */
 export function valueOf(printed: string, line: number): string {
   if (!printed.startsWith('"')) return printed
   if (printed.length < 2 || !printed.endsWith('"'))

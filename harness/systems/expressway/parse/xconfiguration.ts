@@ -1,4 +1,4 @@
-// `xConfiguration` as typed data: a path in words and a value for each setting, in the console's order.
+// Parses `xConfiguration` output into a path and a value for each setting, in the console's order.
 import { linesOf, NotUnderstood, quoted, trimmed } from '../../transcripts/transcript.ts'
 import { valueOf } from './value.ts'
 
@@ -14,7 +14,7 @@ export function parseXConfiguration(transcript: string): Setting[] {
   const settings: Setting[] = []
   let ended = true
   for (const line of lines) {
-    // What begins without the star was typed.
+    // A line without the star is not a setting, but for example an echoed command.
     if (!/^\s*\*c\b/i.test(line.text)) {
       ended ||= line.text.trim() === 'OK'
       continue

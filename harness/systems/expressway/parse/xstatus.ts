@@ -1,4 +1,4 @@
-// `xStatus` as typed data: its blocks as they are nested, under their own names.
+// Parses `xStatus` output into nested blocks, keeping the console's names.
 import { linesOf, NotUnderstood, quoted, trimmed, type Line } from '../../transcripts/transcript.ts'
 import { valueOf } from './value.ts'
 
@@ -38,7 +38,7 @@ export function parseXStatus(transcript: string): XStatus {
   return asObject(status)
 }
 
-/** Returns the new block, where the line is none with a value. */
+/** Returns the new block, or undefined if the line has a value. */
 function add(parent: Block, line: Line): Block | undefined {
   const { number, text } = trimmed(line)
   const [, name, printed = '/'] = /^(\S.*?):(?:\s+(.+))?$/.exec(text) ?? []

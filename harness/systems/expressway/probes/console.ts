@@ -1,4 +1,4 @@
-// What a peer's own console says of its alarms, of the other peers, and of what clients set, every few seconds.
+// Samples a peer's console every few seconds: its alarms, its connected peers, and the workload's settings.
 import type { Access } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { ExpresswayConsole } from '../console.ts'
@@ -7,21 +7,21 @@ import { deniedOn } from '../settings.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 export interface ConsoleSample {
-  /** identities */
+  /** alarm ids */
   alarms: string[]
-  /** by the node's name, or its address where that is unknown, whether the peer is in touch */
+  /** whether each peer is connected, by node name or, if that is unknown, by address */
   peers: Record<string, boolean>
 }
 
-/** Also how much of what clients set has come: by the names of each workload the highest number. */
+/** Adds replication progress: the highest setting number for each workload prefix. */
 export interface WatchedSample extends ConsoleSample {
   has: Record<string, number>
 }
 
 const periodMs = 3000
-/** A peer that comes back is heard soon, in ms. */
+/** A shorter period while the peer is down, to detect its return quickly. In ms. */
 const whileFailingMs = 1000
-/** A console answers within a second, or two while another peer has just fallen silent; one that takes longer hangs. */
+/** A console answers within a second, or two just after another peer has failed. Any longer and it is hanging. */
 const limitMs = 8000
 
 export function watchConsole(access: Access, node: string, sampling: Sampling): void {
@@ -36,7 +36,7 @@ export function watchConsole(access: Access, node: string, sampling: Sampling): 
   sampleEvery(periodMs, { probe: 'console', node }, sample, sampling, whileFailingMs)
 }
 
-/** `hw-run-000007` and `hw-run-000009` are `{ 'hw-run-': 9 }`; names without a number are nobody's series. */
+/** `hw-run-000007` and `hw-run-000009` give `{ 'hw-run-': 9 }`. Names without a number are ignored. */
 export function highestOf(names: string[]): Record<string, number> {
   const highest: Record<string, number> = {}
   for (const name of names) {

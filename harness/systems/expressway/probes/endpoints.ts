@@ -1,21 +1,21 @@
-// Whether endpoints are served: each refreshes its registration and calls another one, every few seconds.
+// Probes SIP service: every few seconds, each SIP endpoint refreshes its registration and calls another one.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { SlowProbe } from '../../system.ts'
 import { endpointsOf, type CallSample, type SipEndpoint } from '../sip-endpoints.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 export interface RegistrationSample {
-  /** the peer with which the endpoint is registered */
+  /** the peer with which the SIP endpoint is registered */
   at: string
-  /** the peer that had lost its registration since the last look */
+  /** the peer that lost the registration since the last sample */
   forgottenBy?: string
 }
 
 const periodMs = 2000
-/** An endpoint without a peer looks for one soon again, in ms. */
+/** An unregistered SIP endpoint retries sooner. In ms. */
 const whileFailingMs = 1000
 
-/** `node` is the peer with which the endpoint is at home. */
+/** In each probe, `node` is the SIP endpoint's home peer. */
 export function endpointProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTarget>[] {
   const endpoints = endpointsOf(target)
   return endpoints.flatMap((endpoint): SlowProbe<ExpresswayTarget>[] => [
@@ -29,7 +29,7 @@ export function endpointProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTa
       probe: 'call',
       node: endpoint.home,
       awaited: true,
-      // Whom it calls changes with each look.
+      // The callee changes with each sample, so only the status counts.
       fact: value => (value as CallSample).status,
       start: ({ looking: sampling }) => watchCalls(endpoint, endpoints, sampling),
     },
@@ -51,7 +51,7 @@ function watchRegistration(endpoint: SipEndpoint, sampling: Sampling): void {
   sampling.signal.addEventListener('abort', () => void endpoint.leave(), { once: true })
 }
 
-/** One after the other; an endpoint that has no peer is not called, and one that is alone calls itself. */
+/** Calls the other registered SIP endpoints in turn, or itself if there is none. */
 function watchCalls(endpoint: SipEndpoint, all: readonly SipEndpoint[], sampling: Sampling): void {
   let turn = all.indexOf(endpoint)
   sampleEvery(

@@ -1,4 +1,4 @@
-// The slow witnesses of an Expressway cluster: each peer's console and its pages, and endpoints.
+// The slow probes of an Expressway cluster: each peer's console and web UI, and the SIP endpoints.
 import type { SlowProbe } from '../../system.ts'
 import { PeerPages } from '../pages.ts'
 import type { ExpresswayTarget } from '../target.ts'

@@ -1,4 +1,4 @@
-// Whether a call through each peer goes on.
+// Probes whether a continuous call through each peer is still up.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { SlowProbe } from '../../system.ts'
 import { LongCall, type LongCallSample } from '../long-call.ts'

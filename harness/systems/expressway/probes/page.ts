@@ -1,4 +1,4 @@
-// What a peer's pages say of its alarms and of the other peers, read by a browser every few seconds.
+// Samples a peer's web UI in a browser every few seconds: its alarms and its connected peers.
 import { AccessError } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { PeerPages } from '../pages.ts'
@@ -6,27 +6,27 @@ import { inTouchBy } from '../peers.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import type { ConsoleSample } from './console.ts'
 
-/** As the console has it, and whether the page calls the cluster's database active. */
+/** A console sample, plus whether the page shows the cluster database as active. */
 export interface PageSample extends ConsoleSample {
   database: boolean
 }
 
-/** Also its cluster configuration, as a digest. */
+/** Adds a digest of the cluster configuration. */
 export interface WatchedPage extends PageSample {
   cluster: string
 }
 
 /**
- * In ms. A browser needs a second of the processor for a look, and more for the first one: the pages of many peers are
- * looked at less often, and opened one after the other.
+ * In ms. A sample costs a second of CPU, and the first one more, so larger clusters are sampled less often and their
+ * pages are opened one at a time.
  */
 const periodMs = 5000
 const periodForEachMs = 2000
 const opensAfterMs = 1000
-/** A peer that comes back is seen soon, in ms. */
+/** A shorter period while the peer is down, to detect its return quickly. In ms. */
 const whileFailingMs = 2000
 
-/** `turn`: which of the pages that are watched this one is. */
+/** `turn` is this peer's position among the probed peers. */
 export function watchPages(
   node: string,
   target: ExpresswayTarget,
@@ -58,7 +58,7 @@ export async function samplePage(
   }
 }
 
-/** A browser that failed says that it did, in words that no product's silence has. */
+/** Labels a browser failure, so that it is not mistaken for an outage of the product. */
 function notTheProduct(error: unknown): never {
   throw error instanceof AccessError ? new Error(`no browser: ${error.message}`, { cause: error }) : error
 }

@@ -1,4 +1,4 @@
-// The way of SIP messages between an endpoint and one peer: a TCP connection, with TLS or without, or a UDP socket.
+// The transport between a SIP endpoint and one peer: TCP, TLS or UDP.
 import { createSocket } from 'node:dgram'
 import { connect, isIPv6 } from 'node:net'
 import { connect as connectTls } from 'node:tls'
@@ -13,7 +13,7 @@ export interface PeerPort {
 }
 
 interface Connection {
-  /** this end, as messages name it: ADDRESS:PORT */
+  /** the local end, as it appears in messages: ADDRESS:PORT */
   readonly own: string
   send(message: SipMessage): void
   close(): void
@@ -21,13 +21,13 @@ interface Connection {
 
 interface Receiver {
   received(message: SipMessage): void
-  /** Nothing comes any more, and nothing can be sent. */
+  /** Called when the connection can no longer send or receive. */
   lost(error: Error): void
 }
 
 /**
- * A peer sends what is for a registered endpoint over the connection of its registration. So nothing has to listen here,
- * and no firewall to let anybody in: Cisco's endpoints have the setting SIP ListenPort for that.
+ * A peer reaches a registered SIP endpoint over the connection that it registered on, so the test host needs no
+ * listening port or firewall rule. Cisco's SIP endpoints have the setting SIP ListenPort for this.
  */
 export function openConnection(peer: PeerPort, receiver: Receiver, signal: AbortSignal): Promise<Connection> {
   return peer.transport === 'udp' ? openUdp(peer, receiver, signal) : openTcp(peer, receiver, signal)
@@ -35,7 +35,7 @@ export function openConnection(peer: PeerPort, receiver: Receiver, signal: Abort
 
 function openTcp({ host, port, transport }: PeerPort, receiver: Receiver, signal: AbortSignal): Promise<Connection> {
   return new Promise((resolve, reject) => {
-    // Who the peer is, is proven at its door: an endpoint need not know who signed its certificate.
+    // The HTTPS probe verifies the peer's certificate, so the SIP endpoint need not know its CA.
     const socket =
       transport === 'tls'
         ? connectTls({ host, port, rejectUnauthorized: false })
@@ -89,7 +89,7 @@ function openUdp({ host, port }: PeerPort, receiver: Receiver, signal: AbortSign
       reject(error)
       receiver.lost(error)
     }
-    // A connected socket is told when nobody listens at the other end.
+    // A connected UDP socket gets an error if the remote port is closed.
     socket.on('error', close)
     socket.on('message', data => {
       try {

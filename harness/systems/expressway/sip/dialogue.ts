@@ -1,18 +1,18 @@
-// What an endpoint says at each point of a registration or of a call.
+// Builds the SIP messages that a SIP endpoint sends during a registration or a call.
 import type { Transport } from './connection.ts'
 import { parameterIn, uriIn, valueOf, valuesOf, type Header, type SipRequest, type SipResponse } from './message.ts'
 
 export interface Speaker {
   alias: string
   domain: string
-  /** tells this endpoint's dialogues from others */
+  /** distinguishes this SIP endpoint's dialogs from others */
   tag: string
-  /** where it is reached, ADDRESS:PORT */
+  /** its own ADDRESS:PORT */
   own: string
   transport: Transport
 }
 
-/** What tells one request from another; `branch` also leads its answers back. */
+/** Identifies a request. `branch` also matches responses to it. */
 export interface Turn {
   branch: string
   callId: string
@@ -21,7 +21,7 @@ export interface Turn {
 
 const allowed = ['INVITE', 'ACK', 'BYE', 'CANCEL', 'OPTIONS']
 
-/** For so many seconds; 0 ends the registration. */
+/** Registers for `expiresS` seconds; 0 unregisters. */
 export function registration(speaker: Speaker, turn: Turn, expiresS: number): SipRequest {
   const { alias, domain } = speaker
   return request(speaker, turn, 'REGISTER', `sip:${domain}`, {
@@ -30,7 +30,7 @@ export function registration(speaker: Speaker, turn: Turn, expiresS: number): Si
   })
 }
 
-/** Whether and where the alias is registered: a registration without a contact changes nothing (RFC 3261, 10.2.3). */
+/** Queries the alias's registrations. A REGISTER without a contact changes nothing (RFC 3261, 10.2.3). */
 export function lookup(speaker: Speaker, turn: Turn): SipRequest {
   const { alias, domain } = speaker
   return request(speaker, turn, 'REGISTER', `sip:${domain}`, { to: `<sip:${alias}@${domain}>` })
@@ -49,7 +49,7 @@ export function invitation(speaker: Speaker, turn: Turn, callee: string, { video
   })
 }
 
-/** The same request once more, as a new one, with what it lacked. */
+/** Repeats a request as a new transaction, with the missing header added. */
 export function again(asked: SipRequest, branch: string, sequence: number, lacked: Header): SipRequest {
   const headers = asked.headers.map(([name, value]): Header => {
     if (name === 'Via') return [name, value.replace(/;branch=[^;]+/, `;branch=${branch}`)]
@@ -58,23 +58,23 @@ export function again(asked: SipRequest, branch: string, sequence: number, lacke
   return { ...asked, headers: [...headers, lacked] }
 }
 
-/** Before the invitation has its final answer. */
+/** Cancels an INVITE that has no final response yet. */
 export function cancellation({ uri, headers }: SipRequest): SipRequest {
   const same = headers.filter(([name]) => ['Via', 'Max-Forwards', 'From', 'To', 'Call-ID'].includes(name))
   return { method: 'CANCEL', uri, headers: [...same, ['CSeq', `${sequenceOf({ headers })} CANCEL`]] }
 }
 
-/** What an invitation's final answer is answered with, each time that it comes. */
+/** The ACK for an INVITE's final response, sent each time that response arrives. */
 export function acknowledgement(speaker: Speaker, answer: SipResponse, branch: string): SipRequest {
   if (answer.status < 300) return within(speaker, answer, 'ACK', branch, 0)
-  // A refusal is acknowledged as part of the invitation.
+  // The ACK for a refusal is part of the INVITE transaction.
   const to = valueOf(answer, 'to') ?? ''
   const sent = parameterIn(valueOf(answer, 'via') ?? '', 'branch') ?? branch
   const turn = { branch: sent, callId: valueOf(answer, 'call-id') ?? '', sequence: sequenceOf(answer) }
   return request(speaker, turn, 'ACK', uriIn(to), { to })
 }
 
-/** An endpoint takes every call at once, also its own: its two ends have two tags. An ACK has no answer. */
+/** Accepts every call at once, including its own, whose two ends get different tags. An ACK has no response. */
 export function answerTo(speaker: Speaker, asked: SipRequest): SipResponse | undefined {
   if (asked.method === 'ACK') return undefined
   const known = allowed.includes(asked.method)
@@ -96,7 +96,7 @@ export function answerTo(speaker: Speaker, asked: SipRequest): SipResponse | und
   }
 }
 
-/** By which an answer finds its request. */
+/** The key that matches a response to its request. */
 export function transactionOf(message: Pick<SipRequest, 'headers'>): string {
   const [, method = ''] = (valueOf(message, 'cseq') ?? '').split(/\s+/)
   return `${parameterIn(valueOf(message, 'via') ?? '', 'branch')} ${method}`
@@ -111,7 +111,7 @@ const names: Record<string, string> = {
 }
 
 /**
- * In the dialogue that an accepted invitation has opened. `offset`: how many requests it has had since, this one among them.
+ * A request within the dialog of an accepted INVITE. `offset` counts the requests since the INVITE, this one included.
  */
 export function within(
   speaker: Speaker,
@@ -166,7 +166,7 @@ const session: readonly Header[] = [['Content-Type', 'application/sdp']]
 
 const videoLine = 'm=video 9 RTP/AVP 31'
 
-/** Audio, and perhaps video, that nobody sends: what is asked is whether the call comes about. */
+/** Offers audio and optionally video, but no media is sent: only the call setup is tested. */
 function sessionAt({ own }: Speaker, video = false): string {
   const address = own.replace(/:\d+$/, '').replaceAll(/[[\]]/g, '')
   const at = `IN ${address.includes(':') ? 'IP6' : 'IP4'} ${address}`

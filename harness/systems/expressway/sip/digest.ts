@@ -1,4 +1,4 @@
-// How an endpoint proves who it is where a peer asks for that (RFC 7616).
+// Digest authentication for SIP endpoints (RFC 7616).
 import { createHash } from 'node:crypto'
 import { linesOf, type Header, type SipRequest, type SipResponse } from './message.ts'
 
@@ -7,7 +7,7 @@ export interface Credentials {
   password: string
 }
 
-/** By the status of the answer that asks: the header with the challenge, and that of the response to it. */
+/** For each challenging status, the header that has the challenge and the header that answers it. */
 const headers: Record<number, [challenge: string, response: string]> = {
   401: ['www-authenticate', 'Authorization'],
   407: ['proxy-authenticate', 'Proxy-Authorization'],
@@ -15,7 +15,7 @@ const headers: Record<number, [challenge: string, response: string]> = {
 
 const algorithms: Record<string, string> = { md5: 'md5', 'sha-256': 'sha256' }
 
-/** What the request lacked; undefined where nothing was asked for that is known here. */
+/** The authorization header for the request; undefined if the response has no supported challenge. */
 export function proof(
   { method, uri }: Pick<SipRequest, 'method' | 'uri'>,
   answer: SipResponse,

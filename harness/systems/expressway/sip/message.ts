@@ -1,7 +1,5 @@
-// SIP messages as text and as data (RFC 3261), as much of them as an endpoint needs.
-//
-// Written here and not taken from a library: those that are kept up, SIP.js and JsSIP, are for browsers. They speak SIP
-// over WebSockets alone, and send nothing again that UDP has lost.
+// Parses and writes the subset of SIP (RFC 3261) that a SIP endpoint needs. The maintained libraries, SIP.js and JsSIP,
+// do not fit: they are made for browsers, speak SIP only over WebSockets, and do not retransmit over UDP.
 
 export interface SipRequest {
   method: string
@@ -38,8 +36,8 @@ export function written(message: SipMessage): string {
 }
 
 /**
- * The message with which a stream begins, and what follows it; undefined while some of it is missing. Empty lines in
- * front are signs of life.
+ * The first message in a stream and the bytes after it; undefined while it is incomplete. Leading empty lines are
+ * keep-alives.
  */
 export function firstIn(stream: Buffer): { message: SipMessage; rest: Buffer } | undefined {
   const from = stream.findIndex(byte => byte !== 13 && byte !== 10)
@@ -52,21 +50,21 @@ export function firstIn(stream: Buffer): { message: SipMessage; rest: Buffer } |
 }
 
 function headOf(text: string): SipMessage {
-  // A line that begins with a blank goes on with the one before.
+  // A line that starts with whitespace continues the previous one.
   const [first = '', ...lines] = text.replaceAll(/\r\n[ \t]+/g, ' ').split('\r\n')
   const headers = lines.map((line): Header => {
     const [, name, value] = /^([^\s:]+)\s*:\s*(.*?)\s*$/.exec(line) ?? []
-    if (name === undefined || value === undefined) throw new NotSip(`no header of SIP: ${line.slice(0, 80)}`)
+    if (name === undefined || value === undefined) throw new NotSip(`not a SIP header: ${line.slice(0, 80)}`)
     return [name, value]
   })
   const [, status, reason = ''] = /^SIP\/2\.0 (\d{3}) ?(.*)$/i.exec(first) ?? []
   if (status !== undefined) return { status: Number(status), reason, headers }
   const [, method, uri] = /^([A-Z]+) (\S+) SIP\/2\.0$/.exec(first) ?? []
-  if (method === undefined || uri === undefined) throw new NotSip(`no message of SIP: ${first.slice(0, 80)}`)
+  if (method === undefined || uri === undefined) throw new NotSip(`not a SIP message: ${first.slice(0, 80)}`)
   return { method, uri, headers }
 }
 
-/** Headers that have a name of one letter, too. */
+/** The compact forms of header names. */
 const letters: Record<string, string> = {
   v: 'via',
   f: 'from',
@@ -76,14 +74,14 @@ const letters: Record<string, string> = {
   l: 'content-length',
 }
 
-/** What stands in each header of that name. */
+/** The content of each header with this name. */
 export function linesOf({ headers }: Pick<SipMessage, 'headers'>, name: string): string[] {
   return headers.flatMap(([given, value]) =>
     (letters[given.toLowerCase()] ?? given.toLowerCase()) === name ? [value] : [],
   )
 }
 
-/** The same, where several values may stand on one line. */
+/** Like `linesOf`, but splits comma-separated values. */
 export function valuesOf(message: Pick<SipMessage, 'headers'>, name: string): string[] {
   return linesOf(message, name)
     .flatMap(value => value.match(/(?:"(?:\\.|[^"\\])*"|<[^>]*>|[^,"<])+/g) ?? [])

@@ -1,4 +1,4 @@
-// An endpoint at one peer: its requests get their final answers, and it takes every call.
+// A SIP user agent connected to one peer. It waits for final responses to its requests, and accepts every call.
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { asEvidence } from '../../../access/secrets-in-text.ts'
@@ -30,38 +30,38 @@ import {
   type SipResponse,
 } from './message.ts'
 
-/** A call that has been taken, and that nobody has ended yet. */
+/** A call that was accepted and has not ended. */
 export interface RunningCall {
   /** its Call-ID */
   id: string
-  /** OPTIONS within the call: its other end answers, or who has to pass it on */
+  /** sends OPTIONS within the call; the other end or a proxy answers */
   ask(signal: AbortSignal): Promise<SipResponse>
   hangUp(signal: AbortSignal): Promise<SipResponse>
 }
 
 export interface UserAgent {
-  /** for so many seconds; 0 ends the registration */
+  /** registers for `expiresS` seconds; 0 unregisters */
   register(expiresS: number, signal: AbortSignal): Promise<SipResponse>
-  /** whether the peer lists its registration; undefined where it does not say */
+  /** whether the peer lists the registration; undefined if it does not say */
   isListed(signal: AbortSignal): Promise<boolean | undefined>
   /** Calls an alias, and hangs up as soon as it has answered. */
   call(callee: string, signal: AbortSignal): Promise<SipResponse>
-  /** Calls an alias, and stays on the line. Rejects where nobody takes the call. */
+  /** Calls an alias and stays in the call. Rejects if the call is not accepted. */
   dial(callee: string, signal: AbortSignal, options?: { video: boolean }): Promise<RunningCall>
   /** whether the peer serves SIP */
   ask(signal: AbortSignal): Promise<SipResponse>
   close(): void
 }
 
-/** When a request is sent again that UDP may have lost, and the longest pause between two, in ms: T1 and T2 of RFC 3261. */
+/** The first and the longest retransmission interval over UDP, in ms: T1 and T2 of RFC 3261. */
 const againAfterMs = 500
 const againAtMostMs = 4000
-/** What is said for politeness waits no longer for its answer, in ms. */
+/** The timeout for a courtesy BYE, in ms. */
 const farewellMs = 1000
 
 /**
- * Rejects when the peer cannot be reached. What is asked later rejects with what became of the connection. `hungUp` is
- * called when the other party ends a call.
+ * Connects to a peer, and rejects if it is unreachable. If the connection is lost later, requests reject with that
+ * error. `hungUp` is called when the other party ends a call.
  */
 export async function openUserAgent(
   identity: Pick<Speaker, 'alias' | 'domain' | 'tag'>,
@@ -72,7 +72,7 @@ export async function openUserAgent(
 ): Promise<UserAgent> {
   const over = new AbortController()
   const waiting = new Map<string, (answer: SipResponse) => void>()
-  /** Calls that came about: their answers may come again. */
+  /** Connected calls, whose responses may be retransmitted. */
   const taken = new Set<string>()
   const connection = await openConnection(peer, { received, lost: error => over.abort(error) }, signal)
   const speaker: Speaker = { ...identity, own: connection.own, transport: peer.transport }
@@ -80,20 +80,20 @@ export async function openUserAgent(
   let sequence = 0
 
   return {
-    register: (expiresS, signal) => proven(registration(speaker, turn(registrationId), expiresS), signal),
+    register: (expiresS, signal) => authenticated(registration(speaker, turn(registrationId), expiresS), signal),
     async isListed(signal) {
-      const answer = await proven(lookup(speaker, turn(registrationId)), signal)
+      const answer = await authenticated(lookup(speaker, turn(registrationId)), signal)
       return answer.status < 300 ? valuesOf(answer, 'contact').length > 0 : undefined
     },
-    ask: signal => proven(question(speaker, turn()), signal),
+    ask: signal => authenticated(question(speaker, turn()), signal),
     async call(callee, signal) {
-      const answer = await proven(invitation(speaker, turn(), callee), signal)
+      const answer = await authenticated(invitation(speaker, turn(), callee), signal)
       if (answer.status < 300) await hangUp(answer, signal)
       return answer
     },
     async dial(callee, signal, options) {
-      const answer = await proven(invitation(speaker, turn(), callee, options), signal)
-      if (answer.status >= 300) throw new Error(`no call: ${answer.status} ${answer.reason}`)
+      const answer = await authenticated(invitation(speaker, turn(), callee, options), signal)
+      if (answer.status >= 300) throw new Error(`the call failed: ${answer.status} ${answer.reason}`)
       taken.add(callOf(answer))
       let said = 0
       const say = (method: 'OPTIONS' | 'BYE', signal: AbortSignal) =>
@@ -105,8 +105,8 @@ export async function openUserAgent(
       }
     },
     close() {
-      // What still waits there gets no answer any more.
-      over.abort(Object.assign(new Error('the connection was given up'), { code: 'ETIMEDOUT' }))
+      // Pending requests will get no response.
+      over.abort(Object.assign(new Error('the connection was abandoned'), { code: 'ETIMEDOUT' }))
       connection.close()
     },
   }
@@ -116,14 +116,14 @@ export async function openUserAgent(
     return { branch: newBranch(), callId, sequence }
   }
 
-  /** Asks again, with a proof of who this is, where the peer wants that. */
-  async function proven(asked: SipRequest, signal: AbortSignal): Promise<SipResponse> {
+  /** Sends a request, and repeats it with credentials if the peer asks for them. */
+  async function authenticated(asked: SipRequest, signal: AbortSignal): Promise<SipResponse> {
     const answer = await request(asked, signal)
     const lacked = credentials && proof(asked, answer, credentials, unique())
     return lacked ? request(again(asked, newBranch(), (sequence += 1), lacked), signal) : answer
   }
 
-  /** Settles with the final answer. */
+  /** Resolves with the final response. */
   async function request(asked: SipRequest, signal: AbortSignal): Promise<SipResponse> {
     using until = either(signal, over.signal)
     until.signal.throwIfAborted()
@@ -133,7 +133,7 @@ export async function openUserAgent(
       const answer = await new Promise<SipResponse>((resolve, reject) => {
         until.signal.addEventListener('abort', () => reject(until.signal.reason as Error), { once: true })
         waiting.set(transaction, answer => {
-          // An invitation that is under way need not be sent again; what is under way otherwise may still be lost.
+          // A provisional response stops retransmission only for an INVITE. Other requests repeat until the final one.
           if (answer.status >= 200 || asked.method === 'INVITE') heard.abort()
           if (answer.status >= 200) resolve(answer)
         })
@@ -171,7 +171,7 @@ export async function openUserAgent(
     const listener = waiting.get(transaction)
     if (transaction.endsWith(' INVITE') && message.status >= 200) {
       connection.send(acknowledgement(speaker, message, newBranch()))
-      // Somebody took a call that had been given up.
+      // The callee accepted a call that was already abandoned.
       if (!listener && message.status < 300 && !taken.has(callOf(message))) void sayGoodbye(message)
     }
     listener?.(message)
@@ -192,7 +192,7 @@ function callOf(answer: SipResponse): string {
   return `${valueOf(answer, 'call-id')} ${parameterIn(valueOf(answer, 'to') ?? '', 'tag')}`
 }
 
-/** The beginning tells that it is unique, by RFC 3261. */
+/** The prefix marks the branch as unique (RFC 3261). */
 function newBranch(): string {
   return `z9hG4bK${unique()}`
 }

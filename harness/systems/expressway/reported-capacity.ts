@@ -1,8 +1,8 @@
-// What a peer says that its cluster carries: `xStatus Hardware`, as far as it has that.
+// Reads the cluster capacity that a peer reports in `xStatus Hardware`, if it reports any.
 import type { NodeLike } from '../../cluster.ts'
 import type { ExpresswayConsole } from './console.ts'
 
-export async function capacityTold(
+export async function reportedCapacity(
   console: ExpresswayConsole,
   node: NodeLike,
   signal: AbortSignal,
@@ -11,6 +11,6 @@ export async function capacityTold(
   const said = (name: string): string | undefined => new RegExp(`"${name}":"([^"]*)"`).exec(hardware)?.[1]
   const [platform, registrations, calls] = [said('VMSize'), Number(said('Registrations')), Number(said('Calls'))]
   if (platform === undefined || Number.isNaN(registrations + calls))
-    throw new Error(`it does not say what it carries: ${hardware.slice(0, 200)}`)
+    throw new Error(`expected VMSize, Registrations and Calls in xStatus Hardware; got ${hardware.slice(0, 200)}`)
   return { platform, registrations, calls }
 }
