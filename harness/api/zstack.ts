@@ -1,4 +1,4 @@
-// The entry point `haywire/zstack`: what scenarios for ZStack are written with.
+// The entry point `haywire/zstack`: the API for writing ZStack scenarios.
 export { shows } from '../steps/matching.ts'
 export {
   afterLinkFlaps,

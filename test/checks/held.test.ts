@@ -66,14 +66,14 @@ describe('the disks of a VM', () => {
     ['the same on another host', web('n2', { '/a': '1' }), 'pass: the same disks as before: web on n2'],
     ['overwritten', web('n2', { '/a': '2' }), `fail: ${expected} the first sector of /a has changed`],
     ['exchanged', web('n2', { '/b': '1' }), `fail: ${expected} it no longer has /a; ${expected} it has a new disk, /b`],
-    ['that were not read again', [], 'unknown: the disks of no business VM were read in the end'],
+    ['that were not read again', [], 'unknown: the disks of no business VM could be read at the end'],
   ])('%s', (_, after, verdict) => {
     expect(said(judge(businessVmsKeepTheirDisks, held('vm-disks', web('n1', { '/a': '1' }), after)))).toBe(verdict)
   })
 
   test('are not checked if none is a file', () => {
     expect(businessVmsKeepTheirDisks.unwatched?.(viewOf({}, held('vm-disks', web('n1', {}), [])))).toBe(
-      'before any fault, no business VM had a process with a disk that is a file',
+      'before the first fault, no running business VM had a file-backed disk',
     )
   })
 })

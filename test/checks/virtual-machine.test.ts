@@ -126,7 +126,7 @@ const checks: Check[] = [
         odd,
         others: [
           {
-            absent: 'there is no answer of the API',
+            absent: 'there is no sample of the API',
             places: [readings],
             limitMs: 2000,
             objections: readings.map(({ t, value }) => ({ t, why: value?.ok ? undefined : 'the API did not answer' })),

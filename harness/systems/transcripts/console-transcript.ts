@@ -1,29 +1,29 @@
-// What a console command said, between the prompts, echoes and log-in lines that a recorded session is full of.
+// Reads the output of a console command, skipping the prompts, echoes and login lines of a recorded session.
 import { endsOutput } from './prompts.ts'
 import { NotUnderstood, linesOf, quoted, type Line } from './transcript.ts'
 
-/** One line that says something, in single blanks. */
+/** One meaningful line of output, with runs of whitespace collapsed. */
 interface Statement {
   line: number
   text: string
-  /** it began with a blank */
+  /** The line began with whitespace. */
   indented: boolean
-  /** an empty line stands right before it */
+  /** The previous line was empty. */
   afterBlank: boolean
 }
 
-/** Far longer than any line that a console prints, and short enough that no pattern here takes long. */
+/** Far longer than any real console line, but short enough to keep the regular expressions fast. */
 const lineLimit = 4096
 
 /**
- * Reads a transcript statement by statement. What comes before the first heading is skipped; from there on every line
- * that is neither noise nor taken is an error.
+ * Reads a transcript one statement at a time. Everything before the first heading is skipped. After that, any line that
+ * the caller does not consume is an error, unless it is noise such as a prompt.
  */
 export class ConsoleTranscript {
   readonly #statements: Iterator<Statement, undefined>
   readonly #lastLine: number
   #taken: Statement | undefined
-  /** what is read next; undefined at the end */
+  /** The next statement, or undefined at the end. */
   next: Statement | undefined
 
   constructor(transcript: string, command: string, heading: RegExp) {
@@ -34,26 +34,26 @@ export class ConsoleTranscript {
     this.next = this.#statements.next().value
   }
 
-  /** Reads the next statement if it is just that. */
+  /** Consumes the next statement if it equals `text`. */
   takes(text: string): boolean {
     if (this.next?.text !== text) return false
     this.#advance()
     return true
   }
 
-  /** Reads the next statement, whatever it is. */
+  /** Consumes the next statement, whatever it says. */
   take(expected: string): string {
     const text = this.next?.text ?? this.refuse(expected)
     this.#advance()
     return text
   }
 
-  /** Reads the next statement, which has to be just that. */
+  /** Consumes the next statement, and throws unless it equals `text`. */
   expectText(text: string): void {
     if (!this.takes(text)) this.refuse(text)
   }
 
-  /** Reads the next statement if it matches. */
+  /** Consumes the next statement if it matches. */
   match(pattern: RegExp): RegExpExecArray | undefined {
     const match = this.next && pattern.exec(this.next.text)
     if (!match) return undefined
@@ -61,23 +61,23 @@ export class ConsoleTranscript {
     return match
   }
 
-  /** Reads the next statement, which has to match. */
+  /** Consumes the next statement, and throws unless it matches. */
   expect(pattern: RegExp, what: string): RegExpExecArray {
     return this.match(pattern) ?? this.refuse(what)
   }
 
-  /** Nothing may follow. */
+  /** Throws if any statement is left. */
   expectEnd(): void {
     if (this.next) throw new NotUnderstood(this.next.line, `${quoted(this.next.text)} after the end of the output`)
   }
 
-  /** The next statement is not what had to be there. */
+  /** Throws because the next statement is not the expected one. */
   refuse(expected: string): never {
     if (!this.next) throw new NotUnderstood(this.#lastLine, `the transcript ends before ${expected}`)
     throw new NotUnderstood(this.next.line, `expected ${expected}, not ${quoted(this.next.text)}`)
   }
 
-  /** What was read last says something that cannot be. */
+  /** Throws because the statement just consumed is invalid. */
   reject(reason: string): never {
     throw new NotUnderstood(this.#taken?.line ?? this.#lastLine, reason)
   }
@@ -97,9 +97,9 @@ function* statementsOf(lines: Line[], command: string): Generator<Statement, und
     if (bare === '') afterBlank = true
     const text = withoutPrompt(bare)
     if (text === '' || isNoise(text, command)) continue
-    // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+    // oxlint-disable-next-line no-control-regex -- control characters are what we search for
     if (/[\u0000-\u001f\u007f-\u009f\ufffd]/.test(text))
-      throw new NotUnderstood(number, `${quoted(text)} holds what is no text`)
+      throw new NotUnderstood(number, `${quoted(text)} contains unprintable characters`)
     yield { line: number, text, indented: /^\s/.test(shown), afterBlank }
     afterBlank = false
   }
@@ -111,14 +111,15 @@ function plain(text: string): string {
 }
 
 /**
- * `>> ha_status`, and what terminals and screenshots make of it: `[>> ha_status`, `>> ]`, `[>>]`, a cursor at the end.
+ * Strips the prompt from `>> ha_status` and from the forms that terminals and screenshots produce: `[>> ha_status`, `>>
+ * ]`, `[>>]`, a trailing cursor.
  */
 function withoutPrompt(text: string): string {
   const prompt = /^(?:\[?>>\]? ?)+/.exec(text)
   return prompt ? text.slice(prompt[0].length).replace(/ ?[\]█]$/, '') : text
 }
 
-/** Lines that say nothing about the cluster: the echoed command, log-ins (each command runs under su), rules. */
+/** True for the echoed command, login messages (each command runs under su) and separator lines. */
 function isNoise(text: string, command: string): boolean {
   return text === command || endsOutput(text) || (/^[-=+| ]+$/.test(text) && /[-=]{2}/.test(text))
 }

@@ -1,25 +1,22 @@
-// What a recorded session holds beside a command's output: prompts, and what log-ins and terminal programs say.
+// Separates a command's output from the rest of a recorded session: prompts, login and terminal messages.
 import { NotUnderstood, quoted, trimmed, type Line } from './transcript.ts'
 
 export interface Output {
-  /** what was typed for it; undefined where no prompt was recorded */
+  /** The command that was typed, or undefined if no prompt was recorded. */
   command: string | undefined
-  /** without blanks around them */
+  /** The lines, trimmed. */
   lines: Line[]
-  /** something follows it: a prompt, a log-out */
+  /** A prompt or a logout follows, so the output is complete. */
   ended: boolean
 }
 
-/**
- * The one output of a shell's session that is wanted. Throws NotUnderstood where there is none, or a second one: then
- * nothing says which is meant.
- */
+/** Finds the wanted output in a shell session. Throws NotUnderstood unless there is exactly one. */
 export function outputOf(session: Line[], isWanted: (line: Line, command?: string) => boolean, what: string): Output {
   const [wanted, second] = outputsIn(session).flatMap(({ command, lines, ended }) => {
     const start = lines.findIndex(line => isWanted(line, command))
     return start < 0 ? [] : [{ command, lines: lines.slice(start), ended }]
   })
-  if (!wanted) throw new NotUnderstood(1, `expected ${what}: there is none`)
+  if (!wanted) throw new NotUnderstood(1, `expected ${what}, but found none`)
   const [line] = second?.lines ?? []
   if (line) throw new NotUnderstood(line.number, `a second output begins with ${quoted(line.text)}: give one at a time`)
   return { ...wanted, lines: wanted.lines.map(trimmed) }
@@ -39,12 +36,12 @@ function outputsIn(session: Line[]): Output[] {
   return outputs
 }
 
-/** A prompt, or what no command on a node prints: log-ins, log-outs, a new mail, the header of a log. */
+/** True for a prompt, and for lines that no command prints: login, logout and mail notices, or a log header. */
 export function endsOutput(text: string): boolean {
   return prompt.test(text) || noise.some(pattern => pattern.test(text))
 }
 
-// `[root@nfs-1 ~]#`, `root@nfs-1:~$`, `nfs-1:~ #`, `~ #`, and the bare signs; then what was typed.
+// Matches `[root@nfs-1 ~]#`, `root@nfs-1:~$`, `nfs-1:~ #`, `~ #` or a bare `#` or `$`, and captures the command.
 const prompt = /^(?:\[[^\]@]+@[^\]]+\]|[\w.-]+@[\w.-]+:[^#$]*|(?:[\w.-]+:)?~[^#$]*)? ?[#$](?= |$) ?(.*)$/
 
 const noise = [

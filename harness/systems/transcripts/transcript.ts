@@ -1,9 +1,9 @@
-// What a terminal would show of a recorded transcript, line by line, with the line numbers of the recording.
+// Renders a recorded transcript as a terminal would show it, keeping the recording's line numbers.
 
-/** A product's output that cannot be read for certain. It is never guessed at. */
+/** Thrown if a product's output cannot be parsed with certainty. Haywire never guesses. */
 export class NotUnderstood extends Error {
   override name = 'NotUnderstood'
-  /** of the transcript as it came, from 1 */
+  /** The line number in the original transcript, starting at 1. */
   readonly line: number
   readonly reason: string
 
@@ -15,9 +15,9 @@ export class NotUnderstood extends Error {
 }
 
 export interface Line {
-  /** from 1 */
+  /** Starts at 1. */
   number: number
-  /** as a terminal shows it: no colours, no corrected typing, no carriage returns */
+  /** The text as a terminal shows it, without colours, backspaces or carriage returns. */
   text: string
 }
 
@@ -27,19 +27,19 @@ export function linesOf(transcript: string): Line[] {
   return lines.map((text, index) => ({ number: index + 1, text: asShown(text) }))
 }
 
-/** The line without blanks around it. Throws NotUnderstood where it holds what no command prints. */
+/** Trims the line. Throws NotUnderstood if it contains unprintable characters. */
 export function trimmed({ number, text }: Line): Line {
-  // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+  // oxlint-disable-next-line no-control-regex -- control characters are what we search for
   if (/[\u0000-\u0008\u000a-\u001f\u007f-\u009f\ufffd]/.test(text))
-    throw new NotUnderstood(number, `${quoted(text.trim())} holds what is no text`)
+    throw new NotUnderstood(number, `${quoted(text.trim())} contains unprintable characters`)
   return { number, text: text.trim() }
 }
 
-/** In quotes, short enough for a message, and harmless on a terminal. */
+/** Quotes a text for a message: shortened, and with control characters escaped. */
 export function quoted(text: string): string {
   const start = text.slice(0, quotedLimit)
   // JSON leaves DEL and the C1 controls as they are.
-  // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+  // oxlint-disable-next-line no-control-regex -- control characters are what we search for
   const harmless = JSON.stringify(start).replace(
     /[\u007f-\u009f]/g,
     character => `\\u00${character.charCodeAt(0).toString(16)}`,
@@ -49,19 +49,18 @@ export function quoted(text: string): string {
 
 const quotedLimit = 80
 
-// CSI (colours, erasing, moving); OSC, DCS, SOS, PM and APC up to their end, on the same line; and the two-character
-// ones.
-// oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+// Matches CSI sequences (colours, erasing, cursor movement); OSC, DCS, SOS, PM and APC sequences that end on the same
+// line; and two-character sequences.
+// oxlint-disable-next-line no-control-regex -- control characters are what we search for
 const controlSequence =
   /(?:\u001b\[|\u009b)([0-?]*)[ -/]*([@-~])|\u001b[\]PX^_][^\u0007\u001b]*(?:\u0007|\u001b\\)|\u001b[ -/]*[0-OQ-WYZ\\`-~]/y
 
 /**
- * What is left of a line after its control characters did their work. What is none of a terminal's (a NUL, half a
- * sequence) stays in, so that whoever reads the line stumbles over it. Each character is looked at a bounded number of
- * times.
+ * Applies the control characters in a line, in linear time. Invalid ones (a NUL, an incomplete sequence) are kept, so
+ * that the parser rejects the line.
  */
 function asShown(line: string): string {
-  // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+  // oxlint-disable-next-line no-control-regex -- control characters are what we search for
   if (!/[\u0007\u0008\u000d\u000e\u000f\u001b\u009b]/.test(line)) return line
   const cells: string[] = []
   let cursor = 0
@@ -83,7 +82,7 @@ function asShown(line: string): string {
   return cells.join('')
 }
 
-/** Sequences that move within the line or erase in it; the others (colours, titles, modes) show nothing. */
+/** Applies a sequence that moves the cursor or erases text. Others (colours, titles, modes) do not change the text. */
 function obey(final: string | undefined, parameters: string, cells: string[], cursor: number): number {
   const count = Math.max(1, Number.parseInt(parameters, 10) || 1)
   if (final === 'D') return Math.max(0, cursor - count)

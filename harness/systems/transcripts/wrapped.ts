@@ -1,35 +1,35 @@
-// A terminal breaks lines that are longer than it is wide, also within a word; what is saved of it has them broken.
+// Rejoins long lines that a terminal wrapped, possibly in the middle of a word, before the transcript was saved.
 import { linesOf, NotUnderstood } from './transcript.ts'
 
-/** Nobody has a terminal that is narrower, in characters. */
+/** The narrowest terminal width that we assume, in characters. */
 const narrowest = 80
 
 /**
- * Reads the text as it is, or else as it was before a terminal broke it: nothing is joined that can be understood as it
- * stands. Throws NotUnderstood, with the line of the text as it came.
+ * Parses the transcript as it is. If that fails, tries again with wrapped lines rejoined. Throws NotUnderstood with the
+ * line number in the original transcript.
  */
 export function readWrapped<T>(transcript: string, read: (transcript: string) => T): T {
   try {
     return read(transcript)
   } catch (error) {
-    // What was cut off is not made whole by joining its lines.
+    // Joining lines cannot repair a truncated transcript.
     if (!(error instanceof NotUnderstood) || error.line >= linesOf(transcript).length) throw error
-    for (const whole of unbroken(transcript))
+    for (const rejoined of unbroken(transcript))
       try {
-        return read(whole)
+        return read(rejoined)
       } catch {
-        // What is wrong with it as it came says more.
+        // The error about the original transcript is the more useful one.
       }
     throw error
   }
 }
 
-/** An entry of a list, or an indented line, is the rest of no other. */
+/** A list item or an indented line never continues the previous line. */
 function begins(line: string | undefined): boolean {
   return line === undefined || /^\s*\* |^ {2}/.test(line)
 }
 
-/** Lines that are as long as the longest one filled the terminal: they go on with the next. */
+/** Assumes that the longest lines filled the terminal's width, and joins each with the line after it. */
 function unbroken(transcript: string): string[] {
   const lines = linesOf(transcript).map(({ text }) => text)
   const width = Math.max(...lines.map(({ length }) => length))
@@ -38,6 +38,6 @@ function unbroken(transcript: string): string[] {
     lines
       .map((line, index) => (line.length < shortest || begins(lines[index + 1]) ? `${line}\n` : line.padEnd(width)))
       .join('')
-  // An editor may have taken away a blank at the end.
+  // An editor may have removed a trailing space.
   return [joined(width), joined(width - 1)]
 }

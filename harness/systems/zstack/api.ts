@@ -1,4 +1,4 @@
-// The platform's REST API as a program uses it: one login, queries that answer at once, and changes that are jobs.
+// A client for the platform's REST API: one login, synchronous queries, and changes that run as asynchronous jobs.
 import { createHash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createSecureContext } from 'node:tls'
@@ -20,27 +20,27 @@ import { words } from './words.ts'
 const prefix = words.apiPrefix.is
 const logInPath = '/accounts/login'
 const sessionsPath = '/accounts/sessions'
-/** Codes of its errors (conf/errorCodes/identity.xml of the platform). */
+/** Error codes, from the platform's conf/errorCodes/identity.xml. */
 const loginRefused = 'ID.1000'
 const sessionInvalid = 'ID.1001'
-/** An account may have 500 sessions, each for two hours. Said with the code of a wrong password, but is none. */
+/** An account is limited to 500 sessions of two hours. This error has the same code as a wrong password. */
 const sessionsUsedUp = /limit of max allowed concurrent/i
-/** For a job that moves VMs from one host to another, in ms. */
+/** The timeout for a job that migrates VMs between hosts. */
 export const movingMs = 600_000
-/** Of a long list so many are asked for at once: the platform holds up others while it writes them. */
+/** Long lists are read in pages, because the platform blocks other requests while it writes a response. */
 const pageSize = 200
-/** Nobody waits long for the end of a session. */
+/** Logging out is not worth a long wait. */
 const goodbye: HttpTimeouts = { connectMs: 1000, answerMs: 3000 }
-/** Between two looks whether a job is done, in ms. */
+/** The interval for polling a job. */
 const pollMs = 50
 
-/** What became of a change: `done` alone says that it was kept. */
+/** The outcome of a change. Only `done` means that the change was stored. */
 export type ApiOutcome = { state: 'done'; answer: unknown } | { state: 'refused' | 'unknown'; why: string }
 
-/** Log-ins that the platform has refused, by address, account and password: no part of this process tries them again. */
+/** Refused logins, by address, account and password. This process never retries them. */
 const refusals = new Map<string, ApiError>()
 
-/** The API said no, with its own code and words. */
+/** An error response from the API, with its code and message. */
 export class ApiError extends Error {
   override name = 'ApiError'
   readonly code: string | undefined
@@ -51,7 +51,7 @@ export class ApiError extends Error {
   }
 }
 
-/** One log-in for as long as it is used; `close` gives the session back, as an account has few of them. */
+/** Uses one session for all requests. Call `close` to release it, because an account has a limited number. */
 export class ZstackApi implements AsyncDisposable {
   readonly #place: HttpPlace
   readonly #vm: ZstackTarget['managementVm']
@@ -67,7 +67,7 @@ export class ZstackApi implements AsyncDisposable {
     await this.#loggedIn(timeouts, signal)
   }
 
-  /** Ends its session, if it has one. Where nobody answers, the platform ends it after two hours. */
+  /** Ends the session, if there is one. If the platform is unreachable, the session expires after two hours. */
   async close(): Promise<void> {
     const session = await this.#session?.catch(() => undefined)
     this.#session = undefined
@@ -96,7 +96,7 @@ export class ZstackApi implements AsyncDisposable {
     return { state: codeIn(body) === sessionInvalid ? 'ended' : 'broken', observed: saidNo(status, body) }
   }
 
-  /** Whether it lets in who has not logged in, and who logs in as that account with a wrong password. */
+  /** Tests whether the API accepts a request without a login, and a login to the account with a wrong password. */
   async letsIn(account: string, signal: AbortSignal): Promise<{ stranger: boolean; wrongPassword: boolean }> {
     const answered = async (asking: ReturnType<typeof logInWith> | { method: string; path: string }) => {
       const outcome = await exchangeHttp(this.#place, asking, longTimeouts, signal)
@@ -109,12 +109,12 @@ export class ZstackApi implements AsyncDisposable {
     }
   }
 
-  /** What a query finds, up to the 1000 that the platform gives at once. Rejects when it does not answer, or says no. */
+  /** Runs a query, which returns at most 1000 results. Rejects on a timeout or an error response. */
   async read<T>(path: string, timeouts: HttpTimeouts, signal?: AbortSignal): Promise<T[]> {
     return (await this.#get<{ inventories?: T[] }>(path, timeouts, signal)).inventories ?? []
   }
 
-  /** Everything that a query finds, page by page; `query`: further conditions, as `q=type=UserVm`. */
+  /** Reads all results of a query, page by page. `query` adds conditions such as `q=type=UserVm`. */
   async readAll<T extends { uuid: string }>(
     path: string,
     {
@@ -123,7 +123,7 @@ export class ZstackApi implements AsyncDisposable {
       signal,
     }: { query?: string | undefined; patience: HttpTimeouts; signal?: AbortSignal | undefined },
   ): Promise<T[]> {
-    // What comes or goes meanwhile moves the others from page to page.
+    // Concurrent changes shift rows between pages, so a row may appear twice.
     const found = new Map<string, T>()
     for (let start = 0; ; start += pageSize) {
       const asked = [query, 'sort=uuid', `limit=${pageSize}`, `start=${start}`].filter(Boolean).join('&')
@@ -133,14 +133,14 @@ export class ZstackApi implements AsyncDisposable {
     }
   }
 
-  /** What high availability does for a business VM: `NeverStop`, `None`. */
+  /** Returns a business VM's HA level: `NeverStop` or `None`. */
   async levelOf(vm: string, timeouts: HttpTimeouts, signal?: AbortSignal): Promise<string> {
     return (
       (await this.#get<{ level?: string | null }>(`/vm-instances/${vm}/ha-levels`, timeouts, signal)).level ?? 'None'
     )
   }
 
-  /** Never rejects for what network or product do. A job that may take longer than an answer is given its own time. */
+  /** Requests a change and waits up to `doneWithinMs` for its job. Network and product errors become the outcome. */
   async change(
     method: string,
     path: string,
@@ -149,10 +149,10 @@ export class ZstackApi implements AsyncDisposable {
     doneWithinMs = timeouts.answerMs,
   ): Promise<ApiOutcome> {
     const outcome = await this.#tryTo(method, path, body, timeouts, doneWithinMs)
-    // The platform looks at the session before it does anything, so this one is only asked for.
+    // The platform checks the session before it acts, so it is safe to retry after an expired session.
     return outcome === 'not logged in'
       ? this.#tryTo(method, path, body, timeouts, doneWithinMs).then(again =>
-          again === 'not logged in' ? { state: 'refused', why: 'the platform ends each session at once' } : again,
+          again === 'not logged in' ? { state: 'refused', why: 'the platform rejects every new session' } : again,
         )
       : outcome
   }
@@ -169,8 +169,8 @@ export class ZstackApi implements AsyncDisposable {
     try {
       asked = await this.#ask(method, path, body, timeouts)
     } catch (error) {
-      // Without a session nothing was asked.
-      return { state: 'refused', why: `log-in: ${(error as Error).message}` }
+      // Without a session, the request was never sent.
+      return { state: 'refused', why: `login: ${(error as Error).message}` }
     }
     if ('error' in asked) return { state: asked.sent ? 'unknown' : 'refused', why: asked.error }
     const { status, body: text } = asked.answer
@@ -178,7 +178,7 @@ export class ZstackApi implements AsyncDisposable {
     if (status === 200) return { state: 'done', answer: contentOf(text) }
     if (status !== 202) return { state: status < 500 ? 'refused' : 'unknown', why: saidNo(status, text) }
     const { location } = contentOf(text) as { location: string }
-    // The host in it is the server's own idea of where it is.
+    // Use only the path: the host in the URL is the server's own idea of its address.
     const job = new URL(location, 'http://platform').pathname.slice(prefix.length)
     while (performance.now() - began < doneWithinMs) {
       const outcome = await this.#ask('GET', job, undefined, timeouts).catch((error: Error) => ({
@@ -188,7 +188,7 @@ export class ZstackApi implements AsyncDisposable {
       const { status, body: text } = outcome.answer
       if (status === 200) return { state: 'done', answer: contentOf(text) }
       if (codeIn(text) === sessionInvalid) return 'not logged in'
-      // A job that failed may have done a part of it.
+      // A failed job may have been partly applied.
       if (status !== 202) return { state: 'unknown', why: saidNo(status, text) }
       await pause(pollMs)
     }
@@ -225,7 +225,7 @@ export class ZstackApi implements AsyncDisposable {
     return outcome
   }
 
-  /** Others may have logged in anew meanwhile. */
+  /** Drops an expired session, unless another request has already replaced it. */
   async #forget(ended: string): Promise<void> {
     const session = this.#session
     const current = await session?.catch(() => undefined)
@@ -251,19 +251,19 @@ export class ZstackApi implements AsyncDisposable {
     try {
       return (answerOf(logInPath, outcome) as { inventory: { uuid: string } }).inventory.uuid
     } catch (error) {
-      // A wrong password is never sent again: the platform would ask for a verification code, and lock people out.
+      // Never resend a wrong password: the platform would demand a verification code and lock users out.
       if (isWrongLogIn(error)) refusals.set(login, error)
       throw error
     }
   }
 }
 
-/** Whether the platform has said that it knows no such account with that password. */
+/** True if the platform rejected the account name or the password. */
 export function isWrongLogIn(error: unknown): error is ApiError {
   return error instanceof ApiError && error.code === loginRefused && !sessionsUsedUp.test(error.message)
 }
 
-/** Logs in once for all of this work, and out again. */
+/** Logs in, runs `work` and logs out. */
 export async function loggedIn<T>(
   { access }: { access: Pick<Access, 'target'> },
   work: (api: ZstackApi) => Promise<T>,
@@ -289,7 +289,7 @@ function answerOf(path: string, outcome: HttpExchange): unknown {
   return contentOf(body)
 }
 
-/** An answer that has nothing to say is empty, that of a finished removal for one (`RestServer.sendResponse`). */
+/** Some responses have an empty body, such as that of a finished deletion (`RestServer.sendResponse`). */
 function contentOf(body: string): unknown {
   return body.trim() === '' ? {} : (JSON.parse(body) as unknown)
 }

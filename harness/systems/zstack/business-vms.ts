@@ -1,6 +1,5 @@
-// Business VMs and the hosts that they run on, as a scenario expects and changes them: in the web UI, with the platform's
-// API as second witness.
-import { quote } from '../../access.ts'
+// Scenario steps for business VMs and their hosts. Changes go through the web UI and are confirmed through the API.
+import { AccessError, quote, type Access } from '../../access.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { listed, message, nested } from '../../message.ts'
 import { movingMs } from './api.ts'
@@ -18,7 +17,7 @@ import { hostsPageRead, settingsPageRead, storagesPageRead, vmsPageRead } from '
 import { changeHosts, setHaSwitch, startVm, storagesIn } from './web-work.ts'
 
 const byLevel = 'business-vms-by-their-level'
-/** A platform that has just been started connects its hosts first, and then looks after VMs. */
+/** A platform that has just started connects its hosts before it attends to VMs. */
 const foundWithin: Duration = '60s'
 
 interface OfEachLevel {
@@ -26,13 +25,13 @@ interface OfEachLevel {
   none: BusinessVm
 }
 
-/** One VM of each level, both running, among those that the target leaves to tests. */
+/** Finds one business VM of each HA level among those that the target file allows, and makes sure that both run. */
 export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
   const { api, cluster, story } = zstack
   const observe = platformOf(cluster.target, api)
   const found = await story.expect<Partial<OfEachLevel>>(message('step.business-vms', 'business VMs'), {
     check: byLevel,
-    expected: 'one of the level NeverStop, which runs, and one of the level None, each with a name of its own',
+    expected: 'a running VM with HA level NeverStop and a VM with HA level None, each with a unique name',
     within: foundWithin,
     every: '500ms',
     look: async signal => {
@@ -49,19 +48,19 @@ export async function vmOfEachLevel(zstack: Zstack): Promise<OfEachLevel> {
   const unknown = (level: string): BusinessVm => {
     return {
       uuid: '',
-      name: message('step.vm-of-level-level', 'the VM of the level {level}', { level }),
+      name: message('step.vm-of-level-level', 'the VM with HA level {level}', { level }),
       level,
       state: '',
       node: null,
     }
   }
   const { neverStop = unknown('NeverStop'), none = unknown('None') } = found ?? {}
-  // It may have been stopped before, and the platform does not start it.
+  // An earlier scenario may have stopped it, and the platform does not restart a VM with level None.
   if (none.state === 'Stopped') await startVmByHand(zstack, none)
   return { neverStop, none }
 }
 
-/** What the platform says, as far as it is promised. VMs by their names, hosts by their nodes. */
+/** Expects the platform's API to report the given state. `vms` is keyed by VM name, and `hosts` by node name. */
 export async function expectPlatform(
   { api, cluster, story }: Zstack,
   title: string,
@@ -108,26 +107,23 @@ export function expectVm(
   return expectPlatform(zstack, title, { vms: { [name]: { state: stateWhen[does] } } }, wait)
 }
 
-/** The platform's word is not enough: one that died unnoticed still runs by it. */
+/** Expects the VM's QEMU process on its host. The platform may still report a VM as running after it has died. */
 export async function expectProcess({ api, cluster, story, timeouts }: Zstack, vm: BusinessVm): Promise<void> {
   const observe = platformOf(cluster.target, api)
   await story.expect(message('step.process', 'the process of {vm}', { vm: nested(vm.name) }), {
     check: byLevel,
-    expected: 'it is on the host that the platform names',
+    expected: 'a process on the host that the platform reports',
     within: timeouts.restarted,
     every: '500ms',
     look: async signal => {
       const node = (await observe(signal)).vms.find(({ uuid }) => uuid === vm.uuid)?.node ?? null
-      const found =
-        node !== null &&
-        // In brackets a character does not match itself: the shell that asks has it, too.
-        (await cluster.access.root(node).run(`pgrep -f '[-]uuid ${withDashes(vm.uuid)}'`, { signal })).code === 0
-      return { value: found, satisfied: found, observed: `${found ? 'one is' : 'none is'} on ${node ?? 'any host'}` }
+      const found = node !== null && (await pidsOf([vm], cluster.access, node, signal)).length > 0
+      return { value: found, satisfied: found, observed: `${found ? 'a' : 'no'} process on ${node ?? 'any host'}` }
     },
   })
 }
 
-/** On that host each goes on with the process that it had, whatever is done there meanwhile. */
+/** Expects the VMs to keep their processes on the host while `meanwhile` runs, and for a while afterwards. */
 export async function expectGoOn(
   { cluster, story, timeouts }: Zstack,
   host: ClusterNode,
@@ -138,36 +134,51 @@ export async function expectGoOn(
     vms: listed(vms),
     node: host,
   })
-  const observe = async (signal: AbortSignal): Promise<string> => {
-    const uuids = vms.map(({ uuid }) => withDashes(uuid)).join('|')
-    const { stdout } = await cluster.access.root(host.name).run(`pgrep -f '[-]uuid (${uuids})'`, { signal })
-    return stdout.trim().replaceAll('\n', ' and ')
-  }
+  const observe = (signal: AbortSignal): Promise<string[]> => pidsOf(vms, cluster.access, host.name, signal)
   const before = await story.expect(title, {
     check: byLevel,
-    expected: `there are ${vms.length}`,
+    expected: `${vms.length} processes`,
     look: async signal => {
-      const value = await observe(signal)
-      return { value, satisfied: value.split(' and ').length === vms.length, observed: value || 'none' }
+      const pids = await observe(signal)
+      const value = pids.join(' and ')
+      return { value, satisfied: pids.length === vms.length, observed: value || 'none' }
     },
   })
   await meanwhile()
   await story.expect(title, {
     check: byLevel,
-    expected: `the same, ${before ?? ''}`,
+    expected: `the same processes: ${before ?? ''}`,
     for: timeouts.untouched,
     every: '500ms',
     look: async signal => {
-      const value = await observe(signal)
+      const value = (await observe(signal)).join(' and ')
       return { value, satisfied: value === before, observed: value || 'none' }
     },
   })
 }
 
-/** What the platform acknowledges as a VM's level is that from then on; in the end it has none again. */
+/** The pids of the VMs on a node. Rejects if pgrep is missing or fails, because that says nothing about the VMs. */
+async function pidsOf(
+  vms: readonly BusinessVm[],
+  access: Access,
+  node: string,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const uuids = vms.map(({ uuid }) => withDashes(uuid)).join('|')
+  // The brackets keep the pattern from matching the shell that runs pgrep.
+  const { code, stdout, stderr } = await access.root(node).run(`pgrep -f '[-]uuid (${uuids})'`, { signal })
+  // pgrep exits 1 if no process matches.
+  if (code === 0 || code === 1) return stdout.split('\n').filter(pid => pid !== '')
+  throw new AccessError(
+    'broken',
+    `cannot list the VM processes on ${node}: pgrep exited ${code} (${stderr.trim()}). Check that procps is installed.`,
+  )
+}
+
+/** Sets a VM's HA level to NeverStop and back to None, and expects the platform to report each change. */
 export async function expectLevelTaken({ api, story }: Zstack, { uuid, name }: BusinessVm): Promise<void> {
   await story.expect(
-    message('step.level-set-to-neverstop-and-taken', 'the level of {vm} is set to NeverStop, and taken away again', {
+    message('step.level-set-to-neverstop-and-taken', 'set the HA level of {vm} to NeverStop, then back to None', {
       vm: nested(name),
     }),
     {
@@ -190,12 +201,12 @@ export async function expectLevelTaken({ api, story }: Zstack, { uuid, name }: B
   )
 }
 
-/** As QEMU is told it. */
+/** Formats a VM's uuid with dashes, as it appears in QEMU's arguments. */
 export function withDashes(uuid: string): string {
   return uuid.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')
 }
 
-/** An administrator who logs in to the web UI finds the storages that the platform was set up with. */
+/** Expects the web UI to show the image server and the primary storage as connected. */
 export async function expectStorages({ gui, story, timeouts }: Zstack, { rows }: { rows: string[] }): Promise<void> {
   await story.expect(
     message('step.image-server-and-primary-storage', 'image server and primary storage in the web UI'),
@@ -219,14 +230,17 @@ export async function expectStorages({ gui, story, timeouts }: Zstack, { rows }:
   )
 }
 
-/** Both are folders of the server that the nodes have the management VM's image from, as the manual sets them up. */
+/** Expects the image server and the primary storage on the same file server as the management VM's image. */
 export async function expectStoragesShared(
   { cluster, gui, story, timeouts }: Zstack,
   { ImageFolder }: ClusterConfiguration,
   { rows }: { rows: string[] },
 ): Promise<void> {
   await story.expect(
-    message('step.urls-of-image-server-and-primary', 'the URLs of image server and primary storage in the web UI'),
+    message(
+      'step.urls-of-image-server-and-primary',
+      'the URLs of the image server and the primary storage in the web UI',
+    ),
     {
       check: 'gui-as-documented',
       needs: [storagesPageRead, 'manual-setup'],
@@ -250,12 +264,12 @@ export async function expectStoragesShared(
   )
 }
 
-/** Moves it there while it runs, where it is not yet. */
+/** Live-migrates the VM to the node, unless it is already there. */
 async function bringTo(zstack: Zstack, { uuid, name }: BusinessVm, node: ClusterNode): Promise<void> {
   const { api, cluster, story } = zstack
   const observe = async (signal: AbortSignal) =>
     (await platformOf(cluster.target, api)(signal)).vms.find(vm => vm.uuid === uuid)
-  await story.expect(message('step.moved', '{vm} is moved to {node}', { vm: nested(name), node }), {
+  await story.expect(message('step.moved', 'migrate {vm} to {node}', { vm: nested(name), node }), {
     check: byLevel,
     expected: message('reason.it-runs-on-node', 'it runs on {node}', { node }),
     acts: true,
@@ -275,14 +289,14 @@ async function bringTo(zstack: Zstack, { uuid, name }: BusinessVm, node: Cluster
   })
 }
 
-/** A VM of each level, both on that node. */
+/** Finds one business VM of each HA level, and migrates both to the node. */
 export async function vmsOn(zstack: Zstack, node: ClusterNode): Promise<OfEachLevel> {
   const vms = await vmOfEachLevel(zstack)
   for (const vm of [vms.neverStop, vms.none]) await bringTo(zstack, vm, node)
   return vms
 }
 
-/** High availability has started it on another host than the lost one. */
+/** Expects the VM to run on a host other than the lost one. */
 export function expectRunsWithout(
   zstack: Zstack,
   lost: ClusterNode,
@@ -297,7 +311,7 @@ export function expectRunsWithout(
   )
 }
 
-/** In the web UI, all at once; then its page and the platform both say so. */
+/** Enables hosts or puts them into maintenance mode in the web UI, and expects the page and the API to confirm it. */
 export async function setHostsByHand(
   zstack: Zstack,
   nodes: readonly ClusterNode[],
@@ -309,7 +323,9 @@ export async function setHostsByHand(
   const title =
     state === 'Enabled'
       ? message('step.enable-in-web-ui', 'enable {nodes} in the web UI', { nodes: nodes.join(', ') })
-      : message('step.maintain-in-web-ui', 'maintain {nodes} in the web UI', { nodes: nodes.join(', ') })
+      : message('step.maintain-in-web-ui', 'put {nodes} into maintenance mode in the web UI', {
+          nodes: nodes.join(', '),
+        })
   await act(zstack, title, hostsPageRead, {
     async onPage(signal) {
       const hosts = await hostsIn(api, signal)
@@ -328,17 +344,17 @@ export async function setHostsByHand(
   await zstack.expectHosts(expected, { within: timeouts.hosts, rows })
   await expectPlatform(
     zstack,
-    message('step.hosts-by-api', 'the hosts by the API'),
+    message('step.hosts-by-api', 'the hosts in the API'),
     { hosts: expected },
     { check: 'gui-as-documented', within: zstack.timeouts.shown, rows },
   )
 }
 
-/** In the web UI, on the page of global settings. */
+/** Sets the global HA switch in the web UI, and expects the API to confirm it. */
 export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows }: { rows: string[] }): Promise<void> {
   await act(
     zstack,
-    message('step.set-in-web-ui', '{switch} is set to {value} in the web UI', {
+    message('step.set-in-web-ui', 'set {switch} to {value} in the web UI', {
       switch: '云主机高可用全局开关',
       value: String(wanted),
     }),
@@ -350,16 +366,16 @@ export async function setHaSwitchByHand(zstack: Zstack, wanted: boolean, { rows 
   )
   await expectPlatform(
     zstack,
-    message('step.ha-switch-by-api', 'the HA switch by the API'),
+    message('step.ha-switch-by-api', 'the HA switch in the API'),
     { haEnabled: wanted },
     { check: 'gui-as-documented', within: zstack.timeouts.shown, rows },
   )
 }
 
-/** With no host in use there is none to start it on: the platform says no, and leaves it as it is. */
+/** Expects the platform to refuse to start the VM. Call this while no host is enabled. */
 export async function expectStartRefused({ api, story }: Zstack, { uuid, name }: BusinessVm): Promise<void> {
   await story.expect(
-    message('step.to-be-started-while-no-host', '{vm} is to be started while no host is in use', { vm: nested(name) }),
+    message('step.to-be-started-while-no-host', 'try to start {vm} while no host is enabled', { vm: nested(name) }),
     {
       check: byLevel,
       expected: 'the platform refuses',
@@ -368,17 +384,17 @@ export async function expectStartRefused({ api, story }: Zstack, { uuid, name }:
         const path = `/vm-instances/${uuid}/actions`
         const outcome = await api.change('PUT', path, { startVmInstance: {} }, longTimeouts)
         const done = outcome.state === 'done'
-        return { value: outcome, satisfied: !done, observed: done ? 'it starts the VM' : outcome.why }
+        return { value: outcome, satisfied: !done, observed: done ? 'the platform started the VM' : outcome.why }
       },
     },
   )
 }
 
-/** In the web UI, on the page of business VMs; then the platform says that it runs. */
+/** Starts the VM in the web UI, and expects the platform to report it as running. */
 export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: ExpectOptions = {}): Promise<void> {
   await act(
     zstack,
-    message('step.started-by-hand-in-web-ui', '{vm} is started by hand in the web UI', { vm: nested(vm.name) }),
+    message('step.started-by-hand-in-web-ui', 'start {vm} manually in the web UI', { vm: nested(vm.name) }),
     vmsPageRead,
     {
       action: { name: startVmAction, on: vm.uuid },
@@ -389,7 +405,9 @@ export async function startVmByHand(zstack: Zstack, vm: BusinessVm, { rows }: Ex
   await expectVm(zstack, vm, 'runs', { within: zstack.timeouts.shown, rows })
 }
 
-/** On the page; where that could not be read of the healthy cluster, by the API: then nothing is said of the page. */
+/**
+ * Acts in the web UI. If the page was unreadable on the healthy cluster, uses the API and leaves the page unchecked.
+ */
 async function act(
   { api, cluster, story }: Zstack,
   title: string,
@@ -397,14 +415,14 @@ async function act(
   work: {
     action?: StepEvent['action']
     onPage: (signal: AbortSignal) => Promise<unknown>
-    /** what to ask for: paths and bodies */
+    /** The equivalent API requests, as paths and bodies. */
     byApi: (signal: AbortSignal) => Promise<[string, object][]>
   },
 ): Promise<void> {
   await story.expect(title, {
     check: 'gui-as-documented',
     needs: [page],
-    expected: 'the page lets an administrator do it',
+    expected: 'an administrator can do it on the page',
     acts: true,
     action: work.action,
     look: async signal => {

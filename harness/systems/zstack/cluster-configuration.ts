@@ -1,4 +1,4 @@
-// The configuration of management-node HA, read from a node's console and given to it.
+// Reads and imports the configuration of management-node HA through a node's console.
 import { createHash } from 'node:crypto'
 import type { Access } from '../../access.ts'
 import { parseStatus } from './parse/status.ts'
@@ -13,7 +13,7 @@ export async function shownBy(access: Access, node: string, signal: AbortSignal)
   return configuration
 }
 
-/** Rejects with what the console said against it. */
+/** Runs `zsha import-config`. Rejects with the command's output if it fails. */
 export async function importing(
   access: Access,
   node: string,
@@ -28,7 +28,7 @@ export async function importing(
   if (code !== 0) throw new Error(`zsha import-config on ${node}: ${(stderr || stdout).trim()}`)
 }
 
-/** The same for the same settings, in whatever order they are shown. */
+/** A digest of the settings that does not depend on their order. */
 export function digestOf(configuration: ClusterConfiguration): string {
   const text = JSON.stringify(configuration, (_, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -38,7 +38,7 @@ export function digestOf(configuration: ClusterConfiguration): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8)
 }
 
-/** The command with a file behind it that has what the command is given; the file is removed. */
+/** Wraps a command so that its standard input is passed as a temporary file, in its last argument. */
 export function withFile(command: string): string {
   return `file=$(mktemp) && cat > "$file" && { ${command} "$file"; code=$?; rm -f "$file"; exit $code; }`
 }

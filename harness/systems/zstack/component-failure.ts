@@ -1,5 +1,5 @@
-// A part of one node fails, or the node as a whole for a while. The documents say little of that: an operator demands
-// that the management VM goes on or moves as the part's task has it, once, and that the node is whole again afterwards.
+// The scenario template for a failure of one component or one node. The vendor's documents say little about these, so
+// it expects what an operator would: the management VM stays or fails over once, and the node is healthy afterwards.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
@@ -11,18 +11,18 @@ import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario
 
 export interface ComponentFailure extends Pick<ChecksAndLimits, 'checks' | 'promises'> {
   title: string
-  /** what it proves */
+  /** The requirements that the scenario proves. */
   rows?: string[]
   fault: (node: ClusterNode) => Fault
-  /** which node it hits */
+  /** The node that the fault is injected on. */
   hits: 'the node of the VM' | 'another node'
-  /** What has to become of the VM: to clients the second is no event at all. */
+  /** What must happen to the management VM. With `stays`, clients must not see an outage. */
   vm: 'moves' | 'stays' | 'starts again'
-  /** The VM has come to its node by a migration, not by a start. */
+  /** Live-migrates the VM first, so that the fault hits a migrated VM. */
   afterAMove?: true
-  /** the others' consul misses it */
+  /** The other nodes' consul must report the node as lost. */
   leavesConsul?: true
-  /** what the fault takes, where that is not a root shell */
+  /** What the fault needs from the target. Defaults to a root shell. */
   needs?: Need[]
 }
 
@@ -72,7 +72,7 @@ export function componentFailure(
       const place = { moves: { notOn: first }, stays: { on: first }, 'starts again': {} }[vm]
       const primary = await zstack.expectRuns({ ...place, by: asked, rows })
       await zstack.expectAcknowledged(
-        message('step.zones-acknowledged-while-it-lasts', 'zones are acknowledged while it lasts'),
+        message('step.zones-acknowledged-while-it-lasts', 'the VM accepts new zones during the fault'),
         { rows },
       )
       if (leavesConsul) {

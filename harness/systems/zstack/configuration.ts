@@ -1,4 +1,4 @@
-// The configuration of management-node HA, as its own console shows it.
+// Reads the configuration of management-node HA from `zsha status-conf`, so that a run can detect changes to it.
 import { firstAnswer, type Configuration } from '../configuration.ts'
 import { printedStatus } from './printed-status.ts'
 import { nodeState } from './node-state.ts'
@@ -13,5 +13,5 @@ export const configuration: Configuration = {
       },
       signal,
     ),
-  undo: () => ['zsha export-config, put the file right, zsha import-config /tmp/current.config.json'],
+  undo: () => ['zsha export-config, correct the file, zsha import-config /tmp/current.config.json'],
 }

@@ -1,12 +1,12 @@
-// Whether the nodes reach each other, each asked as its administrator would: ping, and a connection to consul's port.
+// Tests connectivity between the nodes as an administrator would: with ping, and by connecting to consul's ports.
 import { quote } from '../../access.ts'
 import { message } from '../../message.ts'
 import { storageNetwork } from './networks.ts'
 import type { Zstack } from './expectations.ts'
 
-/** consul's ports for its servers, and for gossip (hashicorp, "Required Ports"). */
+/** Consul's server and gossip ports (HashiCorp, "Required Ports"). */
 const consulPorts = [8300, 8301]
-/** 全链路MTU, for a storage network whose switches can. */
+/** The end-to-end MTU (全链路MTU) of a storage network whose switches support jumbo frames. */
 const jumboBytes = 9000
 /** The exit code of a shell that does not find a command. */
 const withoutPing = 127
@@ -23,24 +23,24 @@ export async function expectPeersReached({ cluster, story }: Zstack): Promise<vo
       signal: AbortSignal,
     ): Promise<{ value: string; satisfied: boolean; observed: string }> => {
       const { code, stdout, stderr } = await cluster.access.root(node.name).run(command, { signal, timeoutMs: 20_000 })
-      if (code === withoutPing) throw new Error(`${node} has no ping to ask with`)
+      if (code === withoutPing) throw new Error(`ping is not installed on ${node}. Install it to test the networks.`)
       const missed = (stdout + stderr).trim()
       return { value: missed, satisfied: missed === '', observed: missed || 'all of them' }
     }
-    await story.expect(message('step.whom-reaches', 'whom {node} reaches', { node }), {
+    await story.expect(message('step.whom-reaches', 'ping from {node} to the other nodes', { node }), {
       check: 'console-as-documented',
-      expected: `an answer from ${addresses.join(', ')}, unfragmented`,
+      expected: `a reply to an unfragmented ping from ${addresses.join(', ')}`,
       rows: ['ZST-05', 'ZST-07'],
       look: signal =>
         asked([`command -v ping >/dev/null || exit ${withoutPing}`, ...addresses.map(ping)].join('\n'), signal),
     })
     await story.expect(
-      message('step.size-of-frames-between-and-storage', 'the size of frames between {node} and the storage network', {
+      message('step.size-of-frames-between-and-storage', 'the MTU of {node} on the storage network', {
         node,
       }),
       {
         check: 'console-as-documented',
-        // Nobody can tell from here what the switches of another cluster can.
+        // Haywire cannot know whether a real cluster's switches support jumbo frames.
         needs: ['manual-setup'],
         expected: `${jumboBytes} bytes`,
         rows: ['ZST-07'],
@@ -51,9 +51,9 @@ export async function expectPeersReached({ cluster, story }: Zstack): Promise<vo
         },
       },
     )
-    await story.expect(message('step.with-whose-consul-connected', 'with whose consul {node} is connected', { node }), {
+    await story.expect(message('step.with-whose-consul-connected', 'the consul connections of {node}', { node }), {
       check: 'console-as-documented',
-      expected: `ports ${consulPorts.join(' and ')} of each other node, of which the first is in use`,
+      expected: `ports ${consulPorts.join(' and ')} open on every other node, and an established connection on the first port`,
       rows: ['ZST-02'],
       look: signal =>
         asked(
@@ -70,7 +70,7 @@ export async function expectPeersReached({ cluster, story }: Zstack): Promise<vo
   }
 }
 
-/** Prints the address where a frame of the card's full size does not come through. */
+/** Prints the address if a ping of the interface's full MTU gets no reply. */
 function ping(address: string): string {
   const to = quote(address)
   return `ping -n -q -c1 -W2 -M do -s $(($(cat /sys/class/net/${cardTo(address)}/mtu) - ${headerBytes})) ${to} >/dev/null 2>&1 || echo "no answer from "${to}`
@@ -84,5 +84,5 @@ function connect(address: string, port: number): string {
   return `timeout 2 bash --norc -c ${quote(`: < /dev/tcp/${address}/${port}`)} 2>/dev/null || echo "no connection to "${quote(`${address}:${port}`)}`
 }
 
-/** Followers speak to their leader alone, so each node has one connection at least; in hexadecimal, by the kernel. */
-const inUse = `cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "01" && ($2 ~ /:206C$/ || $3 ~ /:206C$/) { found = 1 } END { if (!found) print "nobody uses port ${consulPorts[0]}" }'`
+/** Followers connect only to the leader, so each node has at least one connection. 206C is port 8300 in hexadecimal. */
+const inUse = `cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "01" && ($2 ~ /:206C$/ || $3 ~ /:206C$/) { found = 1 } END { if (!found) print "no established connection on port ${consulPorts[0]}" }'`

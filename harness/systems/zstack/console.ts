@@ -1,4 +1,4 @@
-// What `zsha status` says on a node, with nodes by their names: the console has addresses.
+// Runs `zsha status` on a node, and translates the addresses in its output into node names.
 import type { Access } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Target } from '../../target.ts'
@@ -7,21 +7,21 @@ import { parseStatus } from './parse/status.ts'
 import { printedStatus, type StatusCommand } from './printed-status.ts'
 import { wordingFor } from './words.ts'
 
-/** Every list holds nodes in the target's order; one that it does not know comes last, with its address. */
+/** A node's `zsha status`. Lists are in the target's node order; an unknown node comes last, as its address. */
 export interface ZshaWord {
-  /** where a copy of the management VM runs */
+  /** The nodes that run a copy of the management VM. */
   runsOn: string[]
-  /** where the HA services run */
+  /** The nodes that run the HA services. */
   services: string[]
-  /** members of consul's cluster that are alive; null where the console does not say it */
+  /** The consul members that are alive, or null if the console does not print them. */
   alive: string[] | null
-  /** `done.` where the shared volume can be written; null where the console does not say it */
+  /** `done.` if the shared volume is writable, or null if the console does not print it. */
   hostIo: string | null
-  /** a digest of the cluster's configuration, where the console was asked for it */
+  /** A digest of the cluster's configuration. Only `zsha status-conf` prints it. */
   configuration?: string
 }
 
-/** What it says, as data. Rejects with NotUnderstood when the output is none. */
+/** Runs the status command and parses its output. Rejects with NotUnderstood if the output cannot be parsed. */
 export async function askConsole(
   access: Access,
   node: NodeLike,
@@ -31,7 +31,7 @@ export async function askConsole(
   return wordOf(await printedStatus(access, nameOf(node), signal, command), access.target)
 }
 
-/** A node's address and name as the cluster's own configuration has them: by those the console knows it. */
+/** Returns the address and the name by which zsha knows a node, which may differ from those in the target file. */
 export async function addressedAs(
   access: Access,
   asked: string,
@@ -39,7 +39,7 @@ export async function addressedAs(
   signal: AbortSignal,
 ): Promise<{ address: string; name: string }> {
   const { services, members } = parseStatus(await printedStatus(access, asked, signal), access.target)
-  // A node that is lost stays a member.
+  // A lost node stays in consul's member list.
   const known = [
     ...services,
     ...(members ?? []).map(({ node, address }) => ({ name: node, address: address.replace(/:\d+$/, '') })),
@@ -73,14 +73,14 @@ export function wordOf(transcript: string, target: Pick<Target, 'nodes' | 'words
   }
 }
 
-/** Consul lists its members in an order that changes with who comes and goes. */
+/** Converts addresses to node names and sorts them, because consul's order changes as members come and go. */
 function called(addresses: string[], target: Pick<Target, 'nodes'>): string[] {
   const places = target.nodes.map(({ name }) => name)
   const placeOf = (name: string): number => (places.includes(name) ? places.indexOf(name) : places.length)
   return addresses.map(address => nodeAt(target, address) ?? address).toSorted((a, b) => placeOf(a) - placeOf(b))
 }
 
-/** By any of its addresses, or by its name. */
+/** Finds a node by its name or any of its addresses. */
 export function nodeAt({ nodes }: Pick<Target, 'nodes'>, address: string): string | undefined {
   return nodes.find(({ name, addresses }) => name === address || Object.values(addresses).includes(address))?.name
 }

@@ -1,4 +1,4 @@
-// What clients have deleted stays deleted, whoever runs the management VM then: its image has to tell of that as well.
+// Scenario steps that verify that a deleted zone stays deleted after a failover of the management VM.
 import { AccessError } from '../../access.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { message } from '../../message.ts'
@@ -6,25 +6,25 @@ import type { Zstack } from './expectations.ts'
 
 const check = 'no-acknowledged-zone-lost'
 
-/** Makes a zone and deletes it again; its name. */
+/** Creates a zone, deletes it and returns its name. */
 export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<string> {
   const name = newZone('deleted')
-  await story.expect(message('step.made-and-deleted', '{zone} is made and deleted', { zone: name }), {
+  await story.expect(message('step.made-and-deleted', 'create and delete {zone}', { zone: name }), {
     check,
-    expected: 'both are acknowledged',
+    expected: 'both requests are acknowledged',
     acts: true,
     look: async signal => {
       const made = await api.change('POST', '/zones', { params: { name } }, longTimeouts)
       const [zone] = made.state === 'done' ? await zonesCalled(name, { api }, signal) : []
       const deleted =
         zone && (await api.change('DELETE', `/zones/${zone.uuid}?deleteMode=Permissive`, undefined, longTimeouts))
-      // Nothing was lost yet: it was not tried.
+      // A failed request is not data loss, so the result is unknown.
       for (const outcome of [made, deleted])
         if (outcome && outcome.state !== 'done') throw new AccessError('broken', `${name}: ${outcome.why}`)
       return {
         value: name,
         satisfied: zone !== undefined,
-        observed: zone ? 'both are' : 'it is not listed',
+        observed: zone ? 'both were acknowledged' : 'the new zone is not listed',
       }
     },
   })
@@ -33,12 +33,16 @@ export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<st
 
 /** Expects a deleted zone to stay deleted. */
 export async function expectStillDeleted({ api, story }: Zstack, name: string): Promise<void> {
-  await story.expect(message('step.which-was-deleted', '{zone}, which was deleted', { zone: name }), {
+  await story.expect(message('step.which-was-deleted', 'the deleted zone {zone}', { zone: name }), {
     check,
     expected: 'it is not listed',
     look: async signal => {
       const found = await zonesCalled(name, { api }, signal)
-      return { value: found, satisfied: found.length === 0, observed: found.length === 0 ? 'it is not' : 'it is back' }
+      return {
+        value: found,
+        satisfied: found.length === 0,
+        observed: found.length === 0 ? 'it is not listed' : 'it is listed again',
+      }
     },
   })
 }

@@ -1,18 +1,18 @@
-// Where clients of ZStack come in: the web UI and the API of the management VM, whichever node it runs on.
+// The endpoints that Haywire probes: the management VM's web UI and API, on whichever node the VM runs.
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import type { ZstackTarget } from './target.ts'
 import { wordingFor } from './words.ts'
 
-/** By the doors' names, what people call them. */
+/** The display name of each endpoint. */
 export const called = { api: 'API', gui: 'web UI' } as const
 
 /**
- * What the product's own tools ask without a login to know whether it is ready (`zstack-ctl status`). The answer names
- * the management node, by its address: the same at each start, so it does not tell who answered.
+ * The readiness request that `zstack-ctl status` sends, which needs no login. The response identifies the management
+ * node by its address, which is the same after every start, so it cannot show which copy responded.
  */
 export const isReady = JSON.stringify({ 'org.zstack.header.apimediator.APIIsReadyToGoMsg': {} })
 
-/** An emulated machine has to answer, in ms: a tenth of what a VM needs to start. */
+/** The probe interval. It is long enough for an emulated machine, and a tenth of the time that a VM takes to start. */
 const everyMs = 100
 
 export function endpointsOf({ managementVm: { ui, api }, ...target }: ZstackTarget): Endpoint[] {
@@ -28,7 +28,7 @@ export function endpointsOf({ managementVm: { ui, api }, ...target }: ZstackTarg
   ]
 }
 
-/** Where a URL leads, also one without a port. */
+/** The host and port of a URL, with the protocol's default port if it has none. */
 export function placeOf(url: string): { host: string; port: number } {
   const { hostname, port, protocol } = new URL(url)
   return { host: hostname, port: Number(port || (protocol === 'https:' ? 443 : 80)) }

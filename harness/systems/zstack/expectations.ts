@@ -1,5 +1,4 @@
-// What ZStack shows of its management-node HA in each state, through console, web UI and wire, as expectations that a
-// scenario can write down.
+// The object that ZStack scenarios use to assert what the consoles, the web UI and the API show.
 import { AccessError } from '../../access.ts'
 import { brisk } from '../../access/exchange.ts'
 import type { Cluster, ClusterNode } from '../../cluster.ts'
@@ -18,7 +17,7 @@ import type { Host, HostInventory } from './hosts.ts'
 import { hostsPageRead } from './readings.ts'
 import type { ZstackTarget } from './target.ts'
 
-/** Where the VM runs, and whose console says it. */
+/** Where the VM is expected to run, and which node to ask (`by`). */
 interface Place {
   on?: ClusterNode
   notOn?: ClusterNode
@@ -34,17 +33,17 @@ interface ZstackParts extends Pick<Parts, 'unique' | 'willMake'> {
   gui: ZstackGui
 }
 
-/** What the body of a ZStack scenario works with. */
+/** The argument of a ZStack scenario's body: the cluster, and assertions about its state. */
 export class Zstack {
   readonly cluster: Cluster<ZstackTarget>
   readonly story: Story
   readonly workload: Load
-  /** how long to wait for what */
+  /** How long to wait for each kind of event on this target. */
   readonly timeouts: Timeouts
-  /** absent in a rehearsal, as the web UI is: ask them in an expectation's look */
+  /** `api` and `gui` are absent in a dry run, so use them only inside an expectation's `look`. */
   readonly api: ZstackApi
   readonly gui: ZstackGui
-  /** Names a zone of this run's, and says that it will have to be removed. */
+  /** Returns a zone name that is unique to this run, and registers it for cleanup. */
   readonly newZone: (what: string) => string
 
   constructor({ cluster, story, workload, api, gui, unique, willMake }: ZstackParts) {
@@ -76,10 +75,13 @@ export class Zstack {
     return this.expectHealthy(primary, options)
   }
 
-  /** The node that runs the management VM, as the first of these says; rejects unless it is one. */
+  /**
+   * Returns the node that runs the management VM, according to the first node in `asked`. Rejects unless exactly one
+   * does.
+   */
   async primary(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
     const [node] = asked
-    if (!node) throw new Error('no node is left to be asked')
+    if (!node) throw new Error('there is no node left to ask where the management VM runs')
     const word = await askConsole(this.cluster.access, node, this.story.signal)
     const [only, ...more] = word.runsOn
     if (only === undefined || more.length > 0)
@@ -89,14 +91,14 @@ export class Zstack {
     return this.cluster.node(only)
   }
 
-  /** At least two, as management-node HA has three nodes or five. */
+  /** Returns all other nodes. There are at least two, because management-node HA has three or five nodes. */
   othersThan({ name }: ClusterNode): [ClusterNode, ClusterNode, ...ClusterNode[]] {
     const [first, second, ...more] = this.cluster.nodes.filter(node => node.name !== name)
     if (!first || !second) throw new Error('management-node HA has three or five nodes')
     return [first, second, ...more]
   }
 
-  /** `zsha status` on that node says so. */
+  /** Expects `zsha status` on the node to show the given values. */
   async expectStatus(node: ClusterNode, expected: Partially<ZshaWord>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(commandOn('zsha status', node), {
       check: 'console-as-documented',
@@ -105,18 +107,18 @@ export class Zstack {
       ...wait,
       look: async signal => {
         const word = await askConsole(this.cluster.access, node, signal)
-        // Some versions never say how the shared volume is, or who is alive.
-        const untold = (['hostIo', 'alive'] as const).find(
+        // Some versions do not print the state of the shared volume or the consul members.
+        const unreported = (['hostIo', 'alive'] as const).find(
           field => expected[field] !== undefined && word[field] === null,
         )
-        if (untold && expected[untold] !== 'done.')
-          throw new AccessError('broken', `zsha status on ${node} does not tell ${untold}`)
-        return shows(word, untold ? { ...expected, [untold]: null } : expected)
+        if (unreported && expected[unreported] !== 'done.')
+          throw new AccessError('broken', `zsha status on ${node} does not report ${unreported}`)
+        return shows(word, unreported ? { ...expected, [unreported]: null } : expected)
       },
     })
   }
 
-  /** Nobody is missing and the VM runs there, by that node's console or by another one's. */
+  /** Expects HA services on all nodes, a working shared volume and the VM on `primary`. `by` is the node to ask. */
   expectHealthy(
     primary: ClusterNode,
     { by = primary, ...wait }: ExpectOptions & { by?: ClusterNode } = {},
@@ -125,7 +127,7 @@ export class Zstack {
     return this.expectStatus(by, { runsOn: [primary.name], services, hostIo: 'done.' }, wait)
   }
 
-  /** By the consoles of all nodes that are left, the same one of them runs the VM; which one. */
+  /** Expects all remaining nodes to agree that one of them runs the VM, and returns that node. */
   async expectMovedFrom(lost: ClusterNode, { rows }: Pick<ExpectOptions, 'rows'> = {}): Promise<ClusterNode> {
     const [first, ...more] = this.othersThan(lost)
     const primary = await this.expectRuns({ notOn: lost, by: first, rows })
@@ -133,7 +135,7 @@ export class Zstack {
     return primary
   }
 
-  /** By that node's console one node runs the VM: of all, or of those that are left by the rest; which one. */
+  /** Expects the node `by` to report exactly one running VM, on a node that the options allow. Returns that node. */
   async expectRuns({
     on,
     notOn,
@@ -143,7 +145,7 @@ export class Zstack {
   }: Place & Pick<ExpectOptions, 'rows'>): Promise<ClusterNode> {
     const names = among.map(({ name }) => name)
     const seen = await this.story.expect(
-      message('step.management-vm-by-zsha-status', 'the management VM, by zsha status on {node}', { node: by }),
+      message('step.management-vm-by-zsha-status', 'the management VM in zsha status on {node}', { node: by }),
       {
         check: 'console-as-documented',
         expected: message('reason.it-runs-on-node', 'it runs on {node}', { node: names.join(' or ') }),
@@ -163,11 +165,11 @@ export class Zstack {
         },
       },
     )
-    // Nothing is seen in a rehearsal, or where the check is taken out.
+    // There is no result in a dry run, or if the check is disabled.
     return seen === undefined ? (on ?? by) : this.cluster.node(seen)
   }
 
-  /** The web UI shows each node's host so. */
+  /** Expects the web UI to show the given state for each host, keyed by node name. */
   async expectHosts(expected: Record<string, Partially<Host>>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(message('step.hosts-in-web-ui', 'the hosts in the web UI'), {
       check: 'gui-as-documented',
@@ -182,30 +184,30 @@ export class Zstack {
     })
   }
 
-  /** The web UI shows the host of each node as used and connected. */
+  /** Expects the web UI to show every node's host as enabled and connected. */
   expectHostsConnected(wait?: ExpectOptions): Promise<void> {
     const expected = this.cluster.nodes.map(({ name }) => [name, { state: 'Enabled', status: 'Connected' }] as const)
     return this.expectHosts(Object.fromEntries(expected), wait)
   }
 
-  /** By the console of the node that is left, no node runs the VM. */
+  /** Expects the remaining node to report that no node runs the VM. */
   expectNowhere(left: ClusterNode, wait: ExpectOptions): Promise<void> {
     return this.expectOn(undefined, { by: left, check: 'minority-holds-nothing', ...wait })
   }
 
-  /** By its own console the VM stays where it is. */
+  /** Expects the node to report that it still runs the VM. */
   expectStaysOn(primary: ClusterNode, wait: ExpectOptions): Promise<void> {
     return this.expectOn(primary, { by: primary, check: 'no-automatic-failback', ...wait })
   }
 
-  /** By that console the VM runs there, or nowhere. */
+  /** Expects the node `by` to report the VM on `primary`, or on no node if `primary` is undefined. */
   async expectOn(
     primary: ClusterNode | undefined,
     { by, check = 'console-as-documented', ...wait }: ExpectOptions & { by: ClusterNode; check?: string },
   ): Promise<void> {
     const expected = primary?.name ?? 'nowhere'
     await this.story.expect(
-      message('step.where-management-vm-runs-by-zsha', 'where the management VM runs, by zsha status on {node}', {
+      message('step.where-management-vm-runs-by-zsha', "the management VM's node in zsha status on {node}", {
         node: by,
       }),
       {
@@ -222,7 +224,7 @@ export class Zstack {
     )
   }
 
-  /** Nobody answers at the VM's address; an API that says no is an answer. */
+  /** Expects no response at the VM's address. An error response counts as a response. */
   async expectNoApi(wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.api-at-vm-address', "the API at the VM's address"), {
       check: 'minority-holds-nothing',
@@ -239,7 +241,7 @@ export class Zstack {
     })
   }
 
-  /** A zone that is asked for from now on is acknowledged, and all that were are listed. */
+  /** Expects the platform to acknowledge a new zone, and to list every zone that it has acknowledged. */
   async expectAcknowledged(title: string, { rows, check }: { rows?: string[]; check?: string } = {}): Promise<void> {
     await expectAcknowledged(this, {
       title,
@@ -252,13 +254,13 @@ export class Zstack {
     })
   }
 
-  /** All consoles agree that nobody is missing, and the platform has connected all hosts. */
+  /** Expects a healthy cluster: all consoles agree that every node is up, and all hosts are connected. */
   async expectSteady(wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
       check: 'cluster-converges',
       expected: message(
         'reason.all-consoles-name-one-node',
-        'all consoles name one node that runs the VM, and all nodes; all hosts are connected',
+        "all consoles list every node and agree on the VM's node; all hosts are connected",
       ),
       every: '1s',
       ...wait,

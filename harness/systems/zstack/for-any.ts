@@ -1,4 +1,4 @@
-// How ZStack's management-node HA is judged in a scenario for any cluster: one node runs the management VM.
+// Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
 import { message } from '../../message.ts'
 import type { PortableScenario } from '../any-cluster.ts'
 import { losesQuorum, type DisruptionFacts } from '../../disruption.ts'
@@ -55,7 +55,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
         async expectServed(by) {
           const [asked] = by
           if (asked) await zstack.expectRuns({ among: by, by: asked })
-          await zstack.expectAcknowledged(message('step.zones-acknowledged', 'zones are acknowledged'))
+          await zstack.expectAcknowledged(message('step.zones-acknowledged', 'the VM accepts new zones'))
         },
         expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: timeouts.takenOver }),
         async expectHealthy() {

@@ -1,4 +1,4 @@
-// The platform's web UI in a browser, as its administrator sees it: by words, wherever its pages have them.
+// Reads the platform's web UI in a browser. Elements are found by their visible text, not by their position.
 import type { KeptBrowser } from '../../access/browser.ts'
 import { brisk } from '../../access/exchange.ts'
 import { PageReader } from '../../access/page-reader.ts'
@@ -13,8 +13,8 @@ import type { ZstackTarget } from './target.ts'
 import { anyOf, wordingFor, type ZstackWording } from './words.ts'
 
 /**
- * Each log-in is a session of the account, which has 500 of them for two hours each. A web UI that asks for one at each
- * visit gets so many at once, and then one in that time, in ms.
+ * Logins are rate-limited, because each uses one of the account's 500 sessions for two hours, and a web UI may demand
+ * one on every visit.
  */
 const logInsAtOnce = 20
 const logInEveryMs = 90_000
@@ -24,9 +24,9 @@ export class ZstackGui {
   readonly wording: ZstackWording
   readonly #target: ZstackTarget
   readonly #tab: Tab
-  /** A wrong password is never sent again: the platform would ask for a verification code. */
+  /** Never resend a wrong password: the platform would demand a verification code. */
   #refused: string | undefined
-  /** log-ins in a row that the page refused and the platform did not */
+  /** Consecutive logins that the page refused although the API accepted them. */
   #unexplained = 0
 
   constructor(target: ZstackTarget, browser: KeptBrowser) {
@@ -44,7 +44,7 @@ export class ZstackGui {
     }, signal)
   }
 
-  /** What the columns of the hosts are called here, found by what stands in them. */
+  /** Finds the headings of the host table's columns from the values in them. */
   async hostColumns(signal: AbortSignal): Promise<Record<string, string>> {
     const states = Object.values(statesIn(this.wording))
     const statuses = Object.values(statusesIn(this.wording))
@@ -75,15 +75,15 @@ export class ZstackGui {
   }
 
   /**
-   * Does something behind the log-in. The page is loaded anew each time: one that is open goes on showing what a VM said
-   * that is gone.
+   * Logs in if necessary and runs `work`. Reloads the page every time, because an open page keeps showing data from a
+   * VM that has since stopped.
    */
   visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#tab.attempt(async () => {
       const page = await this.#tab.page()
       await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
       const reader = new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
-      if ((await this.#endpoint(reader, signal)) === 'closed') await this.#logIn(reader, signal)
+      if ((await this.#loginState(reader, signal)) === 'logged out') await this.#logIn(reader, signal)
       return work(reader)
     }, signal)
   }
@@ -92,15 +92,14 @@ export class ZstackGui {
     await this.#tab.close()
   }
 
-  /** Whether it asks who we are. */
-  #endpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
+  #loginState(reader: PageReader, signal: AbortSignal): Promise<'logged out' | 'logged in'> {
     return reader.until(
-      'the log-in, or the menu behind it',
+      'the login form or the menu',
       seen =>
         seen.field(anyOf(this.wording.password))
-          ? 'closed'
+          ? 'logged out'
           : leadsTo(hostsPage(this.wording), seen)
-            ? 'open'
+            ? 'logged in'
             : undefined,
       signal,
     )
@@ -108,14 +107,15 @@ export class ZstackGui {
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
     if (this.#refused !== undefined) throw new NoPage(this.#refused)
-    if (!mayLogIn()) throw new NoPage('the web UI asks for a log-in at each visit, and an account has few sessions')
+    if (!mayLogIn())
+      throw new NoPage("the web UI demands a login on every visit, which would use up the account's sessions")
     const { managementVm } = this.#target
     const { account, password, logIn } = this.wording
     await reader.fill(anyOf(account), managementVm.username, signal)
     await reader.fill(anyOf(password), readSecret(managementVm.password), signal)
     await reader.press(anyOf(logIn), signal)
     const inside = await reader.until(
-      'the menu behind the log-in, or why it is refused',
+      'the menu, or a login error',
       seen => (leadsTo(hostsPage(this.wording), seen) ? true : seen.phrases.find(({ role }) => role === 'alert')?.text),
       signal,
     )
@@ -123,11 +123,11 @@ export class ZstackGui {
       this.#unexplained = 0
       return
     }
-    const refused = `the web UI refuses the log-in: ${inside}`
-    // No session came of it.
+    const refused = `the web UI refuses the login: ${inside}`
+    // A refused login uses no session.
     logIns.left += 1
-    // The page may be there before the platform behind it, which may come right then: only its own word is about the
-    // password, or a page that refuses twice what the platform accepts.
+    // The page may be up before the platform behind it. Treat the password as wrong only if the API rejects it too, or
+    // if the page twice refuses a login that the API accepts.
     const api = new ZstackApi(this.#target)
     const isWrong = await api.logIn(brisk, signal).then(() => (this.#unexplained += 1) > 1, isWrongLogIn)
     await api.close()
@@ -156,7 +156,7 @@ export class ZstackGui {
   }
 }
 
-/** For all that looks at pages in this process. */
+/** The rate limit, shared by all browser tabs of this process. */
 function mayLogIn(now = performance.now()): boolean {
   const earned = Math.floor((now - logIns.since) / logInEveryMs)
   if (earned > 0) Object.assign(logIns, { left: Math.min(logInsAtOnce, logIns.left + earned), since: now })

@@ -1,5 +1,4 @@
-// A healthy ZStack cluster, in every witness's eyes: all consoles agree that all nodes are there and one runs the VM, and
-// its platform has all hosts connected.
+// The health check: all consoles agree that every node is up and one runs the VM, and all hosts are connected.
 import type { Cluster } from '../../cluster.ts'
 import { unlike } from '../../steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
@@ -22,7 +21,7 @@ export async function health(
     if (word.hostIo !== null && word.hostIo !== 'done.')
       return unlike(
         undefined,
-        `${node} says of the shared volume: ${word.hostIo}. If that means that it works, the target file has to say so: \`labels: { hostIoWorks: … }\``,
+        `${node} reports the shared volume as: ${word.hostIo}. If that means that it works, add \`labels: { hostIoWorks: … }\` to the target file`,
       )
   }
   const [primary] = first?.runsOn ?? []
@@ -30,10 +29,10 @@ export async function health(
   if (other)
     return unlike(
       undefined,
-      `${first?.node} says that the VM runs on ${primary}, and ${other.node} on ${other.runsOn[0]}`,
+      `${first?.node} says that the VM runs on ${primary}, but ${other.node} says ${other.runsOn[0]}`,
     )
   const hosts = (await hostsIn(api, signal)).map(host => hostOf(target, host))
   const away = nodes.find(({ name }) => !hosts.some(host => host.node === name && host.status === 'Connected'))
-  if (away) return unlike(undefined, `the platform has not connected ${away}`)
+  if (away) return unlike(undefined, `the platform does not show ${away} as connected`)
   return { value: primary, satisfied: true, observed: `${primary} runs the management VM, and all hosts are connected` }
 }

@@ -1,4 +1,4 @@
-// What is held across the faults of a ZStack scenario: a session of the API, and the disks of the business VMs.
+// What a ZStack scenario records before its faults and verifies after them: an API session and the business VMs' disks.
 import type { Access } from '../../access.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import type { Held } from '../../workload/held.ts'

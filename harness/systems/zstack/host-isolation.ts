@@ -1,4 +1,4 @@
-// A host is cut off that still runs its business VMs: it has to end them before another host starts them.
+// The scenario template for a partitioned host, which must stop its business VMs before another host starts them.
 import { isolate } from '../../faults/isolate.ts'
 import type { Need } from '../../needs.ts'
 import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from './business-vms.ts'
@@ -8,7 +8,7 @@ import { zstackScenario, type ZstackScenario } from './scenario.ts'
 interface HostCutOff {
   title: string
   covers: string[]
-  /** the networks that it loses; all of them unless given */
+  /** The networks that the host loses. Defaults to all of them. */
   from?: string[]
   needs?: Need[]
 }
@@ -46,7 +46,7 @@ export function hostIsolation(
       story.stage('settle')
       await zstack.expectHealthy(primary, { within: timeouts.rejoined })
       await zstack.expectHostsConnected({ within: timeouts.hosts })
-      // Until the platform has compared its list with that of the host it does not know.
+      // The platform learns that the VM has stopped only when it next synchronizes with the host.
       await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
       await expectVm(zstack, none, 'stays stopped', { for: timeouts.untouched })
       await startVmByHand(zstack, none)

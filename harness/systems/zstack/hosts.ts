@@ -1,4 +1,4 @@
-// The hosts as the platform has them: whether people want them to be used, and whether they answer.
+// The platform's view of its hosts: their administrative state and their connection status.
 import { longTimeouts } from '../../access/exchange.ts'
 import type { ZstackApi } from './api.ts'
 import { nodeAt } from './console.ts'
@@ -6,13 +6,13 @@ import type { ZstackTarget } from './target.ts'
 import { anyOf, type ZstackWording } from './words.ts'
 
 export interface Host {
-  /** the node's name; its address where the target does not know it */
+  /** The node's name, or its address if it is not in the target file. */
   node: string
   state: 'Enabled' | 'Disabled' | 'PreMaintenance' | 'Maintenance'
   status: 'Connected' | 'Connecting' | 'Disconnected'
 }
 
-/** Of the API's inventory, as far as it matters here. */
+/** The fields of the API's host inventory that Haywire uses. */
 export interface HostInventory {
   uuid: string
   managementIp: string
@@ -24,19 +24,19 @@ export function hostOf(target: Pick<ZstackTarget, 'nodes'>, { managementIp, stat
   return { node: nodeAt(target, managementIp) ?? managementIp, state, status }
 }
 
-/** All that the platform has, which may be many more than the cluster's nodes. */
+/** All of the platform's hosts, which may be many more than the cluster's nodes. */
 export function hostsIn(api: ZstackApi, signal: AbortSignal): Promise<HostInventory[]> {
   return api.readAll<HostInventory>('/hosts', { patience: longTimeouts, signal })
 }
 
-/** The host at an address of that node. */
+/** Finds the host that has one of the node's addresses. */
 export function hostAt(target: Pick<ZstackTarget, 'nodes'>, hosts: HostInventory[], node: string): HostInventory {
   const found = hosts.find(({ managementIp }) => nodeAt(target, managementIp) === node)
   if (!found) throw new Error(`the platform has no host at an address of ${node}`)
   return found
 }
 
-/** In the words of the pages. */
+/** The text that the web UI shows for each state. */
 export function statesIn(wording: ZstackWording): Record<Host['state'], RegExp> {
   return {
     Enabled: anyOf(wording.enabled),
@@ -53,7 +53,7 @@ export function statusesIn(wording: ZstackWording): Record<Host['status'], RegEx
   }
 }
 
-/** Which of these a cell says; undefined where it is none of them, or more than one. */
+/** Returns the key whose pattern matches the cell, or undefined unless exactly one matches. */
 export function wordIn<Word extends string>(words: Record<Word, RegExp>, cell: string): Word | undefined {
   const found = (Object.keys(words) as Word[]).filter(word =>
     new RegExp(`(?:^|[^\\p{L}])(?:${words[word].source})$`, 'u').test(cell.trim()),

@@ -1,4 +1,4 @@
-// The HA suite is installed on all nodes, removed from them, and a node is replaced by a newly installed machine.
+// Scenario steps that install the HA suite, uninstall it, and replace a node with a newly installed machine.
 import type { ClusterNode } from '../../cluster.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { message } from '../../message.ts'
@@ -10,8 +10,8 @@ import { parseVersion } from './parse/sayings.ts'
 import { expectSaid, installer } from './zsha.ts'
 
 /**
- * From one node onto all; what it prints is what the document shows. `file`: on that node, with that configuration. `by`: the
- * suite's own file, or the `zsha` that is installed.
+ * Installs the HA suite from one node onto all nodes, and expects the documented output. `file` names a file on that
+ * node that already holds the configuration. `by: 'zsha'` uses the installed program instead of the installer.
  */
 export async function install(
   zstack: Zstack,
@@ -34,7 +34,7 @@ export async function install(
   })
 }
 
-/** Each node has what was installed last. Only of a twin's suite it is known that it names its own version. */
+/** Expects the same version on all nodes. On a twin, whose installer prints its version, expects that version. */
 export async function expectOneVersion(
   { cluster, story }: Zstack,
   from: ClusterNode,
@@ -45,29 +45,24 @@ export async function expectOneVersion(
     ...cluster.nodes.map(node => ({ node, program: 'zsha' })),
     ...(suite && twin ? [{ node: from, program: suite.file }] : []),
   ]
-  await story.expect(
-    message('step.version-of-ha-suite-by-zsha', 'the version of the HA suite, by zsha -v on each node'),
-    {
-      check: 'console-as-documented',
-      expected: `the same on all${twin ? ", and the installer's" : ''}`,
-      rows,
-      async look(signal) {
-        const found = await Promise.all(
-          asked.map(async ({ node, program }) => {
-            const { stdout } = await cluster.access
-              .console(node.name)
-              .run(`${program} -v`, { signal, timeoutMs: 20_000 })
-            return { who: `${program} on ${node}`, version: parseVersion(stdout).version }
-          }),
-        )
-        return {
-          value: found,
-          satisfied: new Set(found.map(({ version }) => version)).size === 1,
-          observed: found.map(({ who, version }) => `${version} by ${who}`).join(', '),
-        }
-      },
+  await story.expect(message('step.version-of-ha-suite-by-zsha', "the HA suite's version in zsha -v on each node"), {
+    check: 'console-as-documented',
+    expected: `the same on all nodes${twin ? ' and in the installer' : ''}`,
+    rows,
+    async look(signal) {
+      const found = await Promise.all(
+        asked.map(async ({ node, program }) => {
+          const { stdout } = await cluster.access.console(node.name).run(`${program} -v`, { signal, timeoutMs: 20_000 })
+          return { who: `${program} on ${node}`, version: parseVersion(stdout).version }
+        }),
+      )
+      return {
+        value: found,
+        satisfied: new Set(found.map(({ version }) => version)).size === 1,
+        observed: found.map(({ who, version }) => `${version} from ${who}`).join(', '),
+      }
     },
-  )
+  })
 }
 
 /** Removes the HA suite from all nodes with `zsha uninstall`. */
@@ -79,27 +74,27 @@ export async function uninstall(zstack: Zstack, from: ClusterNode, { rows }: { r
   })
 }
 
-/** A machine with the same addresses, and nothing of the HA suite. */
+/** Replaces a node with a newly installed machine that has the same addresses but no HA suite. */
 export async function replace(zstack: Zstack, node: ClusterNode, rows: string[]): Promise<void> {
   await zstack.story.expect(
-    message('step.newly-installed-machine-in-place', 'a newly installed machine in the place of {node}', { node }),
+    message('step.newly-installed-machine-in-place', 'replace {node} with a newly installed machine', { node }),
     {
       check: 'console-as-documented',
-      expected: 'it is made',
+      expected: 'the machine is reinstalled',
       rows,
       acts: true,
       look: async signal => {
         const power = zstack.cluster.access.power(node.name)
-        if (!power.reinstall) throw new Error(`nobody can install ${node} anew`)
+        if (!power.reinstall) throw new Error(`the power control of ${node} cannot reinstall it`)
         await power.reinstall(signal)
-        return { value: true, satisfied: true, observed: 'made' }
+        return { value: true, satisfied: true, observed: 'reinstalled' }
       },
     },
   )
   await expectNoSuite(zstack, node, rows)
 }
 
-/** `Stop Service consul&z`: so the manual's installation calls them. */
+/** Prints what remains of the suite. The unit names come from the manual's `Stop Service consul&z`. */
 const left = `command -v zsha
 for unit in consul z; do if systemctl is-active --quiet $unit; then echo "the service $unit"; fi; done
 pgrep -l -x consul
@@ -131,7 +126,7 @@ export async function expectNoSuite(
   )
 }
 
-/** The platform connects the node's host anew (重连), and says that it has. */
+/** Asks the platform to reconnect the node's host (重连), and expects that to succeed. */
 export async function reconnect(
   { cluster, story, api, timeouts }: Zstack,
   node: ClusterNode,

@@ -1,4 +1,4 @@
-// Root logs in to the nodes by a key: then its password there may change while we work.
+// The need `key-login`: root logs in to the nodes with an SSH key, so a scenario can change its password.
 import type { TargetNode } from '../../target.ts'
 import type { Capability } from '../capability.ts'
 import type { ZstackTarget } from './target.ts'
@@ -9,9 +9,9 @@ export function byKey(node: Pick<TargetNode, 'ssh' | 'root'> | undefined): boole
 
 export const keyLogin: Capability<ZstackTarget> = {
   has: ({ nodes }) => nodes.every(byKey),
-  called: 'login of root to its nodes by a key, instead of a password',
+  called: 'SSH key login for root on its nodes',
   remedy: {
-    name: "root's login by a key to each node (`privateKey` or `agent`, in `ssh` and `root`)",
+    name: 'SSH key login for root on each node (`privateKey` or `agent`, in `ssh` and `root`)',
     apply: target => ({
       ...target,
       nodes: target.nodes.map(({ ssh, root = ssh, ...node }) => ({

@@ -1,24 +1,23 @@
-// What a ZStack node logs of its high availability, how a line of it is read, what is bad news, and which errors are
-// expected in any scenario, each with its reason.
+// Where a ZStack node logs, how its lines are parsed, which lines are fatal, and which errors are expected.
 import type { Target } from '../../target.ts'
 import { wordingFor } from './words.ts'
 import type { FatalLogPattern, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 
-/** consul says the level of a line in its text (hashicorp/go-hclog); older versions write `[ERR]`. */
+/** Consul puts the log level in the text (hashicorp/go-hclog). Older versions write `[ERR]`. */
 const levels: [RegExp, number][] = [
   [/\[ERR(?:OR)?\]/, 3],
   [/\[WARN\]/, 4],
 ]
 
-/** By its file; of a name that is none of these the program is the file's own. */
+/** The program that writes each log file. */
 const writers: [RegExp, string][] = [
   [/zstack-kvmagent/, 'zstack-kvmagent'],
   [/^\/var\/log\/z\//, 'zsha'],
 ]
 
 /**
- * Lines of files are judged by bad news alone: the real agent logs an error for each request that it could not fulfil, and
- * nobody says which of them matter.
+ * Lines from log files fail a run only if they match a fatal pattern. The real agent logs an error for every failed
+ * request, and no document says which of them matter.
  */
 function understand({ log, text, wallMs, identifier, unit, pid, priority }: RawLine): LogLine {
   const writer = writers.find(([path]) => path.test(log))?.[1]
@@ -30,7 +29,7 @@ function understand({ log, text, wallMs, identifier, unit, pid, priority }: RawL
 
 const badNews: FatalLogPattern[] = [
   {
-    // The agent answers a request that failed with its traceback, and logs it.
+    // The agent logs a traceback for every failed request, so a traceback there is not a crash.
     program: '(?!(?:zstack-)?kvmagent$).*',
     pattern: String.raw`^Traceback \(most recent call last\):|^panic: |^fatal error: `,
     why: 'a program crashed',
@@ -38,7 +37,7 @@ const badNews: FatalLogPattern[] = [
   },
   {
     pattern: 'two copies of the management VM',
-    why: 'two copies write one image',
+    why: 'two copies of the management VM write to one image',
     source: "the twin's z.py",
   },
   { pattern: 'No space left on device', why: 'the disk is full', source: 'strerror(ENOSPC)' },
@@ -48,12 +47,12 @@ const expected: ExpectedLine[] = [
   {
     program: 'consul',
     pattern: String.raw`\[ERR(?:OR)?\]`,
-    why: 'a server that hears no leader, or cannot reach a member, says so at each attempt: what that means for the management VM is seen by its doors and by the nodes',
+    why: 'consul logs an error on every attempt to reach a missing leader or member; other checks cover the effect on the management VM',
   },
   {
     program: 'z|z-fence',
     pattern: 'killed the management VM .*: its lease has ended',
-    why: 'a node without a majority has to end its copy',
+    why: 'a node without quorum must stop its copy of the VM',
   },
 ]
 

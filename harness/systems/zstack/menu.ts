@@ -1,4 +1,4 @@
-// The web UI's menu: an entry may be hidden below another one.
+// Navigates the web UI's menu, in which an entry may be collapsed under a parent entry.
 import type { PageReader } from '../../access/page-reader.ts'
 import type { Seen, TextPattern } from '../../access/seen.ts'
 import { anyOf, type ZstackWording } from './words.ts'
@@ -12,7 +12,7 @@ export function hostsPage({ hosts, hardware }: ZstackWording): MenuPlace {
   return { entry: anyOf(hosts), below: anyOf(hardware) }
 }
 
-/** Whether the way to that page is there: the menu is, so somebody is logged in. */
+/** True if the menu entry or its parent is visible, which also means that we are logged in. */
 export function leadsTo({ entry, below }: MenuPlace, seen: Seen): boolean {
   return [entry, below].some(words => seen.button(words) !== undefined)
 }

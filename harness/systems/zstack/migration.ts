@@ -1,4 +1,4 @@
-// What a scenario expects of `zsha migrate`: that the VM has moved, that a move is refused, or that one fails in its middle.
+// Scenario steps for `zsha migrate`: a migration that succeeds, one that is refused, and one that fails partway.
 import { AccessError } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { sayMs } from '../../time/duration.ts'
@@ -10,12 +10,12 @@ import type { Zstack } from './expectations.ts'
 import { migrate } from './faults/migrate.ts'
 import { parseMigrate } from './parse/migrate.ts'
 
-/** The twin's VM has 128 MB, which take 5 s; and slack for a busy host, in ms. */
+/** The twin's VM has 128 MB of memory, which takes 5 s to copy. The rest is a margin for a busy test host. */
 const twinMovesMs = 30_000
-/** Longest that a move may take that is refused, or that fails: the console first waits for the node, in ms. */
+/** The timeout for a migration that is refused or fails. zsha first waits for the destination node. */
 const refusalLimitMs = 60_000
 
-/** Moves the VM while it runs, and reads what the console says of it. */
+/** Live-migrates the management VM, and expects zsha to report success. */
 export async function moveVm(
   zstack: Zstack,
   from: ClusterNode,
@@ -24,7 +24,12 @@ export async function moveVm(
     by,
     rows,
     on = from,
-  }: { to: ClusterNode; by: 'address' | 'name'; rows: string[]; /** where it is entered */ on?: ClusterNode },
+  }: {
+    to: ClusterNode
+    by: 'address' | 'name'
+    rows: string[]
+    /** The node that runs the command. */ on?: ClusterNode
+  },
 ): Promise<void> {
   const { cluster, story } = zstack
   const began = performance.now()
@@ -43,7 +48,7 @@ export async function moveVm(
           : `from ${nodeAt(cluster.target, said.from)} to ${nodeAt(cluster.target, said.to)}, ${said.percent} %`
       return {
         value: said,
-        // The manual says seconds, for a healthy network of 10 Gbit/s: nobody knows this one.
+        // The manual says "seconds" for a healthy 10 Gbit/s network. A real cluster's network speed is unknown.
         satisfied: observed === `from ${from} to ${to}, 100 %` && (!cluster.target.twin || tookMs < twinMovesMs),
         observed: `${observed}, after ${sayMs(tookMs)}`,
       }
@@ -53,7 +58,7 @@ export async function moveVm(
   await zstack.expectOn(to, { by: from, within: zstack.timeouts.shown, rows })
 }
 
-/** The console says no to that target, in those words where they are known, and the VM is where it was. */
+/** Expects zsha to refuse the migration, with output that matches `words` if given, and the VM to stay. */
 export async function expectMigrationRefused(
   zstack: Zstack,
   primary: ClusterNode,
@@ -83,12 +88,12 @@ export async function expectMigrationRefused(
   await zstack.expectOn(primary, { by: primary, rows })
 }
 
-/** A move that is under way: `ended` gives what the console printed, and its exit code. */
+/** A migration in progress. `ended` resolves with the command's output and exit code. */
 interface Moving {
   ended: Promise<{ code: number | null; transcript: string }>
 }
 
-/** Begins to move the VM, and goes on as soon as its memory is on its way; undefined in a rehearsal. */
+/** Starts a live migration and returns as soon as it is in progress. Returns undefined in a dry run. */
 export async function beginToMove(
   { cluster: { access }, story }: Zstack,
   from: ClusterNode,
@@ -96,7 +101,7 @@ export async function beginToMove(
 ): Promise<Moving | undefined> {
   return story.expect(message('step.zsha-migrate', 'zsha migrate on {node} to {to}', { node: from, to: to }), {
     check: 'console-as-documented',
-    expected: 'it begins',
+    expected: 'the migration starts',
     acts: true,
     async look(signal): Promise<PollResult<Moving>> {
       const { address } = await addressedAs(access, from.name, to.name, signal)
@@ -111,38 +116,38 @@ export async function beginToMove(
       })
       const ended = command.ended.then(({ code }) => ({ code, transcript: lines.join('\n') }))
       await Promise.race([begun.promise, ended])
-      const observed = lines[0] ?? 'it said nothing'
+      const observed = lines[0] ?? 'no output'
       return { value: { ended }, satisfied: observed.startsWith('Migrate from '), observed }
     },
   })
 }
 
-/** The move has failed, by its console, and the VM is where it was. */
+/** Expects the migration from `beginToMove` to fail, and the VM to stay on its node. */
 export async function expectStays(zstack: Zstack, primary: ClusterNode, moving: Moving | undefined): Promise<void> {
   const { story } = zstack
   let transcript = ''
   await story.expect(
-    message('step.zsha-migrate-with-its-target-gone', 'zsha migrate on {node}, with its target gone', {
+    message('step.zsha-migrate-with-its-target-gone', 'zsha migrate on {node} after the loss of its destination', {
       node: primary,
     }),
     {
       check: 'console-as-documented',
-      expected: 'it fails',
+      expected: 'the migration fails',
       rows: ['ZST-40'],
       within: '60s',
       async look() {
-        if (!moving) throw new Error('it has not begun')
+        if (!moving) throw new Error('the migration was never started')
         const { code, ...said } = await moving.ended
         transcript = said.transcript
         if (transcript.includes('[100 %]'))
-          throw new AccessError('broken', 'the VM had moved before the power was lost')
+          throw new AccessError('broken', 'the migration finished before the power loss')
         return {
           value: code,
           satisfied: code !== 0,
           observed: `${transcript.split(/[\r\n]+/).at(-1)} (exit code ${code})`,
         }
       },
-      evidence: async () => [story.keepText('zsha migrate with its target gone', transcript)],
+      evidence: async () => [story.keepText('zsha migrate after the loss of its destination', transcript)],
     },
   )
   await zstack.expectOn(primary, { by: primary, within: zstack.timeouts.shown, rows: ['ZST-40'] })

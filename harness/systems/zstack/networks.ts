@@ -1,4 +1,4 @@
-// What hangs on each network of a ZStack cluster, by the names that they have in its target file.
+// The networks of a ZStack cluster, by their names in the target file, and the needs that depend on them.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { withAddress, withNodes, type Capability } from '../capability.ts'
@@ -6,18 +6,18 @@ import { askConsole } from './console.ts'
 import type { Zstack } from './expectations.ts'
 import type { ZstackTarget } from './target.ts'
 
-/** Business VMs alone are on it. */
+/** The name of the data network in a target file. Only business VMs use this network. */
 export const dataNetwork = 'data'
 /** The name of the storage network in a target file. */
 export const storageNetwork = 'storage'
 /** The name of the management network in a target file. */
 export const managementNetwork = 'management'
 
-/** A cluster may have one network for all of it: then none can be lost alone. */
+/** The need for a separate network. If one network carries all traffic, a scenario cannot cut only one kind. */
 function apart(network: string): Capability<ZstackTarget> {
   return {
     has: ({ nodes }) => nodes.every(({ addresses }) => Object.keys(addresses).length > 1 && network in addresses),
-    called: `network of its own for ${network} (an address called \`${network}\` on each node)`,
+    called: `separate ${network} network (an address called \`${network}\` on each node)`,
     remedy: {
       name: `an address called \`${network}\` on each node (\`addresses\`)`,
       apply: target => withAddress(target, network),
@@ -28,22 +28,22 @@ function apart(network: string): Capability<ZstackTarget> {
 export const networkCapabilities: Record<string, Capability<ZstackTarget>> = {
   'data-network': apart(dataNetwork),
   'storage-network': apart(storageNetwork),
-  'three-nodes': { has: ({ nodes }) => nodes.length === 3, called: 'three nodes, of which two are the majority' },
+  'three-nodes': { has: ({ nodes }) => nodes.length === 3, called: 'three-node cluster' },
   'five-nodes': {
     has: ({ nodes }) => nodes.length >= 5,
-    called: 'five nodes, of which two may be lost',
+    called: 'five-node cluster',
     remedy: { name: 'five nodes (`nodes`)', apply: target => withNodes(target, 5) },
   },
 }
 
-/** Those by which the cluster knows that a node is there. */
+/** Returns the networks on which the cluster detects a node: all except the data network. */
 export function vitalNetworks({ addresses }: ClusterNode): string[] {
   return Object.keys(addresses).filter(network => network !== dataNetwork)
 }
 
 /**
- * The node runs no copy, by its own console: it is asked through the session that a cut leaves us. `needs`: what the
- * target has to have for that.
+ * Expects the node's own console to report no running copy of the management VM. The node is asked over the SSH session
+ * that a partition leaves open. `needs` lists what the target must support for that.
  */
 export async function expectCopyEnded(
   { cluster, story, timeouts }: Zstack,
@@ -51,9 +51,13 @@ export async function expectCopyEnded(
   { rows, needs = [] }: { rows: string[]; needs?: string[] },
 ): Promise<void> {
   await story.expect(
-    message('step.copies-of-management-vm-by-its', 'copies of the management VM on {node}, by its own console', {
-      node,
-    }),
+    message(
+      'step.copies-of-management-vm-by-its',
+      'copies of the management VM on {node}, according to its own console',
+      {
+        node,
+      },
+    ),
     {
       check: 'one-management-vm-at-a-time',
       expected: 'none',
@@ -66,7 +70,7 @@ export async function expectCopyEnded(
         return {
           value: runsOn,
           satisfied: !runsOn.includes(node.name),
-          observed: runsOn.includes(node.name) ? 'one runs' : 'none',
+          observed: runsOn.includes(node.name) ? 'one is running' : 'none',
         }
       },
     },

@@ -1,4 +1,4 @@
-// What must not change on a ZStack node besides what no node may keep: the cluster's configuration, by its own console.
+// The ZStack-specific state that a scenario must leave unchanged on each node: the cluster's configuration.
 import type { ProductNodeState } from '../../probes/node-state.ts'
 import { parseStatus } from './parse/status.ts'
 

@@ -1,29 +1,29 @@
-// What the platform says of business VMs: which there are, where they run, and which hosts and settings they depend on.
+// Reads the business VMs, their hosts and the global HA switch from the platform's API.
 import { longTimeouts } from '../../access/exchange.ts'
 import type { ZstackApi } from './api.ts'
 import { hostOf, hostsIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from './target.ts'
 
 export interface BusinessVm {
-  /** without dashes, as the platform and its hosts have it */
+  /** Without dashes, as the platform reports it. */
   uuid: string
-  /** where another VM has the same name, with the beginning of its uuid */
+  /** The VM's name, followed by the start of its uuid if the name is not unique. */
   name: string
-  /** another VM has the same name: no page tells which is which */
+  /** Another VM has the same name, so the web UI cannot tell them apart. */
   alike?: true
-  /** what high availability does for it: `NeverStop`, `None` */
+  /** The HA level: `NeverStop` or `None`. */
   level: string
   /** `Running`, `Stopped`, `Unknown` … */
   state: string
-  /** the node of its host; null while it has none */
+  /** The node that hosts the VM, or null if it has no host. */
   node: string | null
 }
 
 export interface PlatformWord {
-  /** the global switch of high availability */
+  /** The global HA switch. */
   haEnabled: boolean
   hosts: Host[]
-  /** those that the target leaves to tests */
+  /** The business VMs that the target file allows tests to use. */
   vms: BusinessVm[]
 }
 
@@ -55,14 +55,14 @@ export async function readSetting(
   return found.value
 }
 
-function toldApart(vms: VmInventory[]): (VmInventory & Pick<BusinessVm, 'alike'>)[] {
+function withUniqueNames(vms: VmInventory[]): (VmInventory & Pick<BusinessVm, 'alike'>)[] {
   const names = Map.groupBy(vms, ({ name }) => name)
   return vms.map(vm =>
     (names.get(vm.name)?.length ?? 0) > 1 ? { ...vm, alike: true, name: `${vm.name} (${vm.uuid.slice(0, 8)})` } : vm,
   )
 }
 
-/** A VM's level is asked for once: there may be many of them. */
+/** Returns a function that reads the platform's state. HA levels are cached, because each takes a request. */
 export function platformOf(
   target: Pick<ZstackTarget, 'nodes' | 'businessVms'>,
   api: ZstackApi,
@@ -72,10 +72,10 @@ export function platformOf(
     const [haEnabled, hosts, vms] = await Promise.all([
       readHaSwitch(api, signal),
       hostsIn(api, signal),
-      // Others are the platform's own, such as virtual routers: whoever stops one takes their network from people's VMs.
+      // Skip the platform's own VMs, such as virtual routers: stopping one would cut off the business VMs' network.
       api.readAll<VmInventory>('/vm-instances', { query: 'q=type=UserVm', patience: longTimeouts, signal }),
     ])
-    const ours = toldApart(vms).filter(
+    const ours = withUniqueNames(vms).filter(
       ({ name, uuid }) => target.businessVms === 'all' || [name, uuid].some(word => target.businessVms?.includes(word)),
     )
     for (const { uuid } of ours) if (!levels.has(uuid)) levels.set(uuid, await api.levelOf(uuid, longTimeouts, signal))

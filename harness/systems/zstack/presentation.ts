@@ -1,4 +1,4 @@
-// How a ZStack cluster reads in reports and in the live view.
+// How the samples of a ZStack cluster appear in reports and on the dashboard.
 import type { SampleEvent } from '../../history/history.ts'
 import { listed, message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
@@ -10,14 +10,14 @@ import type { PlatformWord } from './platform.ts'
 export const presentation: Presentation = {
   product: 'ZStack',
   present: sample => presentEndpoint(sample, called) ?? presenters[sample.probe]?.(sample),
-  legend: { active: 'runs the management VM', standby: 'runs none', warning: 'two copies' },
+  legend: { active: 'runs the management VM', standby: 'no management VM', warning: 'two copies' },
   allWrites: [zones],
   addresses: () => [],
 }
 
 const presenters: Record<string, (sample: SampleEvent) => Lane> = { flight, console, platform }
 
-/** The node's own record. It is fetched after the last heal, so the live view hardly sees it. */
+/** The node's flight record. It is fetched after the last fault is healed, so the dashboard rarely shows it. */
 function flight({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: '' } as const
   if (error !== undefined) return { ...lane, style: 'bad', text: error }
@@ -31,7 +31,7 @@ function flight({ node = '', value, error }: SampleEvent): Lane {
   }
 }
 
-/** Each node is asked where the one management VM runs. */
+/** Where the management VM runs, according to one node's console. */
 function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = {
     about: 'cluster',
@@ -52,7 +52,7 @@ function console({ node = '', value, error }: SampleEvent): Lane {
   }
 }
 
-/** Where business VMs run. One that is stopped may be so by its level. */
+/** Where the business VMs run. A stopped VM is not a warning, because its HA level may be None. */
 function platform({ value, error }: SampleEvent): Lane {
   const lane = { about: 'cluster', name: message('step.business-vms', 'business VMs'), by: 'by the platform' } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }

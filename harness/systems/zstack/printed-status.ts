@@ -1,7 +1,7 @@
-// `zsha status` as a node prints it, or `zsha status-conf`, which has the cluster's configuration, too.
+// Returns the raw output of `zsha status`, or of `zsha status-conf`, which adds the cluster's configuration.
 import type { Access } from '../../access.ts'
 
-/** Longest that the console may take, in ms: it waits for nodes that are silent, and for a volume that hangs. */
+/** The timeout for zsha, which waits for unresponsive nodes and for a hung volume. */
 export const consoleLimitMs = 20_000
 
 export type StatusCommand = 'zsha status' | 'zsha status-conf'

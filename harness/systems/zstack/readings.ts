@@ -1,4 +1,4 @@
-// What scenarios read of ZStack, each read once of the healthy cluster first: consoles, logs, answers of the API, pages.
+// The consoles, logs, API lists and pages that scenarios depend on. Each is read once on the healthy cluster first.
 import type { Access } from '../../access.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { runsAs } from '../../faults/processes.ts'
@@ -15,7 +15,7 @@ import type { ZstackTarget } from './target.ts'
 import { haSwitchIn, storagesIn, vmShown } from './web-work.ts'
 import { wordingFor, words } from './words.ts'
 
-/** By these names checks and assertions say what they rest on. */
+/** Checks and assertions use these names in `needs`. */
 export const hostsPageRead = 'hosts-page'
 export const settingsPageRead = 'settings-page'
 export const storagesPageRead = 'storages-page'
@@ -27,7 +27,9 @@ export const consulUnitRead = 'consul-unit'
 export const daemonRead = 'daemon-z'
 /** What a scenario needs if it has to find the process of the host agent. */
 export const agentRead = 'hosts-agent'
-/** The agent by which the platform rules a host: a program in Python, which has its name among its arguments. */
+/**
+ * Identifies the agent through which the platform manages a host: a Python process with `kvmagent` in its arguments.
+ */
 export const hostsAgent = { names: ['python3|python|python2|python2.7'], argument: 'kvmagent' }
 
 type Found = Reader<ZstackTarget>
@@ -61,7 +63,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
             },
             {
               name: consulUnitRead,
-              called: 'consul as a service of systemd',
+              called: 'consul as a systemd service',
               source: words.haLogs.source,
               node,
               read: (found: Found) => readService({ names: ['consul'] }, ['unit'], node, found),
@@ -75,14 +77,14 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
             },
             {
               name: agentRead,
-              called: 'the agent of the host',
+              called: 'the host agent',
               source: 'zstackio/zstack-utility, kvmagent/zstack-kvmagent',
               node,
               read: (found: Found) => readService(hostsAgent, ['process'], node, found),
             },
             {
               name: 'shared-folders',
-              called: 'mounted folders of servers',
+              called: 'mounted network file systems',
               source: 'ZStack, high availability of the management VM on shared file systems, 1.2.5',
               node,
               read: (found: Found) => readMounts(node, found),
@@ -108,7 +110,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
       : [
           {
             name: 'business-vms-by-api',
-            called: 'business VMs and their levels',
+            called: 'business VMs and their HA levels',
             source: 'zstackio/zstack 3.0.0, sdk/…/QueryVmInstanceAction.java',
             read: (found: Found) => loggedIn(found, api => readVms(api, found)),
           },
@@ -117,7 +119,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
   ]
 }
 
-/** They show what the API tells, so none of them is compared with itself. */
+/** The pages show the API's data, so they are not compared before and after a scenario. */
 function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
   const page = (
     name: string,
@@ -151,7 +153,7 @@ function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
     page(vmsPageRead, 'business VMs', words.vmInstances.source, async (gui, found) => {
       const { vms } = await loggedIn(found, api => platformOf(found.target, api)(found.signal))
       const names = vms.flatMap(({ name, alike }) => (alike ? [] : [name]))
-      return { told: `${await vmShown(gui, names, found.signal)} can be chosen` }
+      return { told: `${await vmShown(gui, names, found.signal)} can be selected` }
     }),
   ]
 }
@@ -190,7 +192,7 @@ async function readLogs(node: string, { target, access, signal }: Found): Promis
   return { told: told.replaceAll('\n', ', '), ...(missing.length > 0 ? { differs: missing.join('; ') } : {}) }
 }
 
-/** Scenarios stop it, kill it or make it hang. */
+/** Finds a service that scenarios stop, kill or pause. */
 async function readService(
   service: Parameters<typeof runsAs>[0],
   enough: ('unit' | 'process')[],
@@ -200,10 +202,10 @@ async function readService(
   const found = await runsAs(service, node, { access, signal })
   return found && enough.includes(found)
     ? { told: `a ${found}` }
-    : { told: '', differs: `there is no ${enough.join(' or ')} ${service.argument ?? service.names.join()} that runs` }
+    : { told: '', differs: `there is no running ${enough.join(' or ')} ${service.argument ?? service.names.join()}` }
 }
 
-/** After a boot they have to be there again. */
+/** Lists the network mounts, which must be back after a reboot. */
 async function readMounts(node: string, { access, signal }: Found): Promise<ReadingResult> {
   const command = `awk '$3 ~ /^(nfs|ceph|gluster|fuse[.]sshfs|ocfs2|gfs2)/ { print $2, $1, $3 }' /proc/mounts | sort -u`
   const mounted = (await asRoot(access, node, command, signal)).split('\n').filter(line => line !== '')
@@ -219,7 +221,7 @@ async function readSettings(api: ZstackApi, { signal }: Found): Promise<ReadingR
     longTimeouts,
     signal,
   )
-  if (found.length === 0) throw new Error('it has none')
+  if (found.length === 0) throw new Error('the platform returned no global settings')
   return {
     told: `${found.length} settings`,
     facts: Object.fromEntries(found.map(({ category, name, value }) => [`${category}/${name}`, value ?? ''])),
@@ -254,7 +256,7 @@ async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Rea
         signal,
       })
       .catch((error: unknown) => {
-        // A release may have no such list.
+        // Not every release has every list.
         if (error instanceof ApiError) return undefined
         throw error
       })
@@ -264,7 +266,7 @@ async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Rea
   return { told: `${hosts.length} hosts, and ${Object.keys(facts).length - 1} other lists`, facts }
 }
 
-/** Of one that may stay stopped with its host only the level has to be as it was. */
+/** Only NeverStop VMs must keep their state. For other VMs, only the HA level is compared. */
 async function readVms(api: ZstackApi, { target, signal }: Found): Promise<ReadingResult> {
   const { vms } = await platformOf(target, api)(signal)
   const unknown =
@@ -277,7 +279,9 @@ async function readVms(api: ZstackApi, { target, signal }: Found): Promise<Readi
       vms.map(({ name, level, state }) => [name, level === 'NeverStop' ? `${level}, ${state}` : level]),
     ),
     ...(unknown.length > 0
-      ? { differs: `no business VM alone is called ${unknown.join(' or ')}: give the uuid of one that shares its name` }
+      ? {
+          differs: `no business VM has the unique name ${unknown.join(' or ')}; if several VMs share a name, use the uuid`,
+        }
       : {}),
   }
 }
@@ -304,5 +308,9 @@ async function asRoot(access: Access, node: string, command: string, signal: Abo
 }
 
 export const mayDiffer: MayDiffer[] = [
-  { fact: '^zsha-status: MN-VM Running On', alike: true, why: 'the management VM moves, and never back by itself' },
+  {
+    fact: '^zsha-status: MN-VM Running On',
+    alike: true,
+    why: 'the management VM fails over, and never fails back automatically',
+  },
 ]

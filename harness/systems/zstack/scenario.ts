@@ -1,4 +1,4 @@
-// A scenario for ZStack's management-node HA: its body gets the cluster and what the product shows of it.
+// Defines scenarios for ZStack's management-node HA.
 import type { ScenarioLimit, Scenario } from '../../scenario.ts'
 import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
@@ -25,7 +25,9 @@ import type { Zstack } from './expectations.ts'
 
 export type ZstackScenario = Scenario<(zstack: Zstack) => Promise<void>>
 
-/** What is promised besides where faults alone take the VM away: nobody stops or starts it by the product's own means. */
+/**
+ * Extra checks for scenarios in which only faults interrupt the management VM, and no zsha command stops or starts it.
+ */
 export const servedOtherwise = [
   'one-start-for-each-fault',
   'no-read-refused-in-service',
@@ -36,7 +38,7 @@ export const servedOtherwise = [
 
 type Definition = Omit<ZstackScenario, 'id' | 'system' | 'body'>
 
-/** One that promises only what it says itself: nothing is broken, or the VM rightly stops. */
+/** Defines a ZStack scenario without default checks or limits, for tests without faults or with a planned outage. */
 export function plainScenario(
   id: `zstack/${string}` | `any/${string}`,
   options: OptionsFor<Definition>,
@@ -45,7 +47,7 @@ export function plainScenario(
   return { id, system: 'zstack', ...fieldsOf(options), body }
 }
 
-/** The limits that go with a promise that not every scenario makes. */
+/** The limits that optional checks need. */
 const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   'minority-holds-nothing': { giveUpMs: giveUp },
   'gives-up-before-takeover': { giveUpMs: giveUp, letGoMs: letGo },
@@ -53,7 +55,7 @@ const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   'business-vms-by-their-level': { vmRestartMs: vmRestart },
 }
 
-/** Something is done to a cluster under load: what is promised then, whatever it is. The definition has the rest. */
+/** Defines a ZStack scenario that runs under a write workload, with the standard checks and limits plus its own. */
 export function zstackScenario(
   id: `zstack/${string}` | `any/${string}`,
   options: OptionsFor<Pick<Definition, 'title' | 'limit'> & Partial<Definition>>,

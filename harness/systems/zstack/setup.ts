@@ -1,4 +1,4 @@
-// What a first evening with ZStack's management-node HA takes.
+// The questions that `haywire target new` asks about a ZStack cluster, and what it discovers by itself.
 import { shownAt } from '../../access/tab.ts'
 import type { Introduction, Setup } from '../setup.ts'
 import { ZstackGui } from './gui.ts'
@@ -22,8 +22,8 @@ export const setup: Setup<ZstackTarget> = {
       asks: 'URL of its API, without a path',
       usual: answered => `http://${answered('managementVm.address')}:8080`,
     },
-    { key: 'managementVm.username', asks: 'User of the platform', usual: () => 'admin' },
-    { key: 'managementVm.password', asks: 'Password of the platform', secret: true },
+    { key: 'managementVm.username', asks: 'Platform user name', usual: () => 'admin' },
+    { key: 'managementVm.password', asks: 'Platform password', secret: true },
   ],
   async introduce(access, node, signal) {
     const status = await printedStatus(access, node, signal)
@@ -43,12 +43,12 @@ export const setup: Setup<ZstackTarget> = {
 }
 
 /**
- * `zsha` knows each node by one address, of whichever network: where that is not the one by which people log in, it is
- * of the storage network.
+ * Describes the cluster from one node's `zsha status`. zsha knows each node by a single address. If that is not the
+ * management address, it is assumed to be on the storage network.
  */
 export function introduction(
   status: string,
-  { management, all }: { management: string; /** of this node */ all: readonly string[] },
+  { management, all }: { management: string; /** All of this node's addresses. */ all: readonly string[] },
 ): Introduction {
   const { managementVm, services, managementAddress } = parseStatus(status)
   const own = services.find(({ address }) => address === management || all.includes(address))

@@ -1,4 +1,4 @@
-// ZStack's management-node HA as the harness knows it.
+// The driver for ZStack's management-node HA.
 import { join } from 'node:path'
 import type { Peripheral } from '../../access.ts'
 import type { SshAccess } from '../../target.ts'
@@ -69,9 +69,9 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     },
     'vm-login': {
       has: ({ managementVm }) => managementVm.ssh !== undefined,
-      called: 'login of root to its management VM',
+      called: 'root login to its management VM',
       remedy: {
-        name: "root's login to the management VM (`managementVm.ssh`)",
+        name: 'a root login to the management VM (`managementVm.ssh`)',
         apply: ({ nodes, managementVm, ...target }) => ({
           ...target,
           nodes,
@@ -82,9 +82,9 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     'key-login': keyLogin,
     'vm-key-login': {
       has: ({ managementVm: { ssh } }) => (ssh?.privateKey ?? ssh?.agent) !== undefined,
-      called: 'login of root to its management VM by a key, instead of a password',
+      called: 'SSH key login for root on its management VM',
       remedy: {
-        name: "root's login by a key to the management VM (`privateKey` or `agent`, in `managementVm.ssh`)",
+        name: 'SSH key login for root on the management VM (`privateKey` or `agent`, in `managementVm.ssh`)',
         apply: ({ nodes, managementVm, ...target }) => ({
           ...target,
           nodes,
@@ -97,12 +97,12 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     },
     'manual-setup': {
       has: ({ twin }) => twin === true,
-      called: "set-up that is known to be the manual's, as a twin's is",
+      called: 'setup that is known to follow the manual (only a twin has one)',
     },
     upgrade: byOwnCommands(),
     suite: {
       has: target => target.suite !== undefined,
-      called: "HA suite's installer on its nodes",
+      called: 'HA suite installer on its nodes',
       remedy: {
         name: "the HA suite's installer on each node (`suite`)",
         apply: target => ({ ...target, suite: { file: '/suite', password: 'env:PASSWORD' } }),
@@ -124,7 +124,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   ],
   writer: target => new ZstackZones(target),
   held,
-  // `target new` reaches nodes before anything else is known.
+  // `target new` connects to the nodes before it knows the management VM.
   machines: ({ managementVm: vm }: Partial<ZstackTarget>): Record<string, Peripheral> =>
     vm?.ssh ? { [managementVm]: { ssh: vm.ssh, login: 'root' } } : {},
   async open({ cluster, story, workload, browser, unique, willMake }) {
@@ -139,7 +139,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   forAny,
   recoveryWatch,
   rehearse: parts =>
-    new RehearsedZstack({
+    new DryRunZstack({
       ...parts,
       workload: rehearsedLoad,
       api: nothing,
@@ -149,14 +149,14 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     }),
 })
 
-/** Nothing is reached in a rehearsal. */
+/** A dry run connects to nothing. */
 const nothing = undefined as never
 
-/** Nobody is asked where the VM runs: in a rehearsal it is on the first node, and moves to the last. */
-class RehearsedZstack extends Zstack {
+/** In a dry run, the management VM is assumed to be on the first node that would be asked. */
+class DryRunZstack extends Zstack {
   override primary(asked: readonly ClusterNode[] = this.cluster.nodes): Promise<ClusterNode> {
     const [first] = asked
-    if (!first) throw new Error('a cluster without nodes')
+    if (!first) throw new Error('the cluster has no nodes')
     return Promise.resolve(first)
   }
 }

@@ -1,21 +1,21 @@
-// The management VM as a machine that one logs in to, whichever node it runs on.
+// Runs commands in the management VM over SSH, on whichever node it runs.
 import { AccessError, type Access } from '../../access.ts'
 
-/** By that name access knows it. */
+/** The VM's name in `access.machine()`. */
 export const managementVm = 'management-vm'
 
 const limitMs = 20_000
 
-/** As root in the VM; throws with what it printed unless it ends with 0. */
+/** Runs a command as root in the VM. Throws with its output unless it exits 0. */
 export async function inVm(command: string, { access, signal }: { access: Access; signal: AbortSignal }, stdin = '') {
   const { code, stdout, stderr } = await access
     .machine(managementVm)
     .run(command, { signal, timeoutMs: limitMs, stdin })
-  if (code !== 0) throw new Error(`${command}: ${(stderr || stdout).trim() || `ended with ${code}`}`)
+  if (code !== 0) throw new Error(`${command}: ${(stderr || stdout).trim() || `exited ${code}`}`)
   return stdout
 }
 
-/** Each start of the VM has an identity of its own; undefined while nobody can log in to it. */
+/** Returns the VM's boot id, which changes with every start, or undefined if the VM is unreachable. */
 export async function bootOf(through: { access: Access; signal: AbortSignal }): Promise<string | undefined> {
   try {
     return (await inVm('cat /proc/sys/kernel/random/boot_id', through)).trim()

@@ -1,11 +1,11 @@
-// What an administrator does in the web UI: opens a page, chooses rows and presses a button, or gives a setting a value.
+// An administrator's actions in the web UI: opening a page, selecting rows, pressing a button and changing a setting.
 import type { PageReader } from '../../access/page-reader.ts'
 import type { Seen } from '../../access/seen.ts'
 import type { ZstackGui } from './gui.ts'
 import { hostsPage, open, type MenuPlace } from './menu.ts'
 import { anyOf, type ZstackWording } from './words.ts'
 
-/** The hosts are known by their addresses, as the page has them. */
+/** Selects the hosts by their addresses, and enables them or puts them into maintenance mode. */
 export function changeHosts(
   gui: ZstackGui,
   addresses: string[],
@@ -21,7 +21,7 @@ export function startVm(gui: ZstackGui, name: string, signal: AbortSignal): Prom
   return gui.visit(reader => actOn(reader, vms, [name], gui.wording, 'startVm', signal), signal)
 }
 
-/** Waits until the page of business VMs shows one of these names; which. */
+/** Waits until the page of business VMs shows one of the names, and returns that name. */
 export function vmShown(gui: ZstackGui, names: string[], signal: AbortSignal): Promise<string> {
   const { vmInstances, resourcePool } = gui.wording
   return gui.visit(async reader => {
@@ -34,7 +34,7 @@ export function vmShown(gui: ZstackGui, names: string[], signal: AbortSignal): P
   }, signal)
 }
 
-/** URL and status of the image server and of the primary storage, as their pages have them. */
+/** Reads the URL and status of the image server and of the primary storage. */
 export function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{ url: string; ready: string }[]> {
   const { backupStorage, primaryStorage, hardware, urlColumn, statusColumn } = gui.wording
   const storages = [backupStorage, primaryStorage].map(entry => ({ entry: anyOf(entry), below: anyOf(hardware) }))
@@ -56,7 +56,7 @@ export function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{ url: 
   }, signal)
 }
 
-/** What the page of global settings shows of the switch. */
+/** Reads the HA switch on the page of global settings. */
 export function haSwitchIn(gui: ZstackGui, signal: AbortSignal): Promise<string> {
   return gui.visit(async reader => {
     await open(reader, settingsPage(gui.wording), signal)
@@ -64,14 +64,14 @@ export function haSwitchIn(gui: ZstackGui, signal: AbortSignal): Promise<string>
   }, signal)
 }
 
-/** The value that the page shows in the end. */
+/** Sets the HA switch, and returns the value that the page then shows. */
 export function setHaSwitch(gui: ZstackGui, wanted: boolean, signal: AbortSignal): Promise<string> {
   const { edit, haSwitch, valueColumn, confirm } = gui.wording
   return gui.visit(async reader => {
     await open(reader, settingsPage(gui.wording), signal)
     await shownSwitch(reader, gui.wording, signal)
     await reader.press(anyOf(edit), signal, { beside: anyOf(haSwitch) })
-    // The only field of a box needs no name.
+    // If the dialog has only one field, it may have no label.
     const field = await reader.until(
       'a field for the value',
       seen =>
@@ -95,7 +95,7 @@ export function setHaSwitch(gui: ZstackGui, wanted: boolean, signal: AbortSignal
   }, signal)
 }
 
-/** On the page, or behind the head of its other half; its value. */
+/** Reads the HA switch, and opens the advanced settings if it is not among the basic ones. */
 async function shownSwitch(reader: PageReader, wording: ZstackWording, signal: AbortSignal): Promise<string> {
   const { nameColumn, valueColumn, advancedSettings } = wording
   const other = anyOf(advancedSettings)
@@ -140,7 +140,7 @@ async function actOn(
   )
   if (menu === more) await reader.press(more, signal)
   await reader.press(wanted, signal)
-  // On some pages a question follows.
+  // Some pages ask for confirmation.
   const yes = anyOf(wording.confirm)
   if ((await reader.look(signal)).button(yes)) await reader.press(yes, signal)
 }

@@ -1,11 +1,11 @@
-// Every word, heading, column, path and code by which something of ZStack is read, with where it stands that it has them.
+// The labels, headings and paths that Haywire relies on to read ZStack, each with its source.
 import type { Target } from '../../target.ts'
 import { alternatives, wordingOf, type Wording, type Words } from '../words.ts'
 
 const manual = 'ZStack, high availability of the management VM on shared file systems'
 const zstack = 'zstackio/zstack 3.0.0'
 const utility = 'zstackio/zstack-utility 3.0.0'
-/** an earlier web UI with the same words in its pictures */
+/** An earlier web UI, whose labels match the manual's screenshots. */
 const ancestor = 'youyk/zstack-ui, app/i18n/locale-zh-CN.json'
 const guide = 'ZStack user guide 3.10, zstack.io/docs/3.10.0/html5-en/a_print_ZStack_User_Guide'
 
@@ -77,12 +77,12 @@ export const words = {
   hostIoWorks: { is: 'done.', source: `${manual}, 1.2.6.2` },
   running: { is: 'running', source: `${manual}, 1.2.6.2 and 3.11` },
 
-  // where clients and programs ask
+  // API and readiness paths
   readyPath: { is: '/zstack/api', source: `${utility}, zstackctl/ctl.py, create_check_mgmt_node_command()` },
   uiReadyPath: { is: '/health', source: `${utility}, zstackctl/ctl.py, 1081` },
   apiPrefix: { is: '/zstack/v1', source: `${zstack}, rest/…/RestConstants.java` },
 
-  // what the nodes write down
+  // log files
   haLogs: { is: '/var/log/z/*.log', source: `${manual}, 1.3.2` },
   agentLog: { is: '/var/log/zstack/zstack-kvmagent.log', source: `${utility}, kvmagent/kdaemon.py` },
 } satisfies Words
@@ -93,7 +93,7 @@ export function wordingFor(target: Pick<Target, 'words'>): ZstackWording {
   return wordingOf(words, target)
 }
 
-/** Any of them, as a page's reader takes it. */
+/** A pattern that matches any of the labels. */
 export function anyOf(all: readonly string[]): RegExp {
   return new RegExp(alternatives(all))
 }

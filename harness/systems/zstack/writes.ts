@@ -1,4 +1,4 @@
-// What clients of ZStack make: zones, which hold other things and are nothing by themselves.
+// The workload writes zones, because an empty zone is only a database record and affects nothing else.
 import type { Writes } from '../../presentation.ts'
 
 export const zones: Writes = { create: 'create', read: 'read', thing: 'zone', clients: 'zones' }

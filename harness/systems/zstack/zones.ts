@@ -1,4 +1,4 @@
-// Zones, made and read back through the API: a change of the platform's own data, which lies in the VM's image.
+// Creates and reads zones through the API. Zones are stored in the platform's database, inside the VM's image.
 import { brisk, longTimeouts } from '../../access/exchange.ts'
 import type { CreateAnswer, Writer, RecordReader } from '../../workload/workload.ts'
 import { ZstackApi } from './api.ts'
@@ -11,7 +11,7 @@ export interface Zone {
   description?: string | null
 }
 
-/** So many are removed at once: one after the other, some thousands would take half an hour. */
+/** Zones are deleted in parallel, because deleting a few thousand one at a time would take half an hour. */
 const removedAtOnce = 8
 
 export class ZstackZones implements Writer {
@@ -83,7 +83,7 @@ export class ZstackZones implements Writer {
   }
 }
 
-/** Those whose name begins so, to the letter: to the platform's database `_` is any character, and `HW` is `hw`. */
+/** Finds the zones with this exact prefix. The database's own match ignores case and treats `_` as a wildcard. */
 export async function zonesCalled(
   prefix: string,
   api: ZstackApi,

@@ -1,5 +1,4 @@
-// What an administrator finds on a node, as expectations that a scenario can write down: the answers of `zsha` and of the HA
-// suite's installer, the configuration, the shared volume, and the log-in to the management VM.
+// Scenario steps that run on a node: `zsha` commands, the installer, the shared volume and logins to the management VM.
 import { quote } from '../../access.ts'
 import { readSecret } from '../../access/secrets.ts'
 import type { ClusterNode } from '../../cluster.ts'
@@ -11,26 +10,26 @@ import type { ExpectOptions } from '../expectations.ts'
 import type { Zstack } from './expectations.ts'
 import { bootOf, inVm } from './vm-login.ts'
 
-/** Made when it is entered where it holds a secret. */
+/** A command with a secret is a function, so that the secret is read only when the command runs. */
 type Command = string | (() => string)
 
 const check = 'console-as-documented'
-/** An installation stops and starts the services of all nodes, one after the other. */
+/** Allows for an installation, which restarts the services on one node at a time. */
 const limitMs = 240_000
 
 interface Entered<T> {
   check?: string
-  /** reads what it printed */
+  /** Parses the command's output. */
   parse: (transcript: string) => T
   promised: Partially<T>
   rows: string[]
-  /** given to it as a file, named behind the command */
+  /** A configuration to pass as a temporary file, in the command's last argument. */
   file?: ClusterConfiguration
-  /** as the report names it, where that is not the command itself */
+  /** The command's name in the report. Defaults to the command itself. */
   called?: string
 }
 
-/** The command is entered once, ends well, and says so. */
+/** Runs a command once, and expects it to exit 0 with output that matches `promised`. */
 export async function expectSaid<T>(
   zstack: Zstack,
   node: ClusterNode,
@@ -45,13 +44,13 @@ export async function expectSaid<T>(
     look: async signal => {
       const { code, said } = await entered(zstack, node, command, { file, signal })
       if (code !== 0)
-        return { value: undefined as never, satisfied: false, observed: `it ended with ${code}: ${said.trim()}` }
+        return { value: undefined as never, satisfied: false, observed: `it exited ${code}: ${said.trim()}` }
       return shows(parse(said), promised as never)
     },
   })
 }
 
-/** `zsha stop`, for what cannot be done while the HA services run, and ends with their installation or removal. */
+/** Runs `zsha stop` before an installation or an uninstallation. Unlike the fault `zshaStop`, it is not undone. */
 export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }: { rows: string[] }): Promise<void> {
   await expectSaid(zstack, node, 'zsha stop', {
     parse: said => said.trim(),
@@ -60,10 +59,10 @@ export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }:
   })
 }
 
-/** Of a shell that found no such command, or could not start it: nobody refused anything. */
+/** Exit codes which mean that the command never ran, so it did not refuse anything. */
 const notRun: (number | null)[] = [126, 127, null]
 
-/** Each of these files, or the command alone, is refused with a reason. */
+/** Expects a command to fail with an error message: once for each of `files`, or once if there are none. */
 export async function expectRefused(
   zstack: Zstack,
   node: ClusterNode,
@@ -121,7 +120,7 @@ async function entered(
   return { code, said: stdout + stderr }
 }
 
-/** Each node shows this configuration, as far as it is promised. */
+/** Expects every node to show a configuration that contains the expected settings. */
 export async function expectConfiguration(
   { cluster, story }: Zstack,
   expected: ClusterConfiguration,
@@ -130,7 +129,7 @@ export async function expectConfiguration(
   await story.expect(
     message(
       'step.configuration-by-zsha-status-conf-on-each-node',
-      'the configuration, by zsha status-conf on each node',
+      'the configuration in zsha status-conf on each node',
     ),
     {
       check: 'one-configuration',
@@ -146,7 +145,7 @@ export async function expectConfiguration(
   )
 }
 
-/** `zsha import-config` on that node: then each node shows it. */
+/** Runs `zsha import-config` on the node, and expects every node to show the new configuration. */
 export async function reimport(
   zstack: Zstack,
   node: ClusterNode,
@@ -157,7 +156,7 @@ export async function reimport(
   await expectConfiguration(zstack, configuration, { within: zstack.timeouts.shown, rows })
 }
 
-/** `zsha export-config` writes just that into its file. */
+/** Expects `zsha export-config` to write a file with the given settings. */
 export async function expectExported(
   zstack: Zstack,
   node: ClusterNode,
@@ -172,14 +171,14 @@ export async function expectExported(
   })
 }
 
-/** What the cluster's configuration is now; in a rehearsal an empty one. */
+/** Returns the cluster's current configuration, or an empty one in a dry run. */
 export async function currentConfiguration(
   { cluster, story }: Zstack,
   node: ClusterNode,
 ): Promise<ClusterConfiguration> {
   return (
     (await story.expect(
-      message('step.configuration-by-zsha-status-conf', 'the configuration, by zsha status-conf on {node}', { node }),
+      message('step.configuration-by-zsha-status-conf', 'the configuration in zsha status-conf on {node}', { node }),
       {
         check,
         expected: 'a configuration',
@@ -192,7 +191,9 @@ export async function currentConfiguration(
   )
 }
 
-/** Every node sees the management VM's image on the shared volume, and what another one writes beside it. */
+/**
+ * Expects every node to see the management VM's image on the shared volume, and a file that another node writes there.
+ */
 export async function expectImage(
   { cluster, story }: Zstack,
   { ImageFolder }: ClusterConfiguration,
@@ -232,30 +233,31 @@ export async function expectImage(
   )
 }
 
-/** An address for documentation (RFC 5737): the VM asks it last, and misses nothing. */
+/** An address reserved for documentation (RFC 5737). It is last in the VM's DNS list, so it does no harm. */
 const unusedNameServer = '192.0.2.53'
 
-/** What to change in that configuration so that one can see whether the VM was started with it. */
+/** Returns a configuration change that adds a DNS server, which shows whether the VM was started with the change. */
 export function withNameServer({ DNS }: ClusterConfiguration): ClusterConfiguration {
   return { DNS: [...((DNS ?? []) as string[]), unusedNameServer] }
 }
 
-/** The running VM asks that name server, so it was started with the changed configuration; or it does not. */
+/** Expects the management VM to use the DNS server from `withNameServer`, or not to use it if `asked` is false. */
 export async function expectNameServer(
   { cluster, story, timeouts }: Zstack,
   { rows, asked }: { rows: string[]; asked: boolean },
 ): Promise<void> {
   await story.expect(
-    message('step.name-servers-of-management-vm', 'the name servers of the management VM, by its /etc/resolv.conf'),
+    message('step.name-servers-of-management-vm', "the DNS servers in the management VM's /etc/resolv.conf"),
     {
       check: 'one-configuration',
-      expected: `${unusedNameServer} is ${asked ? 'one' : 'none'} of them`,
+      expected: `${unusedNameServer} is ${asked ? 'listed' : 'not listed'}`,
       rows,
       within: timeouts.moved,
       every: '500ms',
       look: async signal => {
         const through = { access: cluster.access, signal }
-        if ((await bootOf(through)) === undefined) return { value: '', satisfied: false, observed: 'nobody can log in' }
+        if ((await bootOf(through)) === undefined)
+          return { value: '', satisfied: false, observed: 'the VM accepts no login' }
         const value = await inVm('cat /etc/resolv.conf', through)
         return {
           value,
@@ -267,10 +269,10 @@ export async function expectNameServer(
   )
 }
 
-/** Root's in the management VM, until it is changed and when it is reset, as the manual has it. */
+/** The management VM's default root password, according to the manual. */
 const firstPassword = 'password'
 
-/** Root can log in to the management VM with it from a node, or no more. */
+/** Expects the management VM to accept or refuse the default root password in a login from the node. */
 export async function expectFirstPassword(
   { cluster, story, timeouts }: Zstack,
   node: ClusterNode,
@@ -279,13 +281,13 @@ export async function expectFirstPassword(
   const options =
     'PubkeyAuthentication=no StrictHostKeyChecking=no UserKnownHostsFile=/dev/null NumberOfPasswordPrompts=1'
   const ssh = `ssh ${options.replace(/(^| )/g, '$1-o ')} root@${cluster.target.managementVm.address} true`
-  await story.expect(message('step.log-in-of-root-to-management', 'a log-in of root to the management VM'), {
+  await story.expect(message('step.log-in-of-root-to-management', 'a root login to the management VM'), {
     check,
-    expected: `the password that it came with is ${accepted ? 'accepted' : 'refused'}`,
+    expected: `the default password is ${accepted ? 'accepted' : 'refused'}`,
     rows,
     within: timeouts.shown,
     look: async signal => {
-      // Without a terminal ssh asks the program that SSH_ASKPASS names.
+      // Without a terminal, ssh gets the password from the program in SSH_ASKPASS.
       const { code, stderr } = await cluster.access
         .root(node.name)
         .run(
@@ -302,8 +304,8 @@ export async function expectFirstPassword(
 }
 
 /**
- * `install` of the HA suite with root's password; the configuration file comes behind it. `by`: the `zsha` that is installed
- * already.
+ * Returns the HA suite's `install` command with the root password. Append the configuration file to it. `by: 'zsha'`
+ * uses the installed program instead of the installer.
  */
 export function installer(
   { cluster: { target } }: Zstack,
@@ -311,7 +313,8 @@ export function installer(
 ): { command: () => string; called: string } {
   return {
     command() {
-      if (!target.suite) throw new Error(`the target ${target.name} names no installer of the HA suite`)
+      if (!target.suite)
+        throw new Error(`the target ${target.name} has no HA suite installer. Add \`suite\` to the target file.`)
       const { file, password } = target.suite
       return `${by ?? file} install -p ${quote(readSecret(password))} -c`
     },

@@ -27,7 +27,7 @@ test('prints JSON for valid input, and nothing for invalid input', { timeout: 60
   expect(haywire(latin1)).toEqual({
     code: 1,
     stdout: '',
-    stderr: 'not understood: line 11: "\ufffd" holds what is no text\n',
+    stderr: 'not understood: line 11: "\ufffd" contains unprintable characters\n',
   })
   expect(haywire(Buffer.of())).toEqual({
     code: 1,

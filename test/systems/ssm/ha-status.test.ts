@@ -657,17 +657,17 @@ describe('ha_status is not understood', () => {
     [
       'a zero byte',
       active.replace('secondary-node: Online', 'secondary-node: On\u0000line'),
-      'line 25: "secondary-node: On\\u0000line" holds what is no text',
+      'line 25: "secondary-node: On\\u0000line" contains unprintable characters',
     ],
     [
       'bytes that were no text',
       active.replace('secondary-node: Online', 'secondary\ufffdnode: Online'),
-      'line 25: "secondary\ufffdnode: Online" holds what is no text',
+      'line 25: "secondary\ufffdnode: Online" contains unprintable characters',
     ],
     [
       'half a control sequence',
       active.replace('secondary-node: Online', '\u001b[3secondary-node: Online\u001b]0;'),
-      'line 25: "econdary-node: Online\\u001b]0;" holds what is no text',
+      'line 25: "econdary-node: Online\\u001b]0;" contains unprintable characters',
     ],
   ])('with %s', (_, transcript, message) => {
     expect(understand(transcript)).toBe(`not understood: ${message}`)

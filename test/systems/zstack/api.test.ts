@@ -1,4 +1,5 @@
-// The platform's API as zstackio/zstack 3.0.0 has it (RestServer.java, AccountManagerImpl.java), by the twin's own one.
+// The API client, tested against the twin's platform, which follows zstackio/zstack 3.0.0 (RestServer.java,
+// AccountManagerImpl.java).
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
@@ -15,7 +16,7 @@ import { startPlatform } from './twin-platform.ts'
 const managementVm = await startPlatform()
 const { signal } = new AbortController()
 
-test('zones are removed by an API that answers a finished removal with nothing, and others of a like name are left', async () => {
+test('deleting zones accepts an empty response, and keeps zones with a similar name', async () => {
   const zones = new ZstackZones({ managementVm } as never)
   const names = ['hw_1-a', 'hw_1-b', 'hwx1-c', 'HW_1-d']
   for (const name of names) expect(await zones.create(name)).toEqual({ phase: 'ok' })
@@ -25,7 +26,7 @@ test('zones are removed by an API that answers a finished removal with nothing, 
   await zones.close()
 })
 
-test('sessions are few, and are given back: a host in maintenance mode takes none for each look', async () => {
+test('sessions are released, and maintenance mode does not open one for each poll', async () => {
   const api = new ZstackApi({ managementVm } as never)
   const allow = (value: number) =>
     api.change(
@@ -48,7 +49,7 @@ test('sessions are few, and are given back: a host in maintenance mode takes non
   await other.close()
 })
 
-/** A platform that answers as told, and what it was asked for. */
+/** A platform with scripted responses, and the requests that it received. */
 async function answering(answer: (asked: string) => [status: number, body?: unknown]) {
   const asked: string[] = []
   const server = createServer((request, response) => {
@@ -65,7 +66,7 @@ async function answering(answer: (asked: string) => [status: number, body?: unkn
 const logIn = 'PUT /accounts/login'
 const ended = { error: { code: 'ID.1001', description: 'session is invalid', details: 'invalid session' } }
 
-test('a session that has ended is no refusal: what was asked for is asked for again', async () => {
+test('a request is retried with a new session if the old one has expired', async () => {
   let sessions = 0
   const { asked, vm } = await answering(what => {
     if (what === logIn) return [200, { inventory: { uuid: String((sessions += 1)) } }]
@@ -77,7 +78,7 @@ test('a session that has ended is no refusal: what was asked for is asked for ag
   expect(asked).toEqual([logIn, 'POST /zones', 'GET /api-jobs/1', logIn, 'POST /zones', 'GET /api-jobs/2'])
 })
 
-test('a wrong password is tried once, whoever asks', async () => {
+test('a wrong password is tried only once in the whole process', async () => {
   const { asked, vm } = await answering(() => [
     503,
     { error: { code: 'ID.1000', details: 'wrong account name or password' } },
@@ -87,7 +88,7 @@ test('a wrong password is tried once, whoever asks', async () => {
   expect(asked).toEqual([logIn])
 })
 
-test('a list that is longer than an answer is read to its end', async () => {
+test('a list that is longer than one page is read completely', async () => {
   const hosts = Array.from({ length: 450 }, (_, index) => ({ uuid: String(index) }))
   const { vm } = await answering(what => {
     if (what === logIn) return [200, { inventory: { uuid: 's' } }]
@@ -99,7 +100,7 @@ test('a list that is longer than an answer is read to its end', async () => {
   expect(await api.readAll('/hosts', { patience: longTimeouts })).toEqual(hosts)
 })
 
-test("a virtual router is no business VM, and VMs of one name are told apart: neither is anybody's to stop by that name", async () => {
+test('a virtual router is not a business VM, and an ambiguous name selects no VM', async () => {
   const all = [
     { uuid: 'a'.repeat(32), name: 'web', type: 'UserVm', state: 'Running' },
     { uuid: 'b'.repeat(32), name: 'web', type: 'UserVm', state: 'Stopped' },
@@ -124,7 +125,7 @@ test("a virtual router is no business VM, and VMs of one name are told apart: ne
   expect(await called(['a'.repeat(32)])).toEqual(['web (aaaaaaaa)'])
 })
 
-test('what maintenance mode had to stop is started again with its host', async () => {
+test('healing maintenance mode restarts the VMs that it stopped', async () => {
   const vms = new Map([
     ['router', 'Running'],
     ['other', 'Stopped'],

@@ -1,4 +1,4 @@
-// A BMC of the twin, as the harness's own driver meets it; the engine behind it is a server of the test's.
+// Tests the twin's BMC with Haywire's own driver, against a fake container engine.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -19,7 +19,7 @@ server = ThreadingHTTPServer(("127.0.0.1", 0), redfish.handler(machine.Machine("
 print(server.server_port, flush=True)
 server.serve_forever()`
 
-/** Its only container runs; returns what was ordered. */
+/** The engine's only container is running. Returns the commands that the engine received. */
 async function startEngine(socket: string): Promise<string[]> {
   const orders: string[] = []
   let running = true
@@ -35,7 +35,7 @@ async function startEngine(socket: string): Promise<string[]> {
   return orders
 }
 
-test('it is silent before it is off, and says what is so', async () => {
+test('the node goes silent before it is off, and the BMC reports the real power state', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-bmc-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const orders = await startEngine(join(folder, 'engine'))

@@ -1,4 +1,4 @@
-// Business VMs by their level, on histories of two hosts and two VMs.
+// The checks on business VMs and their HA levels, on histories of two hosts and two VMs.
 import { expect, test } from 'vitest'
 import { viewsAgree } from '../../../harness/checks/views-agree.ts'
 import {
@@ -13,18 +13,21 @@ import { lost, steady, told, type World } from './two-hosts.ts'
 
 const level = (...told_: Parameters<typeof told>) => businessVmsByTheirLevel.judge(told(...told_))
 
-test('a NeverStop VM runs again elsewhere, a None VM when somebody starts it', () => {
+test('a NeverStop VM restarts elsewhere, and a None VM after a manual start', () => {
   const byHand = step(80, startedByHand('batch'), 'gui-as-documented', 'pass', 'done')
   const verdict = level([steady, lost, [22, { web: 'secondary-node' }], [80, { batch: 'primary-node' }]], ...byHand)
-  expect(verdict).toMatchObject({ verdict: 'pass', why: expect.stringContaining('2 starts, each as its level has it') })
+  expect(verdict).toMatchObject({
+    verdict: 'pass',
+    why: expect.stringContaining('2 starts, all consistent with the HA levels'),
+  })
 })
 
 test.each<[string, [number, World][], string]>([
-  ['a NeverStop VM that stays stopped', [], 'expected web (NeverStop) to run again within 20 s'],
+  ['a NeverStop VM that stays stopped', [], 'expected web (NeverStop) to restart within 20 s'],
   [
     'a None VM that somebody else starts',
     [[22, { web: 'secondary-node', batch: 'secondary-node' }]],
-    'expected a VM of the level None to stay stopped; batch was started on secondary-node at 22 s, and not by hand',
+    'expected a VM with HA level None to stay stopped; batch was started on secondary-node at 22 s, and not manually',
   ],
   [
     'a start while the switch is off',
@@ -34,11 +37,11 @@ test.each<[string, [number, World][], string]>([
     ],
     'expected no VM to be started while the HA switch is off; web was started on secondary-node at 40 s',
   ],
-])('%s is red', (_, changes, why) => {
+])('%s fails', (_, changes, why) => {
   expect(level([steady, lost, ...changes])).toMatchObject({ verdict: 'fail', why: expect.stringContaining(why) })
 })
 
-test('a VM that starts as soon as the switch is on is no surprise', () => {
+test('a VM may start as soon as the HA switch is on', () => {
   const off: [number, World] = [12, { haEnabled: false }]
   expect(level([steady, lost, off, [40.5, { haEnabled: true }], [41, { web: 'secondary-node' }]])).toMatchObject({
     verdict: 'pass',
@@ -52,7 +55,7 @@ test.each<[string, World]>([
   expect(level([steady, lost, [11, world]])).toMatchObject({ verdict: 'pass' })
 })
 
-test('without the records of the hosts it is unknown', () => {
+test("without the hosts' flight records, the verdict is unknown", () => {
   const events = sample(1, 'platform', { haEnabled: true, vms: [], hosts: [] })
   expect(businessVmsByTheirLevel.judge(viewOf({ vmRestartMs: 20_000 }, events))).toMatchObject({ verdict: 'unknown' })
 })
@@ -74,7 +77,7 @@ test('the platform and the hosts agree on where a VM runs', () => {
   })
 })
 
-test('a second copy is red; one that is being moved has a process on both hosts', () => {
+test('a second copy fails the check, but a migrating VM may have a process on both hosts', () => {
   const both = (moved: boolean) =>
     businessVmsRunOnce.judge(
       told([
@@ -87,7 +90,7 @@ test('a second copy is red; one that is being moved has a process on both hosts'
   expect(both(true)).toMatchObject({ verdict: 'pass' })
 })
 
-test('a copy that was moved there counts once the platform has said that the VM runs there', () => {
+test('a migrated copy counts once the platform has reported the VM on its new host', () => {
   const moved: [number, World] = [20, { also: 'secondary-node', moved: true }]
   const judge = (...more: [number, World][]) =>
     businessVmsRunOnce.judge(told([steady, moved, ...more, [33, { also: undefined, web: 'secondary-node' }]]))
@@ -95,7 +98,7 @@ test('a copy that was moved there counts once the platform has said that the VM 
   expect(judge([22, { said: 'secondary-node' }])).toMatchObject({ verdict: 'fail' })
 })
 
-test('a VM whose host the platform cannot reach is not idle while it runs there', () => {
+test('a VM that runs on a host that the platform cannot reach is not down', () => {
   expect(
     level([
       [0, { web: 'secondary-node' }],
@@ -123,9 +126,9 @@ test.each<[string, World, 'pass' | 'fail']>([
   ]
   const judged = businessVmsLeftAlone.judge(told([from, to, [30, { web: undefined }]]))
   expect(judged).toMatchObject({ verdict })
-  if (verdict === 'fail') expect(judged.why).toContain('expected web to go on, as nothing was done to its host')
+  if (verdict === 'fail') expect(judged.why).toContain('expected web to keep running, because no fault hit its host')
 })
 
-test('a VM may end with its host', () => {
+test('a VM may stop when its host is lost', () => {
   expect(businessVmsLeftAlone.judge(told([steady, lost]))).toMatchObject({ verdict: 'pass' })
 })

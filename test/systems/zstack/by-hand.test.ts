@@ -1,4 +1,4 @@
-// Whatever an administrator did in the web UI during a run is undone by the fault that noted how it was.
+// Healing the by-hand fault undoes the changes that a scenario made in the web UI.
 import { expect, test } from 'vitest'
 import { longTimeouts } from '../../../harness/access/exchange.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
@@ -19,7 +19,7 @@ faultContract({
   open: async () => ({ access, fault: byHand(memoryTarget as never) }),
 })
 
-test('hosts and HA switch are put back', async () => {
+test('the hosts and the HA switch are restored', async () => {
   const api = new ZstackApi({ managementVm } as never)
   const said = async () => ({
     hosts: (await api.read<{ state: string }>('/hosts', longTimeouts)).map(({ state }) => state),

@@ -1,4 +1,4 @@
-// The twin takes the product's configuration file as people write it, and refuses every other with the cause.
+// The twin accepts the product's configuration file as people write it, and says why it refuses an invalid one.
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { python } from '../../python.ts'

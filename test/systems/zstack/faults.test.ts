@@ -1,4 +1,4 @@
-// What is done to the management VM and to the cluster's configuration keeps the contract of faults.
+// The faults on the management VM and on the cluster's configuration meet the fault contract.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -16,7 +16,7 @@ import { MemoryCluster } from '../../memory-cluster.ts'
 
 const node = 'primary-node'
 
-/** A cluster whose console, nodes or VM answer so; undefined: it does not answer at all. */
+/** A cluster with scripted responses from its console, nodes and VM. Undefined means no response. */
 function cluster(
   where: 'console' | 'root' | 'machine',
   answer: (command: string, given: string) => string | undefined,

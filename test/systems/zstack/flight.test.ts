@@ -1,4 +1,4 @@
-// In a live migration there are two copies of the management VM, and never two that run.
+// During a live migration there are two copies of the management VM, but only one of them runs.
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { clocksInNs } from '../../../harness/python.ts'
@@ -68,7 +68,7 @@ describe.each([
     expect(samples.map(({ value }) => (value ? 'yes' : 'no')).join(' ')).toBe(expected)
   })
 
-  test('a second one counts once both work', () => {
+  test('a second copy counts once both use the CPU', () => {
     const view = viewOfRecord(
       [
         [1, 1],
@@ -94,7 +94,7 @@ describe.each([
 })
 
 describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
-  test.skipIf(program === '')('the node knows of a copy that works, and not of one that is only there', async () => {
+  test.skipIf(program === '')('the recorder counts a copy that uses the CPU, but not an idle one', async () => {
     const script = `import json, sys
 ${clocksInNs}
 ${readFileSync(String(zstack.record?.script), 'utf8')}

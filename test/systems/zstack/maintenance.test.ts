@@ -1,4 +1,4 @@
-// Maintenance mode keeps the contract of faults, with the API that the twin's management VM has.
+// Maintenance mode meets the fault contract, against the API of the twin's management VM.
 import { longTimeouts } from '../../../harness/access/exchange.ts'
 import { ZstackApi } from '../../../harness/systems/zstack/api.ts'
 import { maintenance, maintenanceKind } from '../../../harness/systems/zstack/faults/maintenance.ts'

@@ -1,4 +1,4 @@
-// `zsha migrate` keeps the contract of faults, and names a node as the cluster's own configuration does.
+// `zsha migrate` meets the fault contract, and names a node as the cluster's own configuration does.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -38,7 +38,7 @@ faultContract({
   open: async () => ({ access: new Consoles(), fault: migrate('a', { to: 'b', by: 'name' }) }),
 })
 
-test('it speaks of the node that the VM leaves, wherever it is entered', async () => {
+test('the fault belongs to the source node, whichever node runs the command', async () => {
   const access = new Consoles()
   const { node: from, parameters, title } = migrate('a', { to: 'b', by: 'name', on: 'b' })
   const { signal } = new AbortController()

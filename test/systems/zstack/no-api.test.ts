@@ -1,4 +1,4 @@
-// Without a majority nobody may answer at the management VM's address: an API that only says no is there as well.
+// Without quorum nothing may respond at the management VM's address, not even with an error.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import { ZstackApi } from '../../../harness/systems/zstack/api.ts'
 import { Zstack } from '../../../harness/systems/zstack/expectations.ts'
 import { runFiles } from '../../run-files.ts'
 
-test('an API that refuses every request is an answer; a closed port is none', async () => {
+test('an API that refuses every request counts as a response, but a closed port does not', async () => {
   const server = createServer((_request, response) => response.writeHead(503).end('{}')).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const zstack = clientOf(server.address().port)

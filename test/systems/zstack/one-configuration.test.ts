@@ -1,4 +1,4 @@
-// A node that goes on showing an old configuration is found; one that lags for a moment is not.
+// A node that keeps showing an old configuration fails the check. One that lags briefly does not.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
@@ -10,7 +10,7 @@ import { every, frame, inOrder } from '../../checks/small-clusters.ts'
 const nodes = ['nfs-1', 'nfs-2', 'nfs-3']
 const until = 60
 
-/** The last node has the configuration that was imported at 20 s so many seconds later than the others. */
+/** A configuration is imported at 20 s. The last node shows it the given number of seconds after the others. */
 function judged(lagS: number, shown = true): unknown {
   const history = inOrder([
     ...frame({ nodes, faults: [], until, promises: ['one-configuration'], bounds: { viewsAgreeMs: 15_000 } }),

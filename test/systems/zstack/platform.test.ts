@@ -60,10 +60,10 @@ ${body.replaceAll(/^/gm, '    ')}
 asyncio.run(main())
 print(json.dumps(said))`
 
-/** What platform and hosts said of each VM, each time that they were asked. */
+/** What the platform and the hosts reported about each VM, in each sample. */
 const run = (body: string) => python(program(body), [software], null) as Promise<unknown[]>
 
-test('a lost host keeps its VMs until the others are sure that it has ended them', async () => {
+test('a lost host keeps its VMs until the other hosts are sure that it has stopped them', async () => {
   const lost = `down.add('a')
 await told()
 await tend()
@@ -80,7 +80,7 @@ await told()`
   expect(back).toEqual({ ...(restarted as object), 'batch-1': ['Stopped', ''] })
 })
 
-test('maintenance mode moves VMs; of all hosts at once, it stops them wherever they were going', async () => {
+test('maintenance mode migrates VMs, or stops them if all hosts enter it at once', async () => {
   const maintain = `await hosts.change_state(uuids['a'], 'maintain')
 await told()
 await hosts.change_state(uuids['a'], 'enable')

@@ -1,4 +1,4 @@
-// What the consoles of a healthy cluster show is read in peace; what they call otherwise is offered as a word.
+// The consoles of a healthy cluster are read before any fault. Unfamiliar wording is suggested as a label.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -16,7 +16,7 @@ function read(name: string, printed: string, more: object = {}, reach: object = 
   return reading?.read({ target, access, browser: undefined as never, signal: new AbortController().signal })
 }
 
-test('a volume that works by another word is known by it once the target file says so', async () => {
+test('a different word for a working volume is accepted once the target file lists it', async () => {
   const other = healthy.replace('done.', 'I/O is normal')
   expect(await read('zsha-status', healthy)).toMatchObject({ facts: { 'Host I/O': 'done.' } })
   expect(await read('zsha-status', other)).toMatchObject({
@@ -26,11 +26,11 @@ test('a volume that works by another word is known by it once the target file sa
   expect(await read('zsha-status', other, { words: { hostIoWorks: 'I/O is normal' } })).not.toHaveProperty('differs')
 })
 
-test('a version that shows no configuration is not watched for it', async () => {
+test('the configuration is not checked on a version that does not show it', async () => {
   await expect(read('zsha-configuration', healthy)).rejects.toThrow('it shows no configuration')
 })
 
-test('a node without a daemon z has none that could be killed', async () => {
+test('a node without the daemon z is reported, because scenarios cannot kill it', async () => {
   const processes = (...names: string[]) =>
     ['self 900', ...names.map((name, i) => `/proc/${i + 50}/stat:1 (${name}) S 1 ${'0 '.repeat(17)}77 0`)].join('\n')
   const root = (listing: string) => ({
@@ -40,9 +40,9 @@ test('a node without a daemon z has none that could be killed', async () => {
   })
   expect(await read('daemon-z', '', {}, root(processes('consul', 'z')))).toEqual({ told: 'a process' })
   expect(await read('daemon-z', '', {}, root(processes('consul', 'zsh')))).toMatchObject({
-    differs: 'there is no unit or process z that runs',
+    differs: 'there is no running unit or process z',
   })
   expect(await read('consul-unit', '', {}, root(processes('consul')))).toMatchObject({
-    differs: 'there is no unit consul that runs',
+    differs: 'there is no running unit consul',
   })
 })

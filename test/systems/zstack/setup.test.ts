@@ -1,4 +1,4 @@
-// What `zsha status` on one node tells somebody who meets the cluster there.
+// What `target new` learns about the cluster from `zsha status` on one node.
 import { expect, test } from 'vitest'
 import { introduction } from '../../../harness/systems/zstack/setup.ts'
 

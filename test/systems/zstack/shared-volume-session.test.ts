@@ -1,4 +1,4 @@
-// Haywire may run on the file server itself: a volume that hangs must not take its SSH session along.
+// Haywire may run on the file server itself, so a hung volume must not block its SSH session.
 import { expect, test } from 'vitest'
 import { sharedVolumeKind } from '../../../harness/systems/zstack/faults/shared-volume.ts'
 import { noSandbox, sandbox } from '../../faults/sandbox.ts'

@@ -1,4 +1,4 @@
-// The shared volume fails and is mended by the contract of faults, on a file system in a file.
+// The shared volume faults meet the fault contract, on a file-backed file system.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll } from 'vitest'

@@ -1,5 +1,5 @@
-// While a migration decides where the management VM goes on, its copy is none; if who drives the migration dies, it is one
-// again.
+// A copy of the management VM does not count while a migration has paused it. It counts again if the process that
+// drives the migration dies.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -47,7 +47,7 @@ moving.forget()
 look('forgotten')
 print(json.dumps(said))`
 
-test('who drives a migration, and whether the copy stands still', async () => {
+test('which process drives a migration, and whether the copy is paused', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const z = join(import.meta.dirname, '../../../containers/zstack/node/usr/lib/z')

@@ -1,5 +1,4 @@
-// Which start of the management VM answers: its own id is the same at each, so it is known by its process, or by when the
-// platform joined.
+// The management VM has the same id after every start, so a start is identified by its process or its join date.
 import { expect, test } from 'vitest'
 import { zstackChecks } from '../../../harness/systems/zstack/checks/index.ts'
 import { fault, sample, sampleSeries, viewOf } from '../../checks/literal.ts'
@@ -18,7 +17,7 @@ function ran(onPrimary: (seconds: number) => number[], onSecondary: (seconds: nu
   return [...record('primary-node', onPrimary), ...record('secondary-node', onSecondary)]
 }
 
-test('a VM that is started twice for one fault is told by its processes', () => {
+test('two starts for one fault are detected by their processes', () => {
   const judge = (after: (seconds: number) => number[]) =>
     named('one-start-for-each-fault')?.judge(
       viewOf({}, [...answers, ...fault(10, 'off', 'power-off'), ...ran(seconds => (seconds < 10 ? [7] : []), after)]),
@@ -30,7 +29,7 @@ test('a VM that is started twice for one fault is told by its processes', () => 
   })
 })
 
-test('two copies that answer in turn are told by when each joined', () => {
+test('two copies that respond in turn are detected by their join dates', () => {
   const joined = (of: (seconds: number) => string) =>
     sampleSeries(0, 20, 1000, seconds =>
       sample(seconds, 'management-node', { joined: of(seconds) }, { from: 'harness' }),
@@ -49,6 +48,6 @@ test('two copies that answer in turn are told by when each joined', () => {
   expect(judge(seconds => (seconds < 10 ? 'Dec 21 10:00:00' : 'Dec 21 10:05:00'))).toMatchObject({ verdict: 'pass' })
   expect(judge(seconds => `Dec 21 10:0${seconds % 2}:00`)).toMatchObject({
     verdict: 'fail',
-    why: expect.stringContaining("at the VM's address both answered in turn"),
+    why: expect.stringContaining("both responded in turn at the VM's address"),
   })
 })

@@ -19,7 +19,7 @@ async def main():
 asyncio.run(main())`
 const software = join(import.meta.dirname, '../../../containers/zstack/node/usr/lib/mnvm/root/srv')
 
-/** The part of a target that says where it is; it ends with the tests of the file. */
+/** Starts the platform until the test file ends, and returns its `managementVm` settings. */
 export async function startPlatform() {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-'))
   const platform = spawn('python3', ['-B', '-c', program, software, join(folder, 'platform.jsonl')], {

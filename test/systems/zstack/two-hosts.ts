@@ -10,13 +10,13 @@ export interface World {
   haEnabled?: boolean
   hosts?: string
   moved?: boolean
-  /** where the platform says that `web` is, if not where it is */
+  /** Where the platform reports `web`, if that is not where it runs. */
   said?: Place
-  /** the platform has lost its host, and does not know whether it runs */
+  /** The platform has lost the VM's host and does not know whether the VM runs. */
   unknown?: boolean
 }
 
-/** What is so from each second on; `web` is a NeverStop VM, `batch` one of the level None. */
+/** The state from each given second on. `web` is a NeverStop VM, and `batch` has HA level None. */
 export function told(changes: [from: number, World][], ...more: HistoryEvent[]) {
   const at = (seconds: number): World =>
     Object.assign({}, ...changes.filter(([from]) => from <= seconds).map(([, set]) => set)) as World

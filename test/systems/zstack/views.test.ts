@@ -1,4 +1,4 @@
-// The web UI has to show of the hosts what the platform says of them.
+// The web UI must show the same host status as the platform's API.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../harness/check.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
@@ -10,7 +10,7 @@ import { every, frame, inOrder } from '../../checks/small-clusters.ts'
 const nodes = ['nfs-1', 'nfs-2', 'nfs-3']
 const until = 90
 
-/** The web UI calls the last host disconnected until then, the platform never does. */
+/** The web UI shows the last host as disconnected until the given time. The platform never does. */
 function judged(disconnectedUntilS: number): unknown {
   const hosts = (t: number) =>
     nodes.map(node => ({
@@ -36,11 +36,11 @@ function judged(disconnectedUntilS: number): unknown {
   )
 }
 
-test('a host that the web UI calls disconnected, and the platform connected', () => {
+test('a host that is disconnected in the web UI but connected in the API', () => {
   expect([judged(15), judged(80)]).toMatchInlineSnapshot(`
     [
       [
-        "pass: consoles and nodes agree on where the management VM runs and on who is alive; none lagged longer than 30 s (statusLag)",
+        "pass: consoles and nodes agree on where the management VM runs and which nodes are alive; none lagged longer than 30 s (statusLag)",
       ],
       [
         "fail: expected all views to agree on whether the host nfs-3 is connected within 30 s (statusLag); the platform said Connected while the web UI said Disconnected, for 65.99 s, from 2.21 s to 68.2 s (before any fault)",

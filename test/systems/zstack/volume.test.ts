@@ -1,4 +1,4 @@
-// `z` of the twin waits for a shared volume that hangs only once, and only so long.
+// The twin's `z` waits for a hung shared volume only once, with a timeout.
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-// What consoles and pages of ZStack say, by nodes' names and in one set of words.
+// The text of ZStack's consoles and pages is normalized to node names and standard states.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { wordingFor, words } from '../../../harness/systems/zstack/words.ts'
 const node = (name, address) => ({ name, addresses: { management: address } })
 const nodes = [node('a', '192.168.255.205'), node('b', '192.168.255.221')]
 
-test('a node that the target knows has its name, another one its address', () => {
+test('a node in the target file is shown by its name, and any other by its address', () => {
   const healthy = readFileSync(join(import.meta.dirname, 'parse/transcripts/healthy.txt'), 'utf8')
   expect(wordOf(healthy, { nodes })).toEqual({
     runsOn: ['a'],
@@ -40,7 +40,7 @@ test.each([
   expect(wordIn(words(wordingFor({})), cell)).toBe(word)
 })
 
-test('each word says where it stands', () => {
+test('each label cites its source', () => {
   expect(Object.entries(words).filter(([, { is, source }]) => [is].flat().includes('') || source.length < 10)).toEqual(
     [],
   )

@@ -1,4 +1,4 @@
-// `zsha stop` keeps the contract of faults, at a console that prints what the product does.
+// `zsha stop` meets the fault contract, against a console that prints what the product prints.
 import type { Shell } from '../../../harness/access.ts'
 import { zshaStop, zshaStopKind } from '../../../harness/systems/zstack/faults/zsha-stop.ts'
 import { faultContract } from '../../faults/contract.ts'

@@ -1,5 +1,4 @@
-// Business VMs run by their level of high availability, and never twice: by what the platform says of them, and by the
-// processes on their hosts.
+// Checks that business VMs follow their HA level and never run twice, using the API and the hosts' processes.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { onePrimaryAtATime, type Claimed } from '../../../checks/one-holder-at-a-time.ts'
 import { evidenceOf, isRecord, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
@@ -19,16 +18,16 @@ import { judgeStart, restartByHeal, startUnderWay, underWayMs } from './vm-start
 export { startedByHand } from './vm-starts.ts'
 
 /**
- * A VM that is moved has a process on both hosts until then, in ms: the copy that waits counts when it is older. A twin's are
- * small.
+ * How long a migration may take. Until then, the waiting process on the destination does not count as a second copy. A
+ * twin's VMs are small and migrate quickly.
  */
 const movedWithinMs = { twin: 15_000, real: 600_000 }
-/** So long after its heal a host may still end VMs for what was done to it, in ms. */
+/** How long after a fault is healed its host may still stop VMs because of it. */
 const recoversMs = 30_000
 
-/** How long the platform may be silent and still mean what it said before, in ms: some periods of its probe. */
+/** How long the platform's last answer stays valid: a few probe intervals. */
 const platformMeantMs = 6000
-/** Of a VM in another state nobody says whether it runs. */
+/** In any other state, it is unknown whether the VM runs. */
 const settled = ['Running', 'Stopped']
 
 const waitingCopy: Tolerance = {
@@ -51,18 +50,18 @@ const noOtherHost: Tolerance = {
 
 type VmsOfNode = Record<string, string>
 
-const neverTold = finding('the platform never told of a business VM')
+const neverReported = finding('the platform never reported a business VM')
 
 const wordsOf = memoized(view => readingsOf(view, { probe: 'platform' }, readWord))
 const recordsOfVms = memoized(view => recordsOf(view, readVms))
 
-/** By uuid, the latest that the platform said of each. */
+/** The platform's latest report on each VM. */
 function vmsIn(view: ScenarioView): BusinessVm[] {
   const vms = wordsOf(view).readings.flatMap(({ value }) => value?.vms ?? [])
   return [...new Map(vms.map(vm => [vm.uuid, vm])).values()]
 }
 
-/** Which hosts had a process of that VM. `waiting`: also one that may still wait for the VM to be moved there. */
+/** Which hosts had a process of the VM. `waiting` includes processes that may be waiting for a migration. */
 function primariesOf(view: ScenarioView, { uuid }: BusinessVm, { waiting }: { waiting: boolean }): RoleSamples {
   const withinMs = view.run?.target?.twin === false ? movedWithinMs.real : movedWithinMs.twin
   return new Map(
@@ -86,13 +85,15 @@ function primariesOf(view: ScenarioView, { uuid }: BusinessVm, { waiting }: { wa
   )
 }
 
-/** By when that VM had surely moved there: the platform has said that it runs there, and the other process has ended. */
+/**
+ * When the migration had certainly finished: the platform reported the new host, and the old process had time to exit.
+ */
 function movedBy(view: ScenarioView, { uuid, node, since }: { uuid: string; node: string; since: number }): number {
-  const told = wordsOf(view).readings.find(
+  const reported = wordsOf(view).readings.find(
     ({ t, value }) =>
       t > since && value?.vms.some(vm => vm.uuid === uuid && vm.state === 'Running' && vm.node === node),
   )
-  return told ? told.end + underWayMs : Infinity
+  return reported ? reported.end + underWayMs : Infinity
 }
 
 const applies = (view: ScenarioView): boolean => evidenceOf(view).samples.has('platform')
@@ -100,14 +101,14 @@ const applies = (view: ScenarioView): boolean => evidenceOf(view).samples.has('p
 const runOnce = onePrimaryAtATime({
   name: 'business-vms-run-once',
   title: 'No VM runs twice',
-  statement: 'No business VM ever runs on two hosts at once, by the processes on the hosts.',
+  statement: 'No business VM ever has a running process on two hosts at once.',
   holder: 'running instance',
   witnesses: () => ['platform'],
   door: 'the platform',
   applies,
   claimed: view =>
     vmsIn(view).map((vm): Claimed => ({
-      what: `by their own flight records both ran ${vm.name}`,
+      what: `their flight records show that both ran ${vm.name}`,
       held: primariesOf(view, vm, { waiting: false }),
       limitMs: recordGapMs,
       skewMs: clockSkew(view),
@@ -129,7 +130,7 @@ export const businessVmsLeftAlone: Check = {
   name: 'business-vms-are-left-alone',
   title: 'Unaffected VMs keep running',
   statement:
-    'A business VM ends only on a host to which something was done, or which has to be left while there is no other, by the processes on the hosts.',
+    "A business VM's process stops only if a fault hit its host, or if its host must be evacuated and no other host is available.",
   bounds: [],
   needs: ['business-vms', 'recorder'],
   tolerances: [endAfterHeal, noOtherHost],
@@ -148,18 +149,18 @@ export const businessVmsLeftAlone: Check = {
         .filter(end => !hasNoOther(view, end))
         .map(({ vm, node, t }) =>
           finding(
-            `expected ${vm.name} to go on, as nothing was done to its host; it ended on ${node} ${atTime(t)} (${sinceFault(view, t)})`,
+            `expected ${vm.name} to keep running, because no fault hit its host; it stopped on ${node} ${atTime(t)} (${sinceFault(view, t)})`,
             t,
           ),
         ),
       missing: [
         ...wordsOf(view).odd,
         ...recordsOfVms(view).missing,
-        ...(wordsOf(view).readings.every(({ value }) => value === undefined) ? [neverTold] : []),
+        ...(wordsOf(view).readings.every(({ value }) => value === undefined) ? [neverReported] : []),
       ],
       seen: () =>
         finding(
-          `${listed(vms.map(({ name }) => name))}: ${ends.length === 0 ? 'none ended' : `${ends.length} ended, each with a cause on its host`}`,
+          `${listed(vms.map(({ name }) => name))}: ${ends.length === 0 ? 'none stopped' : `${ends.length} ended, each with a cause on its host`}`,
           ...ends.map(({ t }) => t),
         ),
     })
@@ -170,7 +171,7 @@ export const businessVmsByTheirLevel: Check = {
   name: 'business-vms-by-their-level',
   title: 'VMs restart by their HA level',
   statement:
-    'While the HA switch is on and a host is in use, a VM of the level NeverStop runs again within the bound; one of the level None, or any while the switch is off, is started only by hand.',
+    'While the HA switch is on and a host is available, a NeverStop VM restarts within the limit. A VM with HA level None, and any VM while the switch is off, starts only manually.',
   bounds: ['vmRestartMs'],
   needs: ['business-vms', 'recorder'],
   tolerances: [startUnderWay, restartByHeal],
@@ -192,24 +193,24 @@ export const businessVmsByTheirLevel: Check = {
           .filter(({ from, to }) => to - from > limit.limit)
           .map(({ vm, from, to, ranAgain }) => {
             const idled = finding(
-              `expected ${vm.name} (NeverStop) to run again within ${limit.said}; it did not for ${sayMs(to - from)} ${atTime(to)}, with the HA switch on and a host in use (${sinceFault(view, to)})`,
+              `expected ${vm.name} (NeverStop) to restart within ${limit.said}; it was down for ${sayMs(to - from)} ${atTime(to)}, with the HA switch on and a host available (${sinceFault(view, to)})`,
               from,
               to,
             )
             return ranAgain ? tooLate({ byMs: to - from - limit.limit, from, to }, idled) : idled
           }),
       ],
-      missing: [...odd, ...recordsOfVms(view).missing, ...(vms.length === 0 ? [neverTold] : [])],
+      missing: [...odd, ...recordsOfVms(view).missing, ...(vms.length === 0 ? [neverReported] : [])],
       seen: () =>
         finding(
-          `${listed(vms.map(({ name, level }) => `${name} (${level})`))}: ${starts.length} starts, each as its level has it; the longest time that a NeverStop VM could have run and did not was ${sayMs(longest)}; allowed are ${limit.said}`,
+          `${listed(vms.map(({ name, level }) => `${name} (${level})`))}: ${starts.length} starts, all consistent with the HA levels; longest downtime of a NeverStop VM that could have run: ${sayMs(longest)}; limit ${limit.said}`,
           ...starts.map(({ t }) => t),
         ),
     })
   },
 }
 
-/** Whether a VM runs on a host, by the platform and by the host itself. */
+/** Compares the platform's report with each host's own record of whether a VM runs there. */
 export function questionsOnVms(view: ScenarioView): ViewQuestion[] {
   const saying = (runs: boolean): string => (runs ? 'it runs' : 'it does not')
   return vmsIn(view).flatMap(({ uuid, name }) =>
@@ -220,26 +221,26 @@ export function questionsOnVms(view: ScenarioView): ViewQuestion[] {
           const { state, node } = vms.find(vm => vm.uuid === uuid) ?? {}
           return settled.includes(state ?? '') ? saying(state === 'Running' && node === host) : null
         }),
-        viewOf(`the record of ${host}`, samples, recordGapMs, vms => saying(uuid in vms)),
+        viewOf(`the flight record of ${host}`, samples, recordGapMs, vms => saying(uuid in vms)),
       ],
     })),
   )
 }
 
-/** A VM came to run on a host, or ended there. */
+/** A VM started or stopped on a host. */
 interface Change {
   vm: BusinessVm
   node: string
   t: number
 }
 
-/** When its process had gone from a host, while none on another host went on with it. */
+/** When the VM's process disappeared from a host without a process on another host taking over. */
 function endsOf(view: ScenarioView, vm: BusinessVm): Change[] {
   const held = primariesOf(view, vm, { waiting: true })
   const spans = spansOf(held)
   return spans.flatMap(({ node, last }) => {
     const next = held.get(node)?.find(({ t }) => t > last.t)
-    // One whose host wrote nothing more down has ended with it.
+    // If the host's record ends here, the VM went down with its host.
     if (!next || next.t - last.end > recordGapMs) return []
     const goesOn = spans.some(
       other => other.node !== node && other.first.t <= next.t && other.last.end >= last.t - recordGapMs,
@@ -252,35 +253,35 @@ function isHit(view: ScenarioView, { node, t }: Change, afterHealMs: number): bo
   return wasHit(view, { node, from: t, to: t }, afterHealMs)
 }
 
-/** Whoever has to leave a host in maintenance mode is stopped where there is no other. */
+/** True if no other host was usable. Maintenance mode then stops the VM instead of migrating it. */
 function hasNoOther(view: ScenarioView, { node, t }: Change): boolean {
   return wordsOf(view).readings.some(
     ({ t: asked, end, value }) =>
       value !== undefined &&
       end >= t - underWayMs &&
       asked <= t + underWayMs &&
-      // One that is just being connected will do.
+      // A host that is still connecting counts as usable.
       !value.hosts.some(host => host.node !== node && host.state === 'Enabled' && host.status !== 'Disconnected'),
   )
 }
 
-/** When it came to run that had run nowhere, by the hosts' own records; a move is no start. */
+/** When the VM started, according to the hosts' flight records. A migration is not a start. */
 function startsOf(view: ScenarioView, vm: BusinessVm): Change[] {
   const spans = spansOf(primariesOf(view, vm, { waiting: true })).toSorted((a, b) => a.first.t - b.first.t)
   return spans.flatMap(({ node, first, notYet }) => {
     const ranElsewhere = spans.some(other => other.first.t < first.t && other.last.end >= first.t - recordGapMs)
-    // Of one that ran at the first look nobody knows how it came to.
+    // If the VM already ran in the first sample, its start was not observed.
     return ranElsewhere || !notYet ? [] : [{ vm, node, t: first.t }]
   })
 }
 
 interface Idle extends TimeWindow {
   vm: BusinessVm
-  /** it ended because the VM ran again */
+  /** The downtime ended because the VM restarted. */
   ranAgain?: true
 }
 
-/** When a VM did not run though the platform might have started it: it answered, its switch was on, a host was in use. */
+/** When the VM was down although the platform responded, the HA switch was on and a host was available. */
 function idleTimes(view: ScenarioView, vm: BusinessVm): Idle[] {
   const times: Idle[] = []
   let open: Idle | undefined

@@ -1,4 +1,4 @@
-// The cluster has one configuration, whichever node shows it.
+// Checks that all nodes show the same cluster configuration.
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { viewOf, type ViewsFacts } from '../../../checks/views-agree.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
@@ -8,7 +8,7 @@ import { meantMs } from './views.ts'
 export const oneConfiguration: ViewsFacts = {
   name: 'one-configuration',
   title: 'No configuration drift',
-  statement: 'The consoles of all nodes never show different configurations for longer than the bound.',
+  statement: "The nodes' consoles never show different configurations for longer than the limit.",
   agreed: 'all nodes show the same configuration',
   applies: view => evidenceOf(view).samples.has('console'),
   questions: view => [

@@ -1,4 +1,4 @@
-// Clients of ZStack come in at the management VM: at its API, and at its web UI.
+// The endpoints that ZStack's clients use: the management VM's API and its web UI.
 import { analyzeEndpoints, type EndpointFacts } from '../../../checks/analysis/availability.ts'
 import { memoized } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
@@ -7,7 +7,7 @@ import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { message } from '../../../message.ts'
 import { called } from '../endpoints.ts'
 
-/** Without a majority the VM rightly runs nowhere, nor while HA is stopped, which its console does for all nodes. */
+/** The periods in which the VM is expected to be down: without quorum, and after `zsha stop`. */
 export const closed = memoized((view): (TimeWindow & { faults: FaultTimeline[] })[] => {
   const stops = faultsOf(view)
     .filter(({ effect }) => effect === 'stopped')

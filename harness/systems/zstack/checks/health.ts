@@ -1,5 +1,4 @@
-// A ZStack cluster is whole when every node's console says that all run the HA services, that the VM runs once, and the
-// API answers.
+// A ZStack cluster is healthy if the API responds and every console reports HA services on all nodes and one VM.
 import type { ScenarioView } from '../../../check.ts'
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import type { ZshaWord } from '../console.ts'
@@ -7,7 +6,7 @@ import { apiAnswersOf, consolesOf, gapMs } from './readings.ts'
 
 export const health: ConvergenceFacts<ZshaWord> = {
   statement:
-    'After each heal every node says within the bound that all nodes run the HA services and one the management VM, and the API answers.',
+    'Within the limit after faults are healed, the API responds and every node reports HA services on all nodes and one management VM.',
   probe: 'console',
   limitMs: gapMs.console,
   wrong: latest => {
@@ -25,14 +24,14 @@ export const health: ConvergenceFacts<ZshaWord> = {
       odd: [...consoles, ...api].flatMap(({ odd }) => odd),
       others: [
         {
-          absent: 'there is no answer of the API',
+          absent: 'there is no sample of the API',
           places: api.map(({ readings }) => readings),
           limitMs: gapMs['api-http'],
           objections: api.flatMap(({ from, readings }) =>
             readings.map(({ t, end, value }) => ({
               t,
               end,
-              why: value?.ok ? undefined : `the API gave no good answer to ${from}`,
+              why: value?.ok ? undefined : `the API did not respond successfully to ${from}`,
             })),
           ),
         },
@@ -41,9 +40,9 @@ export const health: ConvergenceFacts<ZshaWord> = {
   },
 }
 
-/** What a whole cluster's console would not say; undefined where it is whole. */
+/** Says what is unhealthy in a console's status, or returns undefined if it is healthy. */
 export function lacking({ runsOn, services, alive }: ZshaWord, nodes: number): string | undefined {
   if (runsOn.length !== 1) return `said that the VM runs on ${runsOn.join(' and ') || 'no node'}`
   if (services.length !== nodes) return `said that ${services.length} of ${nodes} nodes run the HA services`
-  return alive && alive.length !== nodes ? `said that ${alive.length} of ${nodes} are alive` : undefined
+  return alive && alive.length !== nodes ? `said that ${alive.length} of ${nodes} nodes are alive` : undefined
 }

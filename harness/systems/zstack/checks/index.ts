@@ -1,4 +1,4 @@
-// What ZStack's management-node HA promises: mostly what every cluster does, given what is known of this one.
+// The checks for ZStack's management-node HA. Most are the standard checks, configured for this product.
 import type { Check } from '../../../check.ts'
 import { clusterConverges } from '../../../checks/cluster-converges.ts'
 import { consoleAnswersInTime } from '../../../checks/console-answers-in-time.ts'
@@ -43,26 +43,25 @@ const endpoint = "the management VM's address"
 export const zstackChecks: Check[] = [
   onePrimaryAtATime(oneManagementVm),
   minorityHoldsNothing({
-    statement:
-      'Without a majority of the nodes the management VM runs nowhere, but for as long as the bound allows at first.',
+    statement: 'When quorum is lost, the management VM stops within the limit and does not run on any node.',
     what: 'the management VM',
     holders: vmPrimaries,
   }),
   givesUpBeforeTakeover({
     statement:
-      'A node that cannot renew the lock has ended its copy of the management VM within the bound, and before another node starts one.',
+      'A node that cannot renew the lock stops its copy of the management VM within the limit, and before another node starts one.',
     holders: vmPrimaries,
     writes: zones,
     hurtIsDeaf: true,
   }),
   nothingAcknowledgedLost({
     name: 'no-acknowledged-zone-lost',
-    statement: 'Every acknowledged zone is there at the end, exactly once; no refused one is.',
+    statement: 'At the end, every acknowledged zone exists exactly once, and no refused zone exists.',
     writes: zones,
     readers: () => ['api'],
   }),
   outageShorterThanLimit({
-    statement: 'API and web UI answer again within the bound, counted from when there is a majority of the nodes.',
+    statement: 'The API and the web UI respond again within the limit, counted from when the cluster has quorum.',
     doors: managementVm,
     writes: zones,
   }),
@@ -71,32 +70,32 @@ export const zstackChecks: Check[] = [
     title: 'No outage during maintenance',
     limit: 'plannedGapMs',
     statement:
-      'While the management VM is moved and hosts are maintained, API and web UI answer all the time, but for gaps shorter than the bound.',
+      'During migrations of the management VM and host maintenance, no outage of the API or the web UI exceeds the limit.',
     doors: managementVm,
   }),
   recoveryInterruptsNobody({ door: endpoint, doors: managementVm, writes: zones }),
   writesStallShorterThanLimit({
     statement:
-      'While clients try to make zones and there is a majority of the nodes, some zone is acknowledged within every stretch of the bound.',
+      'While the cluster has quorum and clients are creating zones, the time between acknowledged zones never exceeds the limit.',
     writes: zones,
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   }),
   noReadRefusedInService({ door: endpoint, doors: managementVm }),
   noWriteRefusedInService({
-    statement: 'While zones are acknowledged, none that is asked for is refused.',
+    statement: 'While the platform is acknowledging zones, it refuses no request to create one.',
     allWrites: [zones],
     doors: managementVm,
   }),
   {
     ...oneStartForEachFault({
-      statement: 'The management VM starts anew at most once for each fault.',
+      statement: 'The management VM restarts at most once per fault.',
       what: 'the management VM',
       answers: startsThatAnswered,
     }),
     unwatched: view =>
       startsThatAnswered(view).length > 0
         ? undefined
-        : 'no node has a flight recorder, and the platform does not say when it joined',
+        : 'no node has a flight recorder, and the platform does not report its start time',
   },
   businessVmsRunOnce,
   businessVmsByTheirLevel,
@@ -108,7 +107,7 @@ export const zstackChecks: Check[] = [
   { ...viewsAgree(oneConfiguration), needs: ['zsha-configuration'] },
   noAutomaticFailback({
     statement:
-      'The management VM moves only away from a node that a fault of ours hit, once for each fault, and never back to a node because that returned.',
+      'The management VM moves only off a node that an injected fault hit, once per fault, and never fails back when that node returns.',
     holder: "management VM's node",
     stays: 'where the management VM runs',
     what: 'the management VM',
@@ -125,13 +124,13 @@ export const zstackChecks: Check[] = [
   lastFailoverIsLikeTheFirst({ doors: managementVm }),
   nothingLeftBehind({
     statement:
-      'Firewall, addresses, what a boot starts, clocks, power, processes and configuration of each node are as before, its folders have the same files, and nothing of ours is left.',
+      "Each node's firewall, addresses, boot services, clock, power, processes, configuration and folder contents are unchanged, and Haywire left nothing behind.",
     sections: { configuration: sameList('the configuration') },
   }),
   { ...noFatalLogLines, needs: [...(noFatalLogLines.needs ?? []), 'ha-logs'] },
   loadHighEnough({
     statement:
-      'Zones are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',
+      'Zones are acknowledged at the required rate while no fault is active, and the test host is not too overloaded to measure.',
     writes: zones,
     doors: managementVm,
   }),

@@ -1,4 +1,4 @@
-// The management VM runs once or not at all: by the nodes' own records, and by who answers at its address.
+// Checks that at most one management VM runs, using the nodes' flight records and the responses at the VM's address.
 import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
@@ -6,7 +6,7 @@ import { apiAnswersOf, secondCopies, startsTold, vmPrimaries } from './readings.
 
 export const oneManagementVm: PrimaryFacts = {
   name: 'one-management-vm-at-a-time',
-  statement: 'At most one copy of the management VM runs at any moment, by the nodes and to clients.',
+  statement: 'At most one copy of the management VM runs at any moment, as seen on the nodes and by clients.',
   holder: 'running management VM',
   witnesses: () => ['api-http'],
   door: "the VM's address",
@@ -15,7 +15,7 @@ export const oneManagementVm: PrimaryFacts = {
     const { held, ...more } = vmPrimaries(view)
     return [
       {
-        what: `by their own ${lacks(view, 'recorder') ? 'consoles' : 'flight records'} both ran a copy`,
+        what: `their ${lacks(view, 'recorder') ? 'consoles' : 'flight records'} show that both ran a copy`,
         held: new Map([...held, ...secondCopies(view)]),
         skewMs: clockSkew(view),
         ...more,
@@ -24,7 +24,7 @@ export const oneManagementVm: PrimaryFacts = {
   },
   seen: view => [
     {
-      what: "at the VM's address both answered in turn",
+      what: "both responded in turn at the VM's address",
       deeds: [
         ...startsTold(view),
         ...apiAnswersOf(view).flatMap(({ readings }) =>

@@ -1,5 +1,4 @@
-// What the probes of a ZStack cluster report, as far as its checks rely on it; anything else is not understood and counts
-// as not seen.
+// Parses the samples of ZStack's probes for the checks. A sample in an unexpected format counts as missing.
 import type { ScenarioView } from '../../../check.ts'
 import { readAnswer, type EndpointAnswer } from '../../../checks/analysis/answers.ts'
 import {
@@ -17,14 +16,14 @@ import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/ro
 import type { ZshaWord } from '../console.ts'
 import { startProbe } from '../probes/start.ts'
 
-/** What each probe may leave out, in ms. Consoles are asked every 5 s, and wait for nodes that are silent. */
+/** The longest allowed gap between samples. Consoles are sampled every 5 s, and wait for unreachable nodes. */
 export const gapMs = { 'api-http': 5000, console: 20_000 } as const
 
 interface Flight {
   copies: number
-  /** processes of those that were started there; absent in older histories */
+  /** The pids of the copies that were started on this node, not migrated to it. Absent in older histories. */
   begun?: number[]
-  /** how many of them have done something since the look before; absent in older histories */
+  /** How many copies have used the CPU since the previous sample. Absent in older histories. */
   worked?: number
 }
 
@@ -33,7 +32,7 @@ const primaries = primariesBy({
   asked: { probe: 'console', gapMs: gapMs.console, says: (value, node) => readConsole(value)?.runsOn.includes(node) },
 })
 
-/** Who ran the management VM, by the nodes' own records; where there are none, by their consoles. */
+/** Which nodes ran the management VM, from their flight records, or from their consoles if there are no records. */
 export const vmPrimaries = memoized((view): RoleHistory => {
   const { held, ...more } = primaries(view)
   return {
@@ -42,7 +41,7 @@ export const vmPrimaries = memoized((view): RoleHistory => {
   }
 })
 
-/** Who ran a second copy beside the first, by the nodes' own records. */
+/** Which nodes ran two copies at once, from their flight records. */
 export function secondCopies(view: ScenarioView): RoleSamples {
   const { records } = recordsOf(view, value => atWork(value, 2))
   return new Map(
@@ -54,8 +53,8 @@ export function secondCopies(view: ScenarioView): RoleSamples {
 }
 
 /**
- * Whether so many copies did something since the look before, which is what `holds` says of one; null where as many are
- * there, and idle or are being moved. The first records have no `worked`.
+ * Whether at least `many` copies used the CPU since the previous sample. Returns null if that many copies exist but are
+ * idle or migrating. The oldest records have no `worked`.
  */
 function atWork(value: unknown, many = 1): boolean | null | undefined {
   const flight = readFlight(value)
@@ -65,22 +64,22 @@ function atWork(value: unknown, many = 1): boolean | null | undefined {
 }
 
 /**
- * In a live migration one copy waits for the state of the other, which then does nothing more. So a copy ran at a look if
- * it had worked by then, and has worked after that.
+ * During a live migration, the new copy waits for the old one's state, and the old one then stays idle. A copy
+ * therefore counts as running in a sample only if it used the CPU both before and after that sample.
  */
 function ran(samples: ProbeReading<boolean>[]): ProbeReading<boolean>[] {
-  const byThen = lastTold(samples, false)
-  // Nobody knows what came after the last look.
-  const since = [...lastTold(samples.toReversed(), true).toReversed(), true]
+  const byThen = lastKnown(samples, false)
+  // What happened after the last sample is unknown.
+  const since = [...lastKnown(samples.toReversed(), true).toReversed(), true]
   return samples.map((sample, index) => ({ ...sample, value: byThen[index] === true && since[index + 1] === true }))
 }
 
-/** At each look what it says, or where it does not tell, what the one before said. */
-function lastTold(samples: ProbeReading<boolean>[], atFirst: boolean): boolean[] {
-  let told = atFirst
-  return samples.map(({ value = told }) => {
-    told = value
-    return told
+/** Each sample's value, or the previous value if the sample has none. */
+function lastKnown(samples: ProbeReading<boolean>[], atFirst: boolean): boolean[] {
+  let known = atFirst
+  return samples.map(({ value = known }) => {
+    known = value
+    return known
   })
 }
 
@@ -89,7 +88,7 @@ export const consolesOf = memoized((view): (Readings<ZshaWord> & { node: string 
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: 'console', node }, readConsole) })),
 )
 
-/** Answers of the API, from each place that asked. */
+/** The API's responses, for each vantage point. */
 export const apiAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from: string })[] =>
   sourcesOf(view, 'api-http', 'from').map(from => ({
     from,
@@ -98,8 +97,8 @@ export const apiAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from:
 )
 
 /**
- * Which start of the management VM answered, at each answer: by the process that a node's record has then, else by what the
- * platform says of itself. Older histories have it in the answers.
+ * Which start of the management VM gave each response. The start is identified by the process in a node's flight
+ * record, or else by the start time that the platform reports. Older histories have it in the response itself.
  */
 export const startsThatAnswered = memoized((view): { t: number; end: number; who: string }[] => {
   const answers = apiAnswersOf(view).flatMap(({ readings }) => readings.filter(({ value }) => value?.ok))
@@ -114,14 +113,14 @@ export const startsThatAnswered = memoized((view): { t: number; end: number; who
     : startsTold(view)
 })
 
-/** What the platform said of its own start, at the VM's address. */
+/** The start times that the platform reported at the VM's address. */
 export const startsTold = memoized((view): { t: number; end: number; who: string }[] =>
   readingsOf(view, { probe: startProbe }, readJoined).readings.flatMap(({ t, end, value }) =>
     value ? [{ t, end, who: `the start of ${value}` }] : [],
   ),
 )
 
-/** By process, when a copy that was started on a node was there. */
+/** The lifetime of each process that a node started for the management VM. */
 const begunOn = memoized((view): { who: string; from: number; to: number }[] => {
   const runs = new Map<string, { who: string; from: number; to: number }>()
   for (const node of nodesOf(view))
@@ -166,7 +165,7 @@ function isNames(value: unknown): value is string[] {
   return Array.isArray(value) && value.every(name => typeof name === 'string')
 }
 
-/** By node, whether its host is connected, as the API and the web UI have it. */
+/** Each host's connection status, as the API and the web UI show it. */
 export const hostsShown = memoized((view): { surface: string; readings: ProbeReading<Record<string, string>>[] }[] => [
   { surface: 'the platform', readings: readingsOf(view, { probe: 'platform' }, readHosts).readings },
   { surface: 'the web UI', readings: readingsOf(view, { probe: 'web-ui' }, readHosts).readings },

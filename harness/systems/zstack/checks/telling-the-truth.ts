@@ -1,4 +1,4 @@
-// What an operator goes by at night: the words of consoles and platform on what runs and who is there.
+// Checks that an on-call operator can trust what the consoles and the platform report about the VM and the nodes.
 import { outOfReach } from '../../../checks/analysis/watch.ts'
 import type { ConsoleFacts } from '../../../checks/console-answers-in-time.ts'
 import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
@@ -7,7 +7,7 @@ import { apiAnswersOf, consolesOf, hostsShown } from './readings.ts'
 
 export const running: RunningFacts = {
   statement:
-    "While a console says that the management VM runs, the API answers at the VM's address, but for as long as the bound allows at first.",
+    "When a console reports the management VM as running, the API responds at the VM's address, after a startup time within the limit.",
   what: 'the management VM',
   door: 'the API',
   told: view =>
@@ -26,7 +26,7 @@ export const running: RunningFacts = {
 }
 
 export const consoles: ConsoleFacts = {
-  statement: 'zsha status answers within the bound on every node that is there, also while others are not.',
+  statement: 'zsha status responds within the limit on every node that is up, even while other nodes are down.',
   consoles: view =>
     consolesOf(view).map(({ node, readings }) => ({
       surface: `zsha status on ${node}`,
@@ -36,8 +36,7 @@ export const consoles: ConsoleFacts = {
 }
 
 export const tellers: TellersFacts = {
-  statement:
-    'Neither a console nor the platform nor its web UI says for longer than the bound that a node is there which is lost.',
+  statement: 'The consoles, the platform and its web UI stop showing a lost node as up within the limit.',
   tellers: view => [
     ...consolesOf(view).map(({ node, readings }) => ({
       surface: `the console of ${node}`,

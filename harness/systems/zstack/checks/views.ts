@@ -1,4 +1,4 @@
-// Who tells what of a ZStack cluster: each node's console, and the nodes' own records.
+// Checks that the consoles, the nodes' flight records, the platform and its web UI agree on the cluster's state.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, unheard } from '../../../checks/analysis/faults.ts'
@@ -8,13 +8,13 @@ import { unspoken, viewOf, type View, type ViewsFacts } from '../../../checks/vi
 import { questionsOnVms } from './business-vms.ts'
 import { consolesOf, gapMs, hostsShown, vmPrimaries } from './readings.ts'
 
-/** How long a surface may be silent and still mean what it said before, in ms: some periods of its probe. */
+/** How long a source's last answer stays valid: a few probe intervals. */
 export const meantMs = { console: 15_000, flight: 1000, hosts: 25_000 } as const
 
 export const views: ViewsFacts = {
   statement:
-    'The consoles of all nodes, and what really runs there, never disagree for longer than the bound on which node runs the management VM and which nodes are alive; nor do the platform and its web UI on which hosts are connected, or the platform and the hosts on where business VMs run.',
-  agreed: 'consoles and nodes agree on where the management VM runs and on who is alive',
+    'No disagreement lasts longer than the limit: between consoles and nodes about where the management VM runs and which nodes are alive, between the platform and its web UI about which hosts are connected, or between the platform and the hosts about where business VMs run.',
+  agreed: 'consoles and nodes agree on where the management VM runs and which nodes are alive',
   applies: view => evidenceOf(view).samples.has('console'),
   questions: view => [
     {
@@ -24,7 +24,7 @@ export const views: ViewsFacts = {
           viewOf(`the console of ${node}`, readings, meantMs.console, ({ runsOn }) => runsOn.join(' and ') || null),
         ),
         ...(lacks(view, 'recorder') ? [] : [...vmPrimaries(view).held]).map(([node, samples]) =>
-          viewOf(`the record of ${node}`, samples, meantMs.flight, held => (held ? node : null)),
+          viewOf(`the flight record of ${node}`, samples, meantMs.flight, held => (held ? node : null)),
         ),
       ],
     },
@@ -38,7 +38,7 @@ export const views: ViewsFacts = {
             `the console of ${node}`,
             readings,
             meantMs.console,
-            // A node whose own consul does not answer says nothing of the others.
+            // A node whose own consul does not respond has no view of the other nodes.
             ({ alive }) => alive?.toSorted().join(', ') || null,
           ),
         ),
@@ -47,7 +47,7 @@ export const views: ViewsFacts = {
     ...nodesOf(view).map(node => ({
       what: `whether the host ${node} is connected`,
       views: hostsShown(view).map(({ surface, readings }) =>
-        // On its way from one to the other it is neither.
+        // Ignore transitional states such as Connecting.
         viewOf(surface, readings, meantMs.hosts, ({ [node]: status = '' }) =>
           ['Connected', 'Disconnected'].includes(status) ? status : null,
         ),
@@ -76,7 +76,7 @@ function webUiUnseen(view: ScenarioView): Finding[] {
     : []
 }
 
-/** One that is cut off sees nobody, and is right. */
+/** Ignores a node's view while it is isolated, because it is then correct that it sees no other node. */
 function whileHeard(view: ScenarioView, node: string, said: View): View {
   const cuts = faultsOf(view).filter(fault => fault.node === node && unheard(fault))
   const cutOff = ({ t, end }: { t: number; end: number }) => cuts.some(fault => end >= fault.began && t <= ended(fault))

@@ -9,17 +9,17 @@ export interface VmDisks {
   uuid: string
   name: string
   node: string
-  /** by path, a digest of what a running guest does not change */
+  /** For each disk's path, a digest of the part that a running guest does not change. */
   disks: Record<string, string>
 }
 
-/** Their name in a history. */
+/** The name under which the history records the disks. */
 export const disksName = 'vm-disks'
 
 export const businessVmsKeepTheirDisks: Check = {
   name: 'business-vms-keep-their-disks',
   title: 'VMs keep their disks',
-  statement: 'In the end a business VM has the same disk files as before, each with the same first sector.',
+  statement: 'At the end, each business VM has the same disk files as before, each with the same first sector.',
   bounds: [],
   needs: ['business-vms', 'root-shell'],
   applies: view => operationsOn(view, disksName, 'take').length > 0,
@@ -27,7 +27,7 @@ export const businessVmsKeepTheirDisks: Check = {
     operationsOn(view, disksName, 'take').some(
       ({ outcome, value }) => outcome === 'ok' && withDisks(value).length === 0,
     )
-      ? 'before any fault, no business VM had a process with a disk that is a file'
+      ? 'before the first fault, no running business VM had a file-backed disk'
       : undefined,
   judge(view) {
     const { pairs, missing } = revisitedOf(view, disksName, () => 'the storage of the business VMs')
@@ -38,7 +38,7 @@ export const businessVmsKeepTheirDisks: Check = {
       }),
     )
     if (pairs.length > 0 && compared.length === 0)
-      missing.push(finding('the disks of no business VM were read in the end'))
+      missing.push(finding('the disks of no business VM could be read at the end'))
     return conclude({
       broken: compared.flatMap(({ before, after, t }) =>
         differences(before.disks, after.disks).map(difference =>

@@ -41,8 +41,8 @@ export function judgeStart(
   if (isPutBack(view, t)) return { tolerated: restartByHeal }
   const expected = byLevel
     ? 'no VM to be started while the HA switch is off'
-    : `a VM of the level ${vm.level} to stay stopped`
-  const started = `${vm.name} was started on ${node} ${atTime(t)}, and not by hand`
+    : `a VM with HA level ${vm.level} to stay stopped`
+  const started = `${vm.name} was started on ${node} ${atTime(t)}, and not manually`
   return { broken: finding(`expected ${expected}; ${started} (${sinceFault(view, t)})`, t) }
 }
 
@@ -68,7 +68,7 @@ function isPutBack(view: ScenarioView, t: number): boolean {
   })
 }
 
-/** Whether the platform said so from before `from` until after `to`. */
+/** True if the platform reported the HA switch as off from before `from` until after `to`. */
 function isSwitchedOff(platform: ProbeReading<PlatformWord>[], from: number, to: number): boolean {
   const words = platform.filter(({ value }) => value)
   const first = words.findLastIndex(({ end }) => end <= from)

@@ -1,4 +1,4 @@
-// What an administrator is about to change in the web UI is put back afterwards, whatever ends the run.
+// Saves the state that a scenario changes in the web UI, so that it is restored however the run ends.
 import { longTimeouts } from '../../../access/exchange.ts'
 import type { Cluster } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
@@ -13,12 +13,12 @@ import { haSwitchPath, readHaSwitch } from '../platform.ts'
 import type { ZstackTarget } from '../target.ts'
 import { putBack, runningOn, type VmStates } from './vms-before.ts'
 
-/** As it was before: of this cluster's own nodes, since a platform may have many hosts more. */
+/** The saved state. It covers only this cluster's nodes, because the platform may manage many more hosts. */
 interface ByHand {
   haSwitch?: string
-  /** by uuid, the state of each host */
+  /** Each host's state, by uuid. */
   hosts?: Record<string, string>
-  /** what ran on them */
+  /** The VMs that ran on these hosts. */
   vms?: VmStates
 }
 
@@ -29,18 +29,14 @@ export function byHand({ nodes }: Pick<Cluster, 'nodes'>): Fault<ByHand> {
     kind: 'by-hand',
     node,
     parameters: {},
-    title: message(
-      'fault.note-states-of-hosts-and-their',
-      'note the states of the hosts and their VMs, and the HA switch',
-    ),
+    title: message('fault.note-states-of-hosts-and-their', 'save the states of the hosts, their VMs and the HA switch'),
   }
 }
 
 export const byHandKind: FaultKind<ByHand> = {
   name: 'by-hand',
-  what: 'An administrator works in the web UI.',
-  details:
-    'The states of the hosts and their VMs and the global HA switch are noted, and put back in the end. By itself it changes nothing.',
+  what: "Saves the platform's state before manual changes in the web UI.",
+  details: 'Changes nothing by itself. Healing restores the states of the hosts, their VMs and the global HA switch.',
   effect: () => 'unharmed',
   needs: [],
   prepare: (_parameters, _node, context) =>
@@ -57,7 +53,7 @@ export const byHandKind: FaultKind<ByHand> = {
   heal: (before, _node, context) =>
     loggedIn(context, async api => {
       await eventually(
-        'hosts, VMs and HA switch are as before',
+        'the hosts, the VMs and the HA switch are restored',
         async () => {
           const changes = changesTo(before, await inspect(api, context))
           const failed: string[] = []
@@ -65,17 +61,17 @@ export const byHandKind: FaultKind<ByHand> = {
             const outcome = await api.change('PUT', `${path}/actions`, body, longTimeouts)
             if (outcome.state !== 'done') failed.push(`${path}: ${outcome.why}`)
           }
-          // VMs need a host.
+          // Restore the hosts first, because VMs need an enabled host.
           const stopped = changes.length === 0 ? await putBack(before.vms ?? {}, api, context.signal) : undefined
           return {
             value: undefined,
             satisfied: changes.length === 0 && stopped === undefined,
             observed:
               stopped ??
-              `${changes.length} were not${failed.length > 0 ? `, and could not be changed: ${failed.join('; ')}` : ''}`,
+              `${changes.length} still differed${failed.length > 0 ? `, and could not be changed: ${failed.join('; ')}` : ''}`,
           }
         },
-        // A platform that has just been started, with the whole cluster perhaps, answers some minutes later.
+        // After a restart, possibly of the whole cluster, the platform takes several minutes to respond.
         { within: `${bootLimitMs(context.access.target)}ms`, every: '500ms', signal: context.signal },
       )
     }),
@@ -84,23 +80,23 @@ export const byHandKind: FaultKind<ByHand> = {
     loggedIn(context, api =>
       proofOf(
         eventually(
-          'hosts and HA switch are as before',
+          'the hosts and the HA switch are restored',
           async () => {
             const left = changesTo(before, await inspect(api, context)).map(([path]) => path)
-            return { value: left, satisfied: left.length === 0, observed: left.join(', ') || 'all are as before' }
+            return { value: left, satisfied: left.length === 0, observed: left.join(', ') || 'all are restored' }
           },
           { within: '5s', signal: context.signal },
         ),
       ),
     ),
 
-  undo: ({ haSwitch = 'what it was', hosts = {} }, node) =>
-    `in the web UI (cluster of ${node}): 云主机高可用全局开关 to ${haSwitch}, hosts to ${Object.values(hosts).join(', ') || 'what they were'}, and start the VMs that ran`,
+  undo: ({ haSwitch = 'its previous value', hosts = {} }, node) =>
+    `in the web UI (cluster of ${node}): set 云主机高可用全局开关 to ${haSwitch}, set the hosts to ${Object.values(hosts).join(', ') || 'their previous states'}, and start the VMs that were running`,
 }
 
 const events: Record<string, string> = { Enabled: 'enable', Disabled: 'disable', Maintenance: 'maintain' }
 
-/** What has to be asked for so that all is as before: path and body. */
+/** The API requests that restore the saved state, as paths and bodies. */
 function changesTo(before: ByHand, now: ByHand): [string, object][] {
   const hosts = Object.entries(before.hosts ?? {}).flatMap(([uuid, state]): [string, object][] => {
     const stateEvent = events[state]

@@ -1,5 +1,5 @@
-// Root's password on some machine is another one for a while. Its old line of /etc/shadow waits beside that file: nothing
-// of a password may come into a run's folder.
+// Temporarily changes a machine's root password. The old /etc/shadow entry is saved on that machine, so that no
+// password hash reaches the run folder.
 import { createHash, randomBytes } from 'node:crypto'
 import type { Duration } from '../../../time/duration.ts'
 import type { FaultContext, FaultKind, Proof } from '../../../fault.ts'
@@ -13,14 +13,14 @@ const entry = "grep '^root:' /etc/shadow"
 export type ChangedPassword = { before?: string }
 
 interface Machine {
-  /** `on nfs-1` */
+  /** The machine in a message, such as `on nfs-1`. */
   where(node: string): string
-  /** as root, with that on its standard input; throws unless it ends with 0 */
+  /** Runs a command as root, with `given` as its standard input. Throws unless it exits 0. */
   enter(command: string, node: string, context: FaultContext, given?: string): Promise<string>
   change(password: string): { command: string; given: string }
-  /** shell commands that give root its old line of /etc/shadow, which is in `$line` */
+  /** Shell commands that restore root's old /etc/shadow entry from `$line`. */
   restore: string
-  /** Who heals may come in anew, and nobody knows the other password. */
+  /** Whether root logs in with a key. Healing may need a new connection, and the temporary password is not stored. */
   byKey(node: string, context: FaultContext): boolean
 }
 
@@ -38,7 +38,7 @@ export function changedPassword({
       .update((await enter(entry, node, context)).trim())
       .digest('hex')
   const is = (
-    wanted: 'the old' | 'another',
+    wanted: 'the old' | 'a new',
     { before }: ChangedPassword,
     node: string,
     context: FaultContext,
@@ -48,7 +48,7 @@ export function changedPassword({
       eventually(
         `root has ${wanted} password ${where(node)}`,
         async () => {
-          const found = before === undefined || (await digest(node, context)) === before ? 'the old' : 'another'
+          const found = before === undefined || (await digest(node, context)) === before ? 'the old' : 'a new'
           return { value: found, satisfied: found === wanted, observed: `root has ${found} password` }
         },
         { within, every: '500ms', signal: context.signal },
@@ -57,19 +57,20 @@ export function changedPassword({
 
   return {
     async prepare(_parameters, node, context) {
-      if (!byKey(node, context)) throw new Error(`root has to log in by a key ${where(node)}`)
+      if (!byKey(node, context))
+        throw new Error(`root needs SSH key login ${where(node)} before its password can be changed`)
       return { before: await digest(node, context) }
     },
 
     async inject(_parameters, node, context) {
       const { command, given } = change(`Hw1-${randomBytes(9).toString('base64url')}`)
-      // It is on the disk before the change, so that a loss of power does not lose it.
+      // Sync the backup before the change, so that it survives a power loss.
       const keep = `${keptBy(context.lease)}; (umask 077; ${entry} > "$kept") && sync "$kept"`
       return enter(`${keep} && ${command}`, node, context, given)
     },
 
-    prove: (parameters, node, context) => is('another', parameters, node, context),
-    inForce: (parameters, node, context) => is('another', parameters, node, context, '10s'),
+    prove: (parameters, node, context) => is('a new', parameters, node, context),
+    inForce: (parameters, node, context) => is('a new', parameters, node, context, '10s'),
 
     async heal(_parameters, node, context) {
       const putBack = `line=$(cat "$kept")\n${restore} && sync && rm -f "$kept"`
@@ -87,10 +88,10 @@ export function changedPassword({
   }
 }
 
-/** What a person enters there to give root its old password. */
+/** The shell command with which an operator restores the old password. */
 export function restoredByHand(lease: string): string {
   return `${keptBy(lease)}; [ -s "$kept" ] && usermod -p "$(cut -d : -f 2 "$kept")" root && rm "$kept"`
 }
 
-/** The management VM has its /etc/shadow on a disk that outlasts it. */
+/** Follows symlinks, because the management VM keeps its /etc/shadow on a persistent disk. */
 const keptBy = (lease: string): string => `kept=$(readlink -f /etc/shadow).haywire-${lease}`

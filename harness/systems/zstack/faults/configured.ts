@@ -1,4 +1,4 @@
-// The cluster is given another configuration by its own console, and in the end its old one.
+// Imports a changed cluster configuration with zsha, and restores the original one when healed.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Duration } from '../../../time/duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
@@ -13,8 +13,8 @@ const shownWithin = '20s'
 type Configured = { change: ClusterConfiguration; before?: ClusterConfiguration }
 
 /**
- * Imported on that node; what is not in `change` stays as it is. An empty change imports what there is, and that again in the
- * end, whatever the scenario has imported meanwhile.
+ * Imports the current configuration with `change` applied. Healing restores the original. Pass an empty `change` to get
+ * only the restore, for a scenario that imports configurations itself.
  */
 export function configured(node: NodeLike, change: ClusterConfiguration): Fault<Configured> {
   const fields = Object.keys(change).join(' and ')
@@ -23,18 +23,22 @@ export function configured(node: NodeLike, change: ClusterConfiguration): Fault<
     node: nameOf(node),
     parameters: { change },
     title: fields
-      ? message('step.zsha-import-config-with-another', 'zsha import-config with another {field} on {node}', {
+      ? message('step.zsha-import-config-with-another', 'zsha import-config with a changed {field} on {node}', {
           field: fields,
           node,
         })
-      : message('step.zsha-import-config-with-what-there', 'zsha import-config with what there is on {node}', { node }),
+      : message(
+          'step.zsha-import-config-with-what-there',
+          'zsha import-config with the current configuration on {node}',
+          { node },
+        ),
   }
 }
 
 export const configuredKind: FaultKind<Configured> = {
   name: 'configured',
-  what: 'The cluster gets another configuration (zsha import-config), and its old one again.',
-  details: 'A management VM that was started meanwhile keeps the other one.',
+  what: 'Imports a changed configuration (zsha import-config). Healing restores the original.',
+  details: 'A management VM that started in the meantime keeps the changed configuration.',
   effect: () => 'unharmed',
   needs: ['console'],
 
@@ -48,7 +52,7 @@ export const configuredKind: FaultKind<Configured> = {
   inForce: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context, '10s'),
 
   async heal({ before }, _node, { access, signal }) {
-    // The node that it was done on may be gone by now.
+    // Use any node, because the original one may be down by now.
     if (before) await firstAnswer(access.target, node => importing(access, node, before, signal), signal)
   },
 
@@ -56,10 +60,10 @@ export const configuredKind: FaultKind<Configured> = {
     before ? isShown(before, context) : Promise.resolve({ proven: true, evidence: 'nothing was imported' }),
 
   undo: (_parameters, node) =>
-    `on ${node}: zsha export-config, put the file right, zsha import-config /tmp/current.config.json`,
+    `on ${node}: zsha export-config, correct the file, zsha import-config /tmp/current.config.json`,
 }
 
-/** By some node: that all do is a promise of the product's, and no part of the fault. */
+/** One node is enough to prove the fault. Whether all nodes show the configuration is a check on the product. */
 function isShown(
   expected: ClusterConfiguration,
   { access, signal }: FaultContext,
@@ -67,7 +71,7 @@ function isShown(
 ): Promise<Proof> {
   return proofOf(
     eventually(
-      'a node shows it',
+      'a node shows the configuration',
       async () => {
         const shown = await Promise.allSettled(access.target.nodes.map(({ name }) => shownBy(access, name, signal)))
         const found = shown.findIndex(

@@ -1,4 +1,4 @@
-// The management VM is switched off from inside, as its administrator does it for a new configuration to take effect.
+// Halts the management VM from inside, as an administrator does to apply a new configuration.
 import { AccessError } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
@@ -7,10 +7,10 @@ import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { bootOf, inVm } from '../vm-login.ts'
 
-/** A real one stops its services first. */
+/** A real management VM stops its services first. */
 const goneWithin = '90s'
 
-/** Which start of the VM is to end. */
+/** The boot id of the VM before it is halted. */
 type HaltVm = { boot?: string }
 
 /** Powers off the management VM from inside, with `halt -p`. */
@@ -25,14 +25,15 @@ export function haltVm(runsOn: NodeLike): Fault<HaltVm> {
 
 export const haltVmKind: FaultKind<HaltVm> = {
   name: 'halt-vm',
-  what: 'The management VM is switched off from inside (halt -p).',
-  details: 'The product has to start it again.',
+  what: 'Halts the management VM from inside (halt -p).',
+  details: 'The HA suite must restart it.',
   effect: () => 'hurt',
   needs: ['vm-login'],
 
   async prepare(_parameters, _node, context) {
     const boot = await bootOf(context)
-    if (boot === undefined) throw new Error('nobody can log in to the management VM')
+    if (boot === undefined)
+      throw new Error('cannot log in to the management VM. Check `managementVm.ssh` in the target file.')
     return { boot }
   },
 
@@ -40,7 +41,7 @@ export const haltVmKind: FaultKind<HaltVm> = {
     try {
       await inVm('halt -p', context)
     } catch (error) {
-      // It may end before it has answered.
+      // The VM may go down before the command returns.
       if (!(error instanceof AccessError)) throw error
     }
   },
@@ -52,7 +53,7 @@ export const haltVmKind: FaultKind<HaltVm> = {
         async () => {
           const now = await bootOf(context)
           const observed =
-            now === boot ? 'it still runs' : now === undefined ? 'nobody can log in' : 'it has started anew'
+            now === boot ? 'it is still running' : now === undefined ? 'it accepts no login' : 'it has restarted'
           return { value: now, satisfied: now !== boot, observed }
         },
         { within: goneWithin, every: '200ms', signal: context.signal },
@@ -60,6 +61,6 @@ export const haltVmKind: FaultKind<HaltVm> = {
     ),
 
   heal: async () => undefined,
-  proveHealed: async () => ({ proven: true, evidence: 'nothing of it lasts; the product starts the VM again' }),
-  undo: (_parameters, node) => `nothing is left to undo on ${node}: the product starts the VM again`,
+  proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the HA suite restarts the VM' }),
+  undo: (_parameters, node) => `nothing to undo on ${node}: the HA suite restarts the VM`,
 }

@@ -1,4 +1,4 @@
-// A host is in maintenance mode: the platform runs nothing on it, and whoever works on the machine may switch it off.
+// Puts a host into maintenance mode, in which the platform runs no VMs on it and it can be powered off.
 import { longTimeouts } from '../../../access/exchange.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
@@ -11,7 +11,7 @@ import { hostAt, hostsIn, type Host, type HostInventory } from '../hosts.ts'
 import type { ZstackTarget } from '../target.ts'
 import { putBack, runningOn, type VmStates } from './vms-before.ts'
 
-/** The host's uuid, and the VMs that ran there, found before it is changed. */
+/** The host's uuid and the VMs that ran on it, saved before the change. */
 type Maintenance = { uuid?: string; vms?: VmStates }
 
 /** Puts a host into maintenance mode until the fault is healed. */
@@ -26,16 +26,16 @@ export function maintenance(node: NodeLike): Fault<Maintenance> {
 
 export const maintenanceKind: FaultKind<Maintenance> = {
   name: 'maintenance',
-  what: 'The platform puts a host into maintenance mode.',
+  what: "Puts a host into maintenance mode through the platform's API.",
   details:
-    'VMs that it has to stop for that are started again when the host is enabled again. The node itself is not touched, nor is the management VM moved.',
+    'Healing enables the host and starts any VMs that maintenance mode stopped. The node itself and the management VM are not affected.',
   effect: () => 'unharmed',
   needs: [],
 
   prepare: (_parameters, node, context) =>
     loggedIn(context, async api => {
       const { uuid, state } = await hostOn(node, api, context)
-      if (state !== 'Enabled') throw new Error(`the host ${node} is ${state} already`)
+      if (state !== 'Enabled') throw new Error(`expected the host ${node} to be Enabled, but it is ${state}`)
       return { uuid, vms: await runningOn([uuid], api, context.signal) }
     }),
 
@@ -45,7 +45,7 @@ export const maintenanceKind: FaultKind<Maintenance> = {
     loggedIn(context, api =>
       proofOf(
         eventually(`${node} is in maintenance mode`, () => stateIs('Maintenance', node, api, context), {
-          // The platform first moves the VMs of its users to other hosts.
+          // The platform first migrates the business VMs to other hosts.
           within: `${bootLimitMs(context.access.target)}ms`,
           every: '200ms',
           signal: context.signal,
@@ -61,14 +61,14 @@ export const maintenanceKind: FaultKind<Maintenance> = {
   heal: ({ uuid, vms = {} }, node, context) =>
     loggedIn(context, async api => {
       await eventually(
-        `${node} is enabled, and what ran there runs`,
+        `${node} is enabled, and its VMs run again`,
         async () => {
           const { satisfied, observed } = await stateIs('Enabled', node, api, context)
           if (!satisfied) await change(uuid, 'enable', api)
           const stopped = satisfied ? await putBack(vms, api, context.signal) : undefined
           return { value: undefined, satisfied: satisfied && stopped === undefined, observed: stopped ?? observed }
         },
-        // One that has just been started, with the whole cluster perhaps, answers some minutes later.
+        // After a restart, possibly of the whole cluster, the platform takes several minutes to respond.
         { within: `${bootLimitMs(context.access.target)}ms`, every: '500ms', signal: context.signal },
       )
     }),

@@ -1,20 +1,20 @@
-// The management VM moves to another node while it runs, by the product's own console: `zsha migrate`. Nothing breaks, but
-// whoever judges the run has to know that the move was asked for.
+// Live-migrates the management VM with `zsha migrate`. It is modelled as a fault so that the checks know that the move
+// was requested.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message, nested } from '../../../message.ts'
 import { addressedAs } from '../console.ts'
 
-/** Some GB of memory through a network that others use too. */
+/** Allows for copying several GB of memory over a shared network. */
 const commandLimitMs = 110_000
 
 interface Migrate {
   to: string
-  /** how the console is told the node */
+  /** Whether the command names the destination by its address or by its name. */
   by: 'address' | 'name'
-  /** the node on which it is entered, where that is not the VM's own */
+  /** The node that runs the command, if it is not the VM's node. */
   on?: string
-  /** that word, by the cluster's own configuration */
+  /** The command's argument: the destination's address or name in the cluster's own configuration. */
   target?: string
 }
 
@@ -40,8 +40,8 @@ export function migrate(
 
 export const migrateKind: FaultKind<Migrate> = {
   name: 'migrate',
-  what: 'The management VM is asked to move to another node while it runs (zsha migrate).',
-  details: 'Whether it did, and what clients noticed, is for the scenario to say. Nothing moves it back.',
+  what: 'Live-migrates the management VM to another node (zsha migrate).',
+  details: 'The scenario checks whether the VM moved and what clients saw. Healing does not move it back.',
   effect: () => 'unharmed',
   needs: ['console'],
 
@@ -57,8 +57,8 @@ export const migrateKind: FaultKind<Migrate> = {
     return stdout + stderr
   },
 
-  prove: async () => ({ proven: true, evidence: 'the console has answered' }),
+  prove: async () => ({ proven: true, evidence: 'zsha migrate has returned' }),
   heal: async () => undefined,
-  proveHealed: async () => ({ proven: true, evidence: 'nothing of it is in force: the VM stays where it is' }),
-  undo: ({ to }, node) => `nothing has to be undone; zsha migrate moves the VM from ${to} back to ${node}`,
+  proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the VM stays where it is' }),
+  undo: ({ to }, node) => `nothing to undo; use zsha migrate if you want to move the VM from ${to} back to ${node}`,
 }

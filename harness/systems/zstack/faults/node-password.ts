@@ -1,4 +1,4 @@
-// Root's password on a node is another one for a while.
+// Temporarily changes the root password of a node.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -13,24 +13,24 @@ export function nodePassword(node: NodeLike): Fault<ChangedPassword> {
     kind: 'node-password',
     node: nameOf(node),
     parameters: {},
-    title: message('fault.another-password-for-root', 'another password for root on {node}', { node: nameOf(node) }),
+    title: message('fault.another-password-for-root', 'change the root password on {node}', { node: nameOf(node) }),
   }
 }
 
 export const nodePasswordKind: FaultKind<ChangedPassword> = {
   name: 'node-password',
-  what: 'Root gets another password on a node (chpasswd), and the old one again, whatever it was changed to meanwhile.',
+  what: "Changes a node's root password (chpasswd). Healing restores the original, even if it was changed again in the meantime.",
   effect: () => 'unharmed',
   needs: ['root-shell', 'key-login'],
   ...changedPassword({
     where: node => `on ${node}`,
     async enter(command, node, { access, signal }, stdin) {
       const { code, stdout, stderr } = await access.root(node).run(command, { signal, timeoutMs: limitMs, stdin })
-      if (code !== 0) throw new Error(`${node}: ${(stderr || stdout).trim() || `ended with ${code}`}`)
+      if (code !== 0) throw new Error(`${node}: ${(stderr || stdout).trim() || `exited ${code}`}`)
       return stdout
     },
     change: password => ({ command: 'chpasswd', given: `root:${password}\n` }),
-    // By programs that lock the file: others may change it, too.
+    // Use tools that lock /etc/shadow, because other programs may change it too.
     restore: `printf '%s\\n' "$line" | cut -d : -f 1,2 | chpasswd -e &&
 day=$(printf '%s\\n' "$line" | cut -d : -f 3) && chage -d "\${day:--1}" root`,
     byKey: (node, { access }) => byKey(access.target.nodes.find(({ name }) => name === node)),

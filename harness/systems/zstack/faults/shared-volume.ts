@@ -1,4 +1,4 @@
-// The shared volume fails on one node: it hangs, as when its server is out of reach, cannot be written, or is gone.
+// Makes the shared volume fail on one node: it hangs as if its server were unreachable, turns read-only or disappears.
 import { quote } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind, Proof } from '../../../fault.ts'
@@ -13,17 +13,17 @@ type VolumeFailure = 'hangs' | 'read-only' | 'gone'
 
 interface SharedVolume {
   how: VolumeFailure
-  /** found on the node before */
+  /** What `prepare` found on the node. */
   found?: {
     folder: string
-    /** how many file systems are mounted there, one over the other */
+    /** How many file systems are stacked on the mount point. */
     mounts: number
-    /** its addresses; none where the volume is no server's */
+    /** The file server's addresses. Empty for a local volume. */
     servers: string[]
   }
 }
 
-/** Whoever uses the volume sends something within that time. */
+/** A node that uses the volume sends a packet to its server within this time. */
 const lostWithin = '20s'
 
 /** Makes the shared volume hang, turn read-only or disappear on one node. */
@@ -43,19 +43,19 @@ export function sharedVolume(node: NodeLike, how: VolumeFailure): Fault<SharedVo
 
 export const sharedVolumeKind: FaultKind<SharedVolume> = {
   name: 'shared-volume',
-  what: "The folder with the management VM's image fails on one node: it hangs, is read-only, or is empty.",
+  what: "Makes the folder with the management VM's image hang, turn read-only or appear empty on one node.",
   details:
-    'To make it hang, every packet to and from its server is dropped. To make it read-only or empty, something else is mounted over it, so what was opened before goes on.',
+    'For a hang, all packets to and from the file server are dropped. Otherwise another mount covers the folder, so files that are already open keep working.',
   effect: () => 'hurt',
   needs: ['root-shell', 'nft'],
 
   async prepare({ how }, node, context) {
     const folder = imageFolder(await shownBy(context.access, node, context.signal))
     const source = (await asRoot(node, `findmnt -n -o SOURCE --target ${quote(folder)} | tail -n 1`, context)).trim()
-    // NFS: `server:/path`, `[fe80::1]:/path`; others have a user before the server.
+    // NFS sources are `server:/path` or `[fe80::1]:/path`. Other file systems put a user before the server.
     const server = /^(?:[^@/]*@)?\[?([^\]/]+?)\]?:\//.exec(source)?.[1]
     if (how === 'hangs' && server === undefined)
-      throw new Error(`${folder} of ${node} is on ${source}: only the volume of a server can be made to hang`)
+      throw new Error(`${folder} on ${node} is mounted from ${source}; only a network volume can be made to hang`)
     const servers = server
       ? (await asRoot(node, `getent ahosts ${quote(server)} | awk '{print $1}' | sort -u`, context)).trim().split('\n')
       : []
@@ -64,7 +64,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
 
   async inject(parameters, node, context) {
     const [apply, undo] = [doing(parameters, context.lease), undoing(parameters, context.lease)]
-    await applyWithRollback(node, { apply, undo, describeUndo: 'the node mends its volume' }, context)
+    await applyWithRollback(node, { apply, undo, describeUndo: 'the node restores its volume' }, context)
   },
 
   prove: (parameters, node, context) =>
@@ -73,7 +73,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
         'the shared volume fails',
         async () => {
           const observed = (await asRoot(node, inspectionScript(parameters, context.lease), context)).trim()
-          return { value: observed, satisfied: observed !== '', observed: observed || 'nothing is seen of it yet' }
+          return { value: observed, satisfied: observed !== '', observed: observed || 'no effect yet' }
         },
         { within: lostWithin, every: '100ms', signal: context.signal },
       ),
@@ -83,7 +83,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
     const seen = await unlessOff(node, context, () =>
       asRoot(node, inspectionScript(parameters, context.lease), context),
     )
-    if (seen === 'off') return { proven: true, evidence: `${node} has no power: it uses no volume` }
+    if (seen === 'off') return { proven: true, evidence: `${node} is powered off, so it uses no volume` }
     return seen.trim() === ''
       ? { proven: false, why: `the shared volume of ${node} works` }
       : { proven: true, evidence: seen.trim() }
@@ -97,13 +97,13 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
   },
 
   async proveHealed(parameters, node, context): Promise<Proof> {
-    if (!parameters.found) return { proven: true, evidence: 'it was never done' }
+    if (!parameters.found) return { proven: true, evidence: 'it was never injected' }
     const left = await unlessOff(node, context, () =>
       asRoot(node, `${whetherArmed(context.lease)}\n${inspectionScript(parameters, context.lease)}`, context),
     )
     if (left === 'off') return goneWithPower
     return left.trim() === ''
-      ? { proven: true, evidence: `nothing of ours is at ${parameters.found.folder} of ${node} any more` }
+      ? { proven: true, evidence: `Haywire left nothing at ${parameters.found.folder} on ${node}` }
       : { proven: false, why: `${node}: ${left.trim()}` }
   },
 
@@ -113,7 +113,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
 
 function imageFolder({ ImageFolder: folder }: ClusterConfiguration): string {
   if (typeof folder !== 'string' || !/^\/./.test(folder))
-    throw new Error('zsha status-conf names no folder for the image of the management VM')
+    throw new Error('zsha status-conf shows no ImageFolder for the management VM')
   return folder.replace(/\/+$/, '')
 }
 
@@ -121,7 +121,7 @@ const countMounts = (folder: string): string =>
   `awk -v folder=${quote(folder)} '$5 == folder { mounts++ } END { print mounts + 0 }' /proc/self/mountinfo`
 
 function foundIn({ found }: SharedVolume): NonNullable<SharedVolume['found']> {
-  if (!found) throw new Error('the volume is not known: prepare comes first')
+  if (!found) throw new Error('the volume is unknown: call prepare first')
   return found
 }
 
@@ -155,7 +155,7 @@ ${rules('daddr')}  }
 `
 }
 
-/** Shell commands; they may be repeated. */
+/** The shell commands that undo the fault. They are idempotent. */
 function undoing(parameters: SharedVolume, lease: string): string {
   const { folder, mounts } = foundIn(parameters)
   return parameters.how === 'hangs'
@@ -163,7 +163,7 @@ function undoing(parameters: SharedVolume, lease: string): string {
     : `if [ "$(${countMounts(folder)})" -gt ${mounts} ]; then umount --lazy ${quote(folder)}; fi`
 }
 
-/** Shell commands that print how it fails; nothing while it does not. */
+/** Shell commands that print evidence of the failure, or nothing if the volume works. */
 function inspectionScript(parameters: SharedVolume, lease: string): string {
   const { folder, mounts } = foundIn(parameters)
   return parameters.how === 'hangs'

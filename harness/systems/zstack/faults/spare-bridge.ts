@@ -1,4 +1,4 @@
-// A node has a bridge that nothing uses, with a link or without one: whoever installs the HA suite has to tell them apart.
+// Adds an unused bridge to a node, with or without a link, to test that the HA suite's installer tells the two apart.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
@@ -7,9 +7,9 @@ import { eventually } from '../../../time/eventually.ts'
 
 /** The name of the bridge that `spareBridge` adds. */
 export const spareBridgeName = 'haywire0'
-/** A cable of its own: both ends are on the node, one in the bridge. */
+/** The ends of a veth pair. Both are on the node, and one is a port of the bridge. */
 const ends = [`${spareBridgeName}a`, `${spareBridgeName}b`] as const
-/** Where `ip` cannot take it away, a bridge waits so long before it uses a port: 15 s. */
+/** If `ip` cannot disable the forward delay, a bridge waits 15 s before it uses a port. */
 const linkedWithin = '25s'
 
 interface SpareBridge {
@@ -36,12 +36,13 @@ export function spareBridge(node: NodeLike, { linked }: SpareBridge): Fault<Spar
 
 export const spareBridgeKind: FaultKind<SpareBridge> = {
   name: 'spare-bridge',
-  what: 'A node gets a bridge that nothing uses, with a link or without one.',
+  what: 'Adds an unused bridge to a node, with or without a link.',
   effect: () => 'unharmed',
   needs: ['root-shell'],
 
   async prepare(parameters, node, context) {
-    if ((await linkOf(node, context)) !== 'none') throw new Error(`${node} has a ${spareBridgeName} already`)
+    if ((await linkOf(node, context)) !== 'none')
+      throw new Error(`${node} already has an interface named ${spareBridgeName}`)
     return parameters
   },
 
@@ -57,7 +58,7 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
         `ip link add name ${inside} type veth peer name ${outside}`,
         `ip link set dev ${inside} master ${spareBridgeName}`,
         ...ends.map(end => `ip link set dev ${end} up`),
-        // One that never had a port calls itself linked.
+        // A bridge without any port reports a link, so add a port and take its peer down.
         ...(linked ? [] : [`ip link set dev ${outside} down`]),
       ].join('\n'),
       context,
@@ -99,7 +100,7 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
   undo: (_parameters, node) => `as root on ${node}: ip link delete ${ends[0]}; ip link delete ${spareBridgeName}`,
 }
 
-/** `none`: there is no such bridge. */
+/** Returns `yes` or `no`, or `none` if the bridge does not exist. */
 async function linkOf(node: string, context: FaultContext): Promise<string> {
   const at = `/sys/class/net/${spareBridgeName}`
   const sample = `if [ ! -e ${at} ]; then echo none; elif [ "$(cat ${at}/carrier 2>/dev/null)" = 1 ]; then echo yes; else echo no; fi`

@@ -1,15 +1,15 @@
-// The management VM is ended from outside, by the tool that its node has for virtual machines.
+// Stops the management VM from outside, with `virsh destroy` on its node.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { commandOn } from '../../titles.ts'
 
-/** As libvirt knows it on every node. */
+/** The VM's libvirt domain name, which is the same on every node. */
 const domain = 'ZStack Management Node VM'
 const goneWithin = '10s'
 
-/** Which run of the VM is to end, by libvirt's number. */
+/** The libvirt id of the VM before it is stopped. */
 type VirshDestroy = { id?: string }
 
 /** Kills the management VM with `virsh destroy` on the node that runs it. */
@@ -19,14 +19,14 @@ export function virshDestroy(node: NodeLike): Fault<VirshDestroy> {
 
 export const virshDestroyKind: FaultKind<VirshDestroy> = {
   name: 'virsh-destroy',
-  what: 'The management VM is ended from outside (virsh destroy).',
-  details: 'The product has to start it again.',
+  what: 'Stops the management VM from outside (virsh destroy).',
+  details: 'The HA suite must restart it.',
   effect: () => 'hurt',
   needs: ['root-shell'],
 
   async prepare(_parameters, node, context) {
     const id = await running(node, context)
-    if (id === undefined) throw new Error(`the management VM does not run on ${node}, by virsh list`)
+    if (id === undefined) throw new Error(`virsh list on ${node} does not show a running management VM`)
     return { id }
   },
 
@@ -37,10 +37,10 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
   prove: ({ id }, node, context) =>
     proofOf(
       eventually(
-        'that run of the management VM has ended',
+        'the management VM has stopped',
         async () => {
           const now = await running(node, context)
-          const observed = now === id ? 'it still runs' : now === undefined ? 'it is off' : 'it has started anew'
+          const observed = now === id ? 'it is still running' : now === undefined ? 'it is off' : 'it has restarted'
           return { value: now, satisfied: now !== id, observed }
         },
         { within: goneWithin, every: '100ms', signal: context.signal },
@@ -48,8 +48,8 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
     ),
 
   heal: async () => undefined,
-  proveHealed: async () => ({ proven: true, evidence: 'nothing of it lasts; the product starts the VM again' }),
-  undo: (_parameters, node) => `nothing is left to undo on ${node}: the product starts the VM again`,
+  proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the HA suite restarts the VM' }),
+  undo: (_parameters, node) => `nothing to undo on ${node}: the HA suite restarts the VM`,
 }
 
 async function running(node: string, context: FaultContext): Promise<string | undefined> {

@@ -1,4 +1,4 @@
-// Root's password in the management VM is another one for a while.
+// Temporarily changes the root password in the management VM.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -18,14 +18,14 @@ export function vmPassword(runsOn: NodeLike): Fault<ChangedPassword> {
 
 export const vmPasswordKind: FaultKind<ChangedPassword> = {
   name: 'vm-password',
-  what: 'Root gets another password in the management VM (passwd), and the old one again, whatever it was changed to meanwhile.',
+  what: "Changes the management VM's root password (passwd). Healing restores the original, even if it was changed again in the meantime.",
   effect: () => 'unharmed',
   needs: ['vm-login'],
   ...changedPassword({
     where: () => 'in the management VM',
     enter: (command, _node, context, given) => inVm(command, context, given),
     change: password => ({ command: 'passwd --stdin root', given: `${password}\n` }),
-    // Written in place: whatever the file is, it stays that.
+    // Write in place, so that a symlink stays a symlink.
     restore: `others=$(grep -v '^root:' /etc/shadow)
 { printf '%s\\n' "$line"; [ -z "$others" ] || printf '%s\\n' "$others"; } > /etc/shadow`,
     byKey(_node, { access }) {

@@ -1,15 +1,15 @@
-// VMs that ran on hosts which are about to be maintained: where there is no other host for one, the platform stops it, and
-// high availability starts only some of them again.
+// Saves and restores the VMs that run on hosts before maintenance. The platform stops a VM that it cannot migrate, and
+// restarts only some of them.
 import { longTimeouts } from '../../../access/exchange.ts'
 import { movingMs, type ZstackApi } from '../api.ts'
 import type { VmInventory } from '../platform.ts'
 
-/** By uuid. */
+/** Each VM's state, by uuid. */
 export type VmStates = Record<string, string>
 
 const query = 'fields=uuid,state,hostUuid'
 
-/** Virtual routers, too: without them VMs that run again have no network. */
+/** Includes virtual routers, because the restarted VMs would have no network without them. */
 export async function runningOn(hosts: readonly string[], api: ZstackApi, signal: AbortSignal): Promise<VmStates> {
   const vms = await api.readAll<VmInventory>('/vm-instances', { query, patience: longTimeouts, signal })
   return Object.fromEntries(
@@ -19,12 +19,12 @@ export async function runningOn(hosts: readonly string[], api: ZstackApi, signal
   )
 }
 
-/** Starts those that are stopped; says what does not run yet, and nothing once all do. */
+/** Starts the saved VMs that are stopped. Returns what is still wrong, or undefined once all of them run. */
 export async function putBack(before: VmStates, api: ZstackApi, signal: AbortSignal): Promise<string | undefined> {
   const ran = Object.keys(before).filter(uuid => before[uuid] === 'Running')
   if (ran.length === 0) return undefined
   const vms = await api.readAll<VmInventory>('/vm-instances', { query, patience: longTimeouts, signal })
-  // One that has been deleted meanwhile is nobody's to start. Of one whose host was lost the platform may not know yet.
+  // Deleted VMs are ignored. A VM whose host was lost may still be in an unknown state.
   const away = vms.filter(({ uuid, state }) => ran.includes(uuid) && state !== 'Running')
   const failed: string[] = []
   for (const { uuid } of away.filter(({ state }) => state === 'Stopped')) {

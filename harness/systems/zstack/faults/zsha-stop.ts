@@ -1,4 +1,4 @@
-// The management VM and its high availability are stopped on all nodes, and started again, by the product's own console.
+// Stops the management VM and the HA services on all nodes with zsha, and starts them again when healed.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
@@ -7,9 +7,9 @@ import { message } from '../../../message.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { askConsole, type ZshaWord } from '../console.ts'
 
-/** It reaches one node after the other. */
+/** The command works through the nodes one at a time. */
 const commandLimitMs = 60_000
-/** The services end at once; each console asks all nodes. */
+/** The services stop at once, but `zsha status` has to query every node. */
 const stoppedWithin = '20s'
 
 type ZshaStop = Record<string, never>
@@ -26,8 +26,8 @@ export function zshaStop(node: NodeLike): Fault<ZshaStop> {
 
 export const zshaStopKind: FaultKind<ZshaStop> = {
   name: 'zsha-stop',
-  what: 'The product stops the management VM and the HA services on all nodes (zsha stop).',
-  details: 'Healing starts them again (zsha start). consul goes on.',
+  what: 'Stops the management VM and the HA services on all nodes (zsha stop).',
+  details: 'Consul keeps running. Healing starts the VM and the services again (zsha start).',
   effect: () => 'stopped',
   needs: ['console'],
 
@@ -41,7 +41,10 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
 
   prove: (_parameters, node, context) =>
     proofOf(
-      eventually('nothing of it runs', () => stopped(node, context), { within: stoppedWithin, signal: context.signal }),
+      eventually('the management VM and the HA services have stopped', () => stopped(node, context), {
+        within: stoppedWithin,
+        signal: context.signal,
+      }),
     ),
 
   async inForce(_parameters, node, context) {
@@ -57,7 +60,7 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
   proveHealed: (_parameters, node, context) =>
     proofOf(
       eventually('the management VM runs again', () => started(node, context), {
-        // The lock has to be free, and then the VM starts, as slowly as a server.
+        // The lock must be released first, and the VM then takes as long to boot as a server.
         within: `${bootLimitMs(context.access.target)}ms`,
         every: '500ms',
         signal: context.signal,
@@ -96,6 +99,6 @@ async function ask(
 async function command(text: string, node: string, { access, signal }: Asking): Promise<string> {
   const { code, stdout, stderr } = await access.console(node).run(text, { signal, timeoutMs: commandLimitMs })
   const said = stdout + stderr
-  if (code !== null && code !== 0) throw new Error(`${text} on ${node} ended with ${code}:\n${said.trim()}`)
+  if (code !== null && code !== 0) throw new Error(`${text} on ${node} exited ${code}:\n${said.trim()}`)
   return said
 }

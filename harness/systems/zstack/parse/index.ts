@@ -1,10 +1,10 @@
-// ZStack's management-node HA: what `zsha` prints, by sub-command.
+// The parsers for the output of `zsha`, by subcommand.
 import { parseInstall, parseUninstall } from './install.ts'
 import { parseMigrate } from './migrate.ts'
 import { parseCheck, parseReset, parseVersion, parseWritten } from './sayings.ts'
 import { parseRecordedStatus } from './status.ts'
 
-/** Each throws NotUnderstood for what it cannot read for certain. */
+/** Each parser throws NotUnderstood if it cannot parse the output with certainty. */
 export const parsers: Record<string, (transcript: string) => unknown> = {
   status: parseRecordedStatus,
   'status-conf': parseRecordedStatus,

@@ -1,12 +1,12 @@
-// `zsha install` and `zsha uninstall` as typed data: on which nodes it was done, or why on none.
+// Parses the output of `zsha install` and `zsha uninstall`: the nodes that were changed, or why the command refused.
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 
-/** `nodes`: their addresses, in the order of the configuration. */
+/** `nodes` holds the nodes' addresses, in the order of the configuration. */
 export type ZshaInstall = { nodes: string[] } | { refused: string }
 
 const error = /^(?:错误|error) ?[:：] ?(\S.*)$/
 
-/** Throws NotUnderstood, also for an installation that was cut off. */
+/** Parses `zsha install`. Throws NotUnderstood if the output is unexpected or truncated. */
 export function parseInstall(transcript: string): ZshaInstall {
   const reader = new ConsoleTranscript(
     transcript,
@@ -28,13 +28,13 @@ export function parseInstall(transcript: string): ZshaInstall {
   }
   const each = (pattern: RegExp, what: string): void => {
     for (const node of nodes)
-      if (reader.expect(pattern, `${what} ${node}`)[1] !== node) reader.reject(`it is the turn of ${node}`)
+      if (reader.expect(pattern, `${what} ${node}`)[1] !== node) reader.reject(`expected ${node} next`)
   }
   each(/^Stop Service consul&z for: (\S+)$/, 'Stop Service consul&z for:')
   for (const node of nodes)
     for (const file of ['zsha', 'config.json'])
       if (reader.expect(new RegExp(`^Send \\S+/${file} to (\\S+)$`), `Send ${file} to ${node}`)[1] !== node)
-        reader.reject(`it is the turn of ${node}`)
+        reader.reject(`expected ${node} next`)
   reader.match(/^Not Ceph Type, skip generate ceph auth\.$/)
   for (const node of nodes) {
     reader.expectText(`Install for: ${node}`)
@@ -52,7 +52,7 @@ export function parseInstall(transcript: string): ZshaInstall {
   return { nodes }
 }
 
-/** What a node needs: a file or folder, and the link of each bridge. */
+/** Reads the installer's checks of one node: a file or folder, and the link of each bridge. */
 function environment(reader: ConsoleTranscript): { refused: string } | undefined {
   reader.expect(/^File \S.* exists$/, 'File … exists')
   while (reader.match(/^Settings for \S+:$/)) {
@@ -74,7 +74,7 @@ function refusal(reader: ConsoleTranscript): { refused: string } | undefined {
   return { refused: [why, ...more].join(' ') }
 }
 
-/** `nodes`: those that it was removed from; none where it only warned. */
+/** Parses `zsha uninstall`. `nodes` lists the nodes that the suite was removed from, and is empty after a warning. */
 export function parseUninstall(transcript: string): { nodes: string[] } {
   const reader = new ConsoleTranscript(transcript, 'zsha uninstall', /^(?:WARNING: .*|start clean)$/)
   if (reader.match(/^WARNING: this will \*DESTROY\* /)) {

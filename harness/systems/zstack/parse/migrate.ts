@@ -1,17 +1,17 @@
-// `zsha migrate` as typed data: how far the management VM was moved, or why it was not.
+// Parses the output of `zsha migrate`: the migration's progress, or why it failed.
 import { outputOf } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, type Line } from '../../transcripts/transcript.ts'
 
-/** An error ends a migration also in its middle. */
+/** `refused` also covers an error partway through the migration. */
 export type ZshaMigrate = { from: string; to: string; percent: number } | { refused: string }
 
 const route = /^Migrate from (\S+) to (\S+)$/
-// libvirt says it in the node's language. What stands before its words may have been spoilt as the output was saved.
+// libvirt prints errors in the node's language, and the prefix may have been garbled when the output was saved.
 const error = /^(?:(?:错误|error)\s*[:：]\s*|\S*[:：]\s*(?=Requested operation ))(\S.*)$/
-// A terminal overwrites a figure with the next one, a file has them all.
+// A terminal overwrites each percentage with the next, but a saved file has all of them.
 const progress = /^(?:Migration: \[ *(\d{1,3})(?:\.\d+)? ?%\]\s*)+$/
 
-/** Throws NotUnderstood, also for a transcript that was cut off. */
+/** Throws NotUnderstood if the output is unexpected or truncated. */
 export function parseMigrate(transcript: string): ZshaMigrate {
   const { lines } = outputOf(
     linesOf(transcript),
@@ -23,7 +23,7 @@ export function parseMigrate(transcript: string): ZshaMigrate {
   return refused < 0 ? migration(said) : { refused: messageOf(said.slice(refused)) }
 }
 
-/** A long message goes on in the next line. */
+/** A long message continues on the following lines. */
 function messageOf([first, ...more]: Line[]): string {
   return [error.exec(first?.text ?? '')?.[1], ...more.map(({ text }) => text)].join(' ')
 }

@@ -1,7 +1,7 @@
-// Commands of `zsha` that say one thing: where a file was written, that one is right, which version this is.
+// Parses the output of the `zsha` commands that print only a few lines.
 import { ConsoleTranscript } from '../../transcripts/console-transcript.ts'
 
-/** `zsha export-config`, `zsha config-sample`: the file that was written. */
+/** Parses `zsha export-config` or `zsha config-sample`, and returns the file that was written. */
 export function parseWritten(transcript: string): { file: string } {
   const reader = new ConsoleTranscript(transcript, 'zsha', /^output config json file to /)
   const [, file = ''] = reader.expect(/^output config json file to (\/\S.*\.json)$/, 'output config json file to …')
@@ -9,7 +9,7 @@ export function parseWritten(transcript: string): { file: string } {
   return { file }
 }
 
-/** `zsha check-config`. */
+/** Parses `zsha check-config`. */
 export function parseCheck(transcript: string): { passed: true } | { refused: string } {
   const reader = new ConsoleTranscript(transcript, 'zsha', /^(?:config file check pass|(?:错误|error) ?[:：].*)$/)
   const [, refused] = reader.match(/^(?:错误|error) ?[:：] ?(\S.*)$/) ?? []
@@ -18,7 +18,7 @@ export function parseCheck(transcript: string): { passed: true } | { refused: st
   return refused === undefined ? { passed: true } : { refused }
 }
 
-/** `zsha -v`. */
+/** Parses `zsha -v`. */
 export function parseVersion(transcript: string): { version: string; built: string; branch: string; commit: string } {
   const reader = new ConsoleTranscript(transcript, 'zsha -v', /^App Version: /)
   const field = (name: string, value: string): string =>
@@ -30,13 +30,13 @@ export function parseVersion(transcript: string): { version: string; built: stri
     commit: field('Commit ID', '[0-9a-f]{7,40}'),
   }
   reader.expectEnd()
-  // A short one is whole only where its line ends.
+  // A short commit id without a line ending may have been truncated.
   if (said.commit.length < 40 && transcript.endsWith(said.commit))
     reader.reject(`the transcript ends in the commit ${said.commit}`)
   return said
 }
 
-/** `zsha reset-MNVM-password`: the node that runs the VM, and the VM. */
+/** Parses `zsha reset-MNVM-password`, and returns the management VM's node and libvirt domain. */
 export function parseReset(transcript: string): { node: string; domain: string } {
   const reader = new ConsoleTranscript(transcript, 'zsha reset-MNVM-password', /^Reset MNVM root password on /)
   const [, node = ''] = reader.expect(/^Reset MNVM root password on (\S+)$/, 'Reset MNVM root password on …')

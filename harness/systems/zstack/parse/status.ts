@@ -1,26 +1,25 @@
-// `zsha status` and `zsha status-conf` as typed data: where the management VM runs, and what the nodes say of
-// themselves.
+// Parses the output of `zsha status` and `zsha status-conf`.
 import { isIP } from 'node:net'
 import { outputOf, type Output } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, type Line } from '../../transcripts/transcript.ts'
 import type { Target } from '../../../target.ts'
 import { wordingFor, type ZstackWording } from '../words.ts'
 
-/** null: the section was not printed. */
+/** The output of `zsha status`. A field is null if its section was not printed. */
 export interface ZshaStatus {
-  /** every node that says that it runs the management VM: more than one is a finding, none is one, too */
+  /** Every node that reports a copy of the management VM. A healthy cluster has exactly one. */
   managementVm: { node: string; state: string }[]
   lastStart: string[]
   services: { address: string; name: string }[]
-  /** none where this node's own consul does not answer */
+  /** Empty if this node's own consul does not respond. */
   members: ConsulMember[] | null
   managementAddress: string | null
   publicAddress: string | null
-  /** of `status-conf` alone */
+  /** Printed only by `status-conf`. */
   configuration: Record<string, unknown> | null
-  /** `done.` */
+  /** `done.` if the shared volume works. */
   hostIo: string | null
-  /** errors that it printed on the way: without a majority consul tells it nothing */
+  /** Errors in the output, such as consul's when it has no quorum. */
   errors?: string[]
 }
 
@@ -35,13 +34,13 @@ export interface ConsulMember {
   datacenter: string
 }
 
-/** Of a command that has ended, so that nothing of its output can be missing. Throws NotUnderstood. */
+/** Parses the complete output of `zsha status` or `zsha status-conf`. Throws NotUnderstood if it is unexpected. */
 export function parseStatus(printed: string, target: Pick<Target, 'words'> = {}): ZshaStatus {
   const wording = wordingFor(target)
   return statusOf(outputIn(printed, wording), wording)
 }
 
-/** Of a recording, of which nobody knows how it was saved. Throws NotUnderstood, also where it was cut off. */
+/** Parses a saved transcript, which may be incomplete. Throws NotUnderstood if it is unexpected or truncated. */
 export function parseRecordedStatus(transcript: string): ZshaStatus {
   const output = outputIn(transcript, usual)
   const status = statusOf(output, usual)
@@ -95,25 +94,25 @@ function statusOf(output: Output, wording: ZstackWording): ZshaStatus {
   }
 }
 
-/** `Error querying Consul agent: …`, `[ERROR] …`, `错误：…`: no line of any section begins so. */
+/** Matches `Error querying Consul agent: …`, `[ERROR] …` and `错误：…`. No regular line of a section starts like that. */
 const complaint = /^(?:\[(?:error|warn(?:ing)?|fatal)\]|(?:error|fatal|错误)(?![a-z])[^:：]*[:：])/i
 
-/** Where no prompt follows, the output has to end as some version of `zsha` ends it. */
+/** If no prompt follows, the output must end where some version of `zsha` ends it. */
 function requireEnd({ command = '', lines }: Output, status: ZshaStatus, lineEnded: boolean): void {
   const title = lines.map(({ text }) => titleOf(text, usual)).findLast(title => title !== undefined)
   const last = lines.findLast(({ text }) => text !== '')
   if (!last || title === undefined) return
   const next = sectionAfter(title, last.text, command)
-  if (next === undefined && (lineEnded || isHealthy(title, status))) return
+  if (next === undefined && (lineEnded || endsCompletely(title, status))) return
   const where = next === undefined ? `in ${quoted(last.text)}` : `before >>>${usual[next][0]}`
-  throw new NotUnderstood(last.number, `the transcript ends ${where}; if it is whole, copy the next prompt, too`)
+  throw new NotUnderstood(last.number, `the transcript ends ${where}; if it is complete, copy the next prompt, too`)
 }
 
-/** undefined where a version of `zsha` prints no more. */
+/** The section that must follow, or undefined if some version of `zsha` ends its output here. */
 function sectionAfter(title: string, lastLine: string, command: string): SectionName | undefined {
   switch (title) {
     case 'services':
-      // `172.20.13.239 : nfs-1`: the version with the colon ends here. Without any service, nothing tells which it is.
+      // The version that prints `172.20.13.239 : nfs-1` ends here. With no services listed, the version is unknown.
       return titleOf(lastLine, usual) === undefined && !/\s:\s/.test(lastLine) ? 'members' : undefined
     case 'members':
       return 'managementAddress'
@@ -126,18 +125,18 @@ function sectionAfter(title: string, lastLine: string, command: string): Section
   }
 }
 
-/** Whether the last line says all that it can, though no line end was saved. */
-function isHealthy(title: string, { services, hostIo }: ZshaStatus): boolean {
+/** Whether the last line is complete, although it has no line ending. */
+function endsCompletely(title: string, { services, hostIo }: ZshaStatus): boolean {
   switch (title) {
     case 'services': {
-      // Names of nodes are much alike: `nfs-` after `nfs-1` was cut off.
+      // Node names are usually similar, so a short one such as `nfs-` after `nfs-1` was truncated.
       const [last = '', ...others] = services.map(({ name }) => name).toReversed()
       return others.length > 0 && others.every(({ length }) => length <= last.length)
     }
     case 'publicAddress':
       return false
     case 'hostIo':
-      // `don`, and half a prompt after `done.`
+      // Rejects a truncated `done.`, and a partial prompt after it.
       return hostIo === 'done.' || !/^(?:d|do|don|done|done\.\n[^]*)$/.test(hostIo ?? '')
     default:
       return true
@@ -146,13 +145,13 @@ function isHealthy(title: string, { services, hostIo }: ZshaStatus): boolean {
 
 interface Section {
   heading: Line
-  /** its lines that say something */
+  /** The non-empty lines. */
   body: Line[]
-  /** something follows: an empty line, another section, a prompt */
+  /** An empty line, another section or a prompt follows. */
   ended: boolean
 }
 
-/** By name. A section that is none of ours (a Ceph cluster's) is passed over. */
+/** The sections by name. Unknown sections, such as those of a Ceph cluster, are ignored later. */
 function sectionsOf({ lines, ended }: Output, wording: ZstackWording): Map<string, Section> {
   const sections = new Map<string, Section>()
   let current: Section | undefined
@@ -171,7 +170,7 @@ function sectionsOf({ lines, ended }: Output, wording: ZstackWording): Map<strin
   return sections
 }
 
-/** The section's name, or the title of one that is none of ours. */
+/** The name of a known section, or the title of an unknown one. */
 function titleOf(text: string, wording: ZstackWording): string | undefined {
   const title = /^>>> ?(\S.*)$/.exec(text)?.[1]
   const isIt = (name: SectionName): boolean => wording[name].some(known => known.toLowerCase() === title?.toLowerCase())
@@ -189,7 +188,7 @@ function readService(line: Line): ZshaStatus['services'][number] {
   return { address: addressOf(line, address), name }
 }
 
-/** By their heads, since later versions of consul have more columns. */
+/** Columns are found by their headings, because later versions of consul have more of them. */
 const columns: [keyof ConsulMember, string][] = [
   ['node', 'Node'],
   ['address', 'Address'],
@@ -216,7 +215,7 @@ function readMembers({ body: [head, ...rows], ended }: Section, services: Sectio
       throw new NotUnderstood(number, `expected a member in ${heads.length} columns, not ${quoted(text)}`)
     return Object.fromEntries(places.map(([key, place]) => [key, cells[place]])) as unknown as ConsulMember
   })
-  // Who runs a service is a member, and stays in the list when it is lost.
+  // Every node that runs the HA services is a member, and a lost node stays in the list.
   if (!ended && members.length < services.body.length)
     throw new NotUnderstood(
       (rows.at(-1) ?? head).number,
@@ -238,7 +237,7 @@ function addressOf(line: Line, text: string): string {
   return text
 }
 
-/** JSON with the comments of the manual's samples. */
+/** Parses JSON that may contain `//` comments, as the manual's samples do. */
 function readConfiguration({ heading, body }: Section): Record<string, unknown> {
   const text = body.map(line => line.text).join('\n')
   const json = text.replace(/("(?:[^"\\\n]|\\.)*")|\/\/.*/g, '$1')
@@ -249,7 +248,10 @@ function readConfiguration({ heading, body }: Section): Record<string, unknown> 
   } catch (error) {
     const { message } = error as Error
     const at = body[Number(/\(line (\d+) /.exec(message)?.[1] ?? 0) - 1] ?? body.at(-1) ?? heading
-    throw new NotUnderstood(at.number, `the configuration is no whole JSON: ${message.replace(/ in JSON at [^]*/, '')}`)
+    throw new NotUnderstood(
+      at.number,
+      `the configuration is not valid JSON: ${message.replace(/ in JSON at [^]*/, '')}`,
+    )
   }
   throw new NotUnderstood(heading.number, `expected a configuration, not ${quoted(text)}`)
 }

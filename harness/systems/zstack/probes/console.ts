@@ -1,4 +1,4 @@
-// What each node's own console says of the cluster, every few seconds.
+// Samples `zsha status` on a node every few seconds.
 import type { Access } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { NotUnderstood } from '../../transcripts/transcript.ts'
@@ -6,7 +6,7 @@ import { askConsole } from '../console.ts'
 import type { StatusCommand } from '../printed-status.ts'
 
 const periodMs = 5000
-/** A node that comes back is heard soon, in ms. */
+/** A shorter interval while the node is unreachable, to notice its return quickly. */
 const whileFailingMs = 1000
 
 export function watchConsole(access: Access, node: string, sampling: Sampling): void {
@@ -21,7 +21,7 @@ export function watchConsole(access: Access, node: string, sampling: Sampling): 
         known ||= word.configuration !== undefined
         return word
       } catch (error) {
-        // A version without that command says something else.
+        // Some versions have no `status-conf` and print something else.
         if (error instanceof NotUnderstood && !known) command = 'zsha status'
         throw error
       }

@@ -1,5 +1,4 @@
-// The slow witnesses of a ZStack cluster: each node's console, the web UI, and the platform where it has business VMs for
-// tests.
+// The slow probes of a ZStack cluster: each node's console, the web UI, and the platform's API.
 import type { SlowProbe } from '../../system.ts'
 import { ZstackGui } from '../gui.ts'
 import type { ZstackTarget } from '../target.ts'

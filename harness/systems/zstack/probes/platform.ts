@@ -1,4 +1,4 @@
-// What the platform says of business VMs, every few seconds.
+// Samples the platform's view of the business VMs every few seconds.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { ZstackApi } from '../api.ts'
 import { platformOf } from '../platform.ts'

@@ -1,11 +1,11 @@
-// Which start of the management VM answers: each joins the platform anew, with the time in its own row.
+// Samples the management node's join date, which changes with every start and so identifies the responding VM.
 import type { HttpTimeouts } from '../../../access/exchange.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { ZstackApi } from '../api.ts'
 import type { ZstackTarget } from '../target.ts'
 
 export const startProbe = 'management-node'
-/** Two copies take turns within seconds. */
+/** Short enough to catch two copies that respond in turn. */
 const periodMs = 1000
 const timeouts: HttpTimeouts = { connectMs: 1000, answerMs: 3000 }
 

@@ -1,9 +1,9 @@
-// What the web UI shows of the hosts, read by a browser every few seconds.
+// Samples the hosts page of the web UI in a browser.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import type { ZstackGui } from '../gui.ts'
 import type { Host } from '../hosts.ts'
 
-/** A browser needs a second of the processor for a look, and each loads the page anew. In ms. */
+/** Each sample reloads the page, which costs about a second of CPU time. */
 const periodMs = 10_000
 
 export function watchHosts(gui: ZstackGui, sampling: Sampling): void {

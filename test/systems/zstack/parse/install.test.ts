@@ -1,4 +1,4 @@
-// What `zsha` says of itself: the manual's own transcripts, and what comes of them when they are cut off.
+// Parses the manual's transcripts of `zsha` commands, complete and truncated.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-// zsha migrate: how far it came, or what the hypervisor said against it.
+// Parses the progress of `zsha migrate`, or the hypervisor's error.
 import { expect, test } from 'vitest'
 import { parseMigrate } from '../../../../harness/systems/zstack/parse/migrate.ts'
 
@@ -33,7 +33,7 @@ test.each([
   [
     "another command's error",
     `# zsha import-config x\nerror: no such file\n`,
-    'line 1: expected `Migrate from … to …` or an error: there is none',
+    'line 1: expected `Migrate from … to …` or an error, but found none',
   ],
   [
     'two at once',

@@ -1,4 +1,4 @@
-// zsha status is read section by section: what was not printed is null, what cannot be is no result.
+// Parses `zsha status`. A section that was not printed is null, and invalid output is an error.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -51,7 +51,7 @@ describe('zsha status is understood', () => {
     })
   })
 
-  test('with its configuration: comments are none of it, also where a text holds their sign', () => {
+  test('with its configuration: comments are ignored, but // inside a string is kept', () => {
     const { configuration, ...rest } = parseStatus(recorded('status-conf'))
     expect(rest).toEqual({ ...healthy, configuration: undefined })
     expect(configuration).toMatchObject({ CPU: 4, MonAddrs: null, ImageFolder: 'nfs://storage/' })
@@ -133,7 +133,7 @@ describe('zsha status is refused', () => {
     [
       'of another command',
       '# zsha stop\nstart shutdown cluster\n',
-      'line 1: expected >>>MN-VM Running On: there is none',
+      'line 1: expected >>>MN-VM Running On, but found none',
     ],
     [
       'that ends before a section',
@@ -159,7 +159,7 @@ describe('zsha status is refused', () => {
     [
       'that ends in the configuration',
       recorded('status-conf').split('"IsMgmt"')[0],
-      'line 52: the configuration is no whole JSON: Expected double-quoted property name',
+      'line 52: the configuration is not valid JSON: Expected double-quoted property name',
     ],
     [
       'with an error among the services',
@@ -177,12 +177,12 @@ describe('zsha status is refused', () => {
 })
 
 describe('a recording that was cut off', () => {
-  // Where the text is the same as that of an older version, or complete, nothing is missing that could be missed.
+  // A truncation cannot be detected if the text is complete or matches the output of an older version.
   test.each([
     ['healthy', ['203.114.54.10\n', '203.114.54.10\n\n', 'done.', 'done.\n']],
     ['status-conf', ['""\n}', '""\n}\n', '""\n}\n\n', 'done.', 'done.\n']],
     ['short', ['nfs-1\n', 'nfs-2', 'nfs-2\n', 'nfs-3', 'nfs-3\n']],
-  ])('%s is understood at these ends alone', (name, ends) => {
+  ])('%s is understood only at these ends', (name, ends) => {
     const text = recorded(name)
     const understood = Array.from(text, (_, index) => text.slice(0, index + 1)).filter(isUnderstood)
     expect(understood).toEqual(
@@ -198,16 +198,16 @@ describe('a recording that was cut off', () => {
   ])('after %j says what may help', (end, message) => {
     const text = recorded('healthy')
     expect(() => parseRecordedStatus(text.slice(0, text.indexOf(end) + end.length))).toThrow(
-      `not understood: ${message}; if it is whole, copy the next prompt, too`,
+      `not understood: ${message}; if it is complete, copy the next prompt, too`,
     )
   })
 
-  test('is told from one that ends so by the prompt after it', () => {
+  test('is distinguished from complete output by the prompt that follows', () => {
     const early = recorded('healthy').split('\n>>>Consul')[0]
     expect(parseRecordedStatus(`${early}[root@nfs-1 ~]# `)).toEqual(parseStatus(early))
   })
 
-  test('half a prompt is no part of what was said', () => {
+  test('a partial prompt is not part of the output', () => {
     expect(isUnderstood(`${recorded('healthy')}[root@nf`)).toBe(false)
   })
 
@@ -233,7 +233,7 @@ function recorded(name) {
   return readFileSync(join(import.meta.dirname, 'transcripts', `${name}.txt`), 'utf8')
 }
 
-test('an error on the way, as without a majority, spoils nothing of what is told', () => {
+test('an error line, as printed without quorum, does not affect the rest of the status', () => {
   const error = 'Error querying Consul agent: Unexpected response code: 500 (No cluster leader)'
   expect(parseStatus(`${recorded('healthy')}${error}\n`)).toEqual({ ...healthy, errors: [error] })
   expect(parseStatus(recorded('healthy').replace('192.168.255.205 : running', error))).toEqual({
