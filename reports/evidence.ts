@@ -50,7 +50,7 @@ export class Exhibits {
       bytes,
       kind: 'file',
       linked: harmless.test(path),
-      why: harmless.test(path) ? '' : 'not linked: it could act when opened',
+      why: harmless.test(path) ? '' : 'not linked, because a browser might run it',
     }
   }
 
@@ -66,7 +66,7 @@ export class Exhibits {
         bytes,
         kind: 'file',
         linked: harmless.test(path),
-        why: 'left beside the report to keep it small',
+        why: 'not embedded, to keep the report small',
       }
     this.#leftBytes -= bytes
     return {

@@ -59,14 +59,14 @@ export function fleetText({ workers, labs, batches }: FleetStatus): string {
     ...batches.flatMap(({ name, jobs }) => [
       '',
       `${oneLine(name)}: ${tally(jobs)}`,
-      ...jobs.filter(isTold).map(job => `  ${jobWord(job).padEnd(12)}  ${oneLine(job.name)}  ${jobDetails(job)}`),
+      ...jobs.filter(isListed).map(job => `  ${jobWord(job).padEnd(12)}  ${oneLine(job.name)}  ${jobDetails(job)}`),
     ]),
     '',
   ].join('\n')
 }
 
 /** What passed, and what waits, is counted; people want to know of the others. */
-function isTold({ state, verdict }: FleetJob): boolean {
+function isListed({ state, verdict }: FleetJob): boolean {
   return state === 'running' || state === 'given up' || (state === 'ended' && verdict !== 'pass')
 }
 
@@ -95,7 +95,7 @@ function jobDetails({ state, lab, worker, since, run, why, attempts }: FleetJob)
     ...(lab === undefined ? [] : [`on ${lab}`]),
     ...(worker === undefined ? [] : [`by ${oneLine(worker)}`]),
     ...(state === 'running' ? [`since ${time(since)}`] : []),
-    ...(attempts > 1 ? [`begun ${attempts} times`] : []),
+    ...(attempts > 1 ? [`started ${attempts} times`] : []),
     ...(run === undefined ? [] : [oneLine(run)]),
     ...(why === undefined ? [] : [oneLine(why)]),
   ].join(', ')
@@ -127,7 +127,7 @@ ${icons}
 <main>
 <section class="card">
 <h2>Labs</h2>
-<table><thead><tr><th>lab</th><th>now</th></tr></thead><tbody>
+<table><thead><tr><th>Lab</th><th>Status</th></tr></thead><tbody>
 ${labs.map(lab => html`<tr><td>${lab.name}</td><td>${labLines(lab).join('; ')}</td></tr>`)}
 </tbody></table>
 <p class="muted">${count(workers.length, 'worker')}${workers.length > 0 && `: ${workers.join(', ')}`}. As of ${time(at)}.</p>
@@ -139,14 +139,14 @@ ${batches.toReversed().map(batchSection)}
 }
 
 function batchSection({ name, jobs }: FleetBatch): Markup {
-  const told = jobs.filter(isTold)
+  const listed = jobs.filter(isListed)
   return html`<section class="card">
 <h2>${name}</h2>
 <p>${tally(jobs)}</p>
 ${
-  told.length > 0 &&
+  listed.length > 0 &&
   html`<table><tbody>
-${told.map(job => html`<tr><td>${word(toneOf(job), job.verdict ? endingWords[job.verdict] : jobWord(job))}</td><td>${job.name}</td><td>${jobDetails(job)}</td></tr>`)}
+${listed.map(job => html`<tr><td>${word(toneOf(job), job.verdict ? endingWords[job.verdict] : jobWord(job))}</td><td>${job.name}</td><td>${jobDetails(job)}</td></tr>`)}
 </tbody></table>`
 }
 </section>`

@@ -51,7 +51,7 @@ export async function writeReports(
   // Java is at work while the others are written.
   const allure = allureReport
     ? generateAllureReport(runDir)
-    : Promise.resolve({ generated: false, message: 'the Allure report was not asked for: haywire report makes it' })
+    : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
   writeFileSync(html, page(earlier.length > 0 ? [...earlier, run] : []))
   writeFileSync(junit, junitXml(report, counting))
   return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure, redacted }

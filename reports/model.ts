@@ -15,11 +15,12 @@ import { assertionsOf, sayOthers, type Assertions } from './assertions.ts'
 import type { Glossary, GlossaryCheck } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
+import { titleIn } from './verdict/check-titles.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
 import { reasonsOf, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
-import { checkedIn, type RunScope, type Scope } from './verdict/scope.ts'
+import { checkedIn, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
 
 export { together } from './verdict/figures.ts'
@@ -81,7 +82,7 @@ export interface ScenarioReport {
   checks: CheckReport[]
   scope: Scope
   /** what was not checked; `name` is empty for a single assertion of a check that was otherwise judged */
-  unseen: { name: string; statement: string; why: string }[]
+  unseen: { name: string; title: string; statement: string; why: string }[]
   faults: FaultReport[]
   outages: OutageReport[]
   made: Tally[]
@@ -132,6 +133,8 @@ export interface StepReport {
 
 export interface CheckReport {
   name: string
+  /** the short name: `No split brain` */
+  title: string
   statement: string
   verdict: Outcome
   why: string
@@ -287,15 +290,11 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
     stages: stagesOf(steps),
     checks,
     scope,
-    unseen: scope.notChecked.map(({ why, ...item }) =>
-      'check' in item
-        ? {
-            name: item.check,
-            statement: known.checks.find(({ name }) => name === item.check)?.statement ?? item.check,
-            why,
-          }
-        : { name: '', statement: item.assertion, why },
-    ),
+    unseen: scope.notChecked.map(item => {
+      const name = 'check' in item ? item.check : ''
+      const statement = known.checks.find(check => check.name === name)?.statement ?? ''
+      return { name, title: notCheckedTitle(item), statement, why: item.why }
+    }),
     faults,
     outages: outagesOf(run, faults, rows),
     made: inRun.made ?? [],
@@ -321,7 +320,7 @@ function reasonsOfRun({ reasons }: JudgedRun, scenarios: ScenarioReport[]): Reas
     if (!scenario) return [reason]
     if (reasons[index - 1]?.scenario === scenario.id) return []
     const [first = reason, ...more] = scenario.reasons
-    const said = [scenario.title, first.check, inShort(first)].filter(Boolean).join(': ')
+    const said = [scenario.title, first.title ?? first.check, inShort(first)].filter(Boolean).join(': ')
     return [{ why: `${said}${more.length > 0 ? ` (and ${more.length} more)` : ''}` }]
   })
 }
@@ -404,6 +403,7 @@ function checksOf(
     const { statement = '', bounds: names = [] } = known.find(({ name }) => name === check) ?? {}
     return {
       name: check,
+      title: titleIn(known, check),
       statement,
       verdict,
       why,

@@ -84,6 +84,8 @@ export interface ScenarioEnd {
 
 export interface Failure extends Pick<VerdictEvent, 'undecided'> {
   check: string
+  /** the check's short name; older runs have none */
+  title?: string
   verdict: 'fail' | 'unknown'
   why: string
   /** in one line, where that is shorter */
@@ -95,7 +97,7 @@ export function readRun(runDir: string, file = 'run.json'): RunFile {
   const path = join(runDir, file)
   const run = parsed(path) as Partial<RunFile> | null
   if (!Array.isArray(run?.scenarios) || !Array.isArray(run.outages))
-    throw new SyntaxError(`${path} is no run's: it lists no scenarios or no outages`)
+    throw new SyntaxError(`${path} is not the result of a run: it lacks the list of scenarios or of outages`)
   return run as RunFile
 }
 

@@ -5,7 +5,7 @@ import type { Tally } from '../harness/presentation.ts'
 
 /** An outage with its error bar: `412 ms ± 14 ms`. */
 export function sayOutage(ms: number, errorMs: number): string {
-  if (ms === 0) return `none seen (± ${precise(errorMs)})`
+  if (ms === 0) return `none observed (± ${precise(errorMs)})`
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
@@ -46,11 +46,6 @@ export function inShort({ why, short = why }: { why: string; short?: string }): 
   const [first = '', ...more] = short.trim().split('\n')
   const last = more.at(-1)
   return last === undefined ? first : `${first} … ${last.trim()}`
-}
-
-/** What a promise says before it goes into detail. */
-export function firstSentence(text: string): string {
-  return /^.*?(?:\.(?=\s)|。|$)/su.exec(text)?.[0] ?? text
 }
 
 /** A time with the digits that matter in a summary: `412 ms`, `4.3 s`, `540 s`. */

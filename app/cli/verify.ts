@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { Command } from 'commander'
 import { grouped } from '../../reports/acceptance/digest.ts'
-import { verifyAcceptanceReport, type Verified } from '../../reports/acceptance/verify.ts'
+import { sayProblem, verifyAcceptanceReport, type Verified } from '../../reports/acceptance/verify.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -87,7 +87,7 @@ function describe(found: Verified, { digest }: Options): string[] {
       : notLookedAt.length > 0
         ? `UNCHANGED  ${oneLine(document)}; its evidence was not checked`
         : `UNCHANGED  ${oneLine(document)}, with ${files} evidence files`,
-    ...problems.slice(0, shownProblems).map(({ path, what }) => `  ${oneLine(path)} ${what}`),
+    ...problems.slice(0, shownProblems).map(problem => `  ${oneLine(sayProblem(problem))}`),
     ...(more > 0 ? [`  and ${more} more; use --json to see all`] : []),
     ...notLookedAt.map(run => `  run ${oneLine(run)} not found: give its parent folder with --runs`),
     ...laterRemarks.map(

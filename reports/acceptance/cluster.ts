@@ -1,5 +1,6 @@
 // What was tested and with what, what held before the first fault, and what was left behind.
 import { worst } from '../../harness/check.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { checkWords, sayDate, sayLength } from '../html/words.ts'
 import { precise } from '../say.ts'
@@ -7,7 +8,7 @@ import {
   fact,
   textOrBlank,
   list,
-  notHeld,
+  checkHeading, whyNotPassed,
   sign,
   paperTable,
   type AcceptanceReport,
@@ -20,11 +21,13 @@ export function purpose({ details }: AcceptanceReport, { t }: ReportWording): Ma
   return html`<dl class="wide">${fact(t('purpose'), textOrBlank(details.purpose))}${fact(t('scope'), textOrBlank(details.scope))}${fact(t('not-in-scope'), textOrBlank(details.outOfScope))}${fact(t('references'), list(details.references))}</dl>`
 }
 
+const clusterKinds = { twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' } as const
+
 export function system({ runs, details }: AcceptanceReport, words: ReportWording): Markup {
   const { t } = words
   const clusters = [...new Map(runs.map(({ report }) => [JSON.stringify(report.target), report])).values()]
   return html`${clusters.map(
-    ({ target }) => html`<h3>${target.name} (${target.twin ? t('twin-in-containers') : t('real-cluster')})</h3>
+    ({ target }) => html`<h3>${target.name} (${t(clusterKinds[clusterKindOf(target)])})</h3>
 ${target.doors.length > 0 && html`<p>${t('clients-come')} ${target.doors.map(({ name, address }, index) => html`${index > 0 && ', '}${name} <span class="mono">${address}</span>`)}</p>`}
 ${paperTable(
   'plain',
@@ -160,7 +163,7 @@ ${
         groups.flatMap(those => {
           const check = those[0]?.check
           return check
-            ? html`<tr><td>${translate(check.statement || check.name)}${notHeld(check, words)}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td><td>${labels(those)}</td></tr>`
+            ? html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td><td>${labels(those)}</td></tr>`
             : []
         }),
       )

@@ -3,8 +3,8 @@ import { severities, type Severity } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
 import type { ScenarioReport } from '../model.ts'
 import { inShort } from '../say.ts'
-import { combinedScope, countedScope, notCheckedName, sayNoLimit, type Scope } from '../verdict/scope.ts'
-import { topicsOf } from '../verdict/topics.ts'
+import { combinedScope, countedScope, notCheckedName, notCheckedTitle, sayNoLimit, type Scope } from '../verdict/scope.ts'
+import { byImportance } from '../verdict/topics.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
@@ -29,6 +29,8 @@ export interface DecisionReason {
   why: string
   /** of a scenario: what it could not show */
   shortfall?: Shortfall
+  /** the short names of the checks that it is about, in place of `about` */
+  checks?: string[]
   severity?: Severity
 }
 
@@ -37,7 +39,7 @@ export interface Shortfall {
   /** what went wrong besides the checks, such as a fault that never took effect */
   causes?: string[]
   /** statements of the promises that were broken, or that nobody could judge */
-  promises: string[]
+  checks: string[]
   /** where it is no promise's fault */
   reason?: AcceptancePhrase
 }
@@ -136,13 +138,13 @@ const reasons: Partial<Record<ScenarioReport['ending'], AcceptancePhrase>> = {
 export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioReport): Shortfall {
   const early = endedEarly === undefined ? undefined : 'it-ended-early'
   const reason = reasons[ending] ?? (ending === 'inconclusive' ? early : undefined)
-  if (reason) return { causes, promises: [], reason }
+  if (reason) return { causes, checks: [], reason }
   // A failed heal must not hide the checks that failed beside it.
   const wanted = checks.some(({ verdict }) => verdict === 'fail') ? 'fail' : 'unknown'
   const open = checks.filter(({ verdict, undecided }) => verdict === wanted && undecided === undefined)
-  if (open.length > 0) return { causes, promises: open.map(({ name, statement }) => statement || name), reason: early }
+  if (open.length > 0) return { causes, checks: open.map(({ title }) => title), reason: early }
   const isLate = checks.some(({ undecided }) => undecided === 'late host')
-  return { causes, promises: [], ...(isLate && { reason: 'host-of-tests-was-too-busy' }) }
+  return { causes, checks: [], ...(isLate && { reason: 'host-of-tests-was-too-busy' }) }
 }
 
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */
@@ -154,9 +156,12 @@ function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
 /** A check that was taken out on purpose has a finding of its own. */
 function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
   const takenOut = runs.flatMap(({ report }) => report.without)
-  const topics = topicsOf(scope.notChecked.map(notCheckedName).filter(name => !takenOut.includes(name)))
+  const titles = scope.notChecked
+    .filter(item => !takenOut.includes(notCheckedName(item)))
+    .toSorted((a, b) => byImportance(notCheckedName(a), notCheckedName(b)))
+    .map(notCheckedTitle)
   return [
-    ...(topics.length > 0 ? [{ kind: 'not checked' as const, about: topics.join(', '), why: '' }] : []),
+    ...(titles.length > 0 ? [{ kind: 'not checked' as const, about: '', why: '', checks: [...new Set(titles)] }] : []),
     ...(scope.noLimit.length > 0 ? [{ kind: 'no limit' as const, about: sayNoLimit(scope), why: '' }] : []),
   ]
 }
@@ -209,14 +214,14 @@ function endedOtherwise({ concluded, label }: AcceptanceRun): DecisionReason[] {
   if (!concluded) return []
   const { verdict, scenarios, reasons, damage, runChecks } = concluded
   const failed = runChecks.filter(check => check.verdict === 'fail')
-  const isTold =
+  const isExplained =
     verdict === 'pass' ||
     scenarios.some(scenario => scenario.verdict === verdict) ||
     (verdict === 'fail' && failed.length > 0) ||
     (verdict === 'inconclusive' && damage.length > 0)
   return [
-    ...failed.map((check): DecisionReason => ({ kind: 'broken', about: label, why: inShort(check) })),
-    ...(isTold ? [] : [{ kind: kindOf[verdict], about: label, why: reasons[0]?.why ?? '' }]),
+    ...failed.map((check): DecisionReason => ({ kind: 'broken', about: label, why: `${check.title ?? check.check}: ${inShort(check)}` })),
+    ...(isExplained ? [] : [{ kind: kindOf[verdict], about: label, why: reasons[0]?.why ?? '' }]),
   ]
 }
 

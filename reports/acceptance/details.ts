@@ -48,10 +48,10 @@ export const detailsSchema = z.strictObject({
 
 export type Details = z.infer<typeof detailsSchema>
 
-export const exampleDetails = `# What only people know of an acceptance: haywire acceptance-report RUN --details details.yaml
-# Leave out what you do not know yet: the book has an empty line there, to be filled in by hand.
+export const exampleDetails = `# Details that Haywire cannot know. Use with: haywire acceptance-report RUN --details details.yaml
+# Every key is optional. For a missing key, the report has a blank line to fill in by hand.
 
-document: ACC-2026-014            # stands on every page
+document: ACC-2026-014            # printed on every page
 title: Site acceptance test       # or factory acceptance test, integration test
 revision: "1"
 status: for signature             # draft, for signature, final
@@ -64,14 +64,14 @@ contract: PO 4500012345, annex C
 site: Data centre north, room 2
 product: Example Cluster 8.2
 
-purpose: Shows that the cluster keeps its promises when a part of it fails.
+purpose: Shows that the cluster stays available when one of its parts fails.
 scope: Loss of power, of networks and of services, one at a time.
 outOfScope: Performance, backups, and the customer's own applications.
 references:
   - Contract, annex C, chapter 4
   - Test plan TP-7, revision 2
 
-# By the names that the nodes have in the runs.
+# Use the node names from the runs.
 nodes:
   node-1: { serial: CZ1234567, location: rack 4 }
 
@@ -85,8 +85,8 @@ deviations:
     reason: Its link is ordered for February
     agreedBy: A. Rossi
 
-# Severity: blocking (before it is accepted), before go-live, or minor. A reservation that was put on record during a run
-# is in the book by itself; with the same text here it gets an owner and a date. "closed" gives the date of the fix.
+# Severity: blocking (fix before acceptance), before go-live, or minor. Issues raised during a run are included
+# automatically; repeat the exact text here to add an owner and a due date. "closed" gives the date of the fix.
 openIssues:
   - text: The alarm is not yet forwarded to the operations centre
     severity: before go-live
@@ -95,7 +95,7 @@ openIssues:
     due: 15 January 2027
     # closed: 12 January 2027, seen by A. Rossi
 
-# A later run that counts in place of an earlier one, by the names of their folders. Both stay in the book.
+# A later run that counts in place of an earlier one. Use the names of their folders. The report lists both.
 # retests:
 #   - run: 20261222T090000Z-cluster
 #     replaces: 20261221T200000Z-cluster
@@ -104,7 +104,7 @@ openIssues:
 conditions:
   - Both power supplies of a server stay connected to different circuits
 deliverables:
-  - This book, and the folders of its runs, on a USB stick; kept for ten years
+  - This report and the folders of its runs, on a USB stick; kept for ten years
 
 # Who signs, in this order.
 people:

@@ -1,6 +1,6 @@
 // Says why a cluster is not simply accepted: on the first page, in the terminal and on the dashboard.
 import { html, type Markup } from '../html/markup.ts'
-import { cut, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
+import { cut, sayChecks, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
 import { severityPhrase, type AcceptancePhrase } from './phrases.ts'
 import type { DecisionReason } from './decision.ts'
 
@@ -37,11 +37,12 @@ export function findingList({ verdict: { findings } }: AcceptanceReport, words: 
 }
 
 function partsOf(
-  { kind, about, why, shortfall, severity }: DecisionReason,
+  { kind, about, why, shortfall, checks, severity }: DecisionReason,
   words: ReportWording,
 ): { label: string; text: string; scenario?: string } {
   const { t, translate } = words
   const label = severity ? `${t(kinds[kind])} (${t(severityPhrase[severity])})` : t(kinds[kind])
+  if (checks) return { label, text: sayChecks(checks, words) }
   const open = shortfall && sayShortfall(shortfall, words)
   if (open) return { label, text: open, scenario: translate(about) }
   return { label, text: [cut(translate(about)), cut(why, 400)].filter(Boolean).join(' – ') }

@@ -1,5 +1,6 @@
 // The first two pages: what was decided and why, and where people sign.
 import { sayMs } from '../../harness/time/duration.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
 import { html, Markup } from '../html/markup.ts'
 import { icon, sayDate } from '../html/words.ts'
 import { precise } from '../say.ts'
@@ -28,8 +29,14 @@ const decisions: Record<
 export function decisionWords(report: AcceptanceReport, { t }: ReportWording): string {
   const { decision, twin } = report.verdict
   const { word, onTwin } = decisions[decision]
-  if (twin === 'all') return t(onTwin, { product: productOf(report) })
-  return twin === 'none' ? t(word) : t('in-part-on-twins', { decision: t(word) })
+  if (twin === 'none') return t(word)
+  if (!hasTwin(report)) return t(twin === 'all' ? 'decision-in-containers' : 'in-part-in-containers', { decision: t(word) })
+  return twin === 'all' ? t(onTwin, { product: productOf(report) }) : t('in-part-on-twins', { decision: t(word) })
+}
+
+/** Whether any run used a simulated product, as opposed to real software in containers. */
+function hasTwin({ runs }: AcceptanceReport): boolean {
+  return runs.some(({ report }) => clusterKindOf(report.target) === 'twin')
 }
 
 /** As the contract has it, or as the runs do. */
@@ -49,10 +56,10 @@ function ranOn({ runs }: AcceptanceReport, twin: boolean): string {
 function notice(report: AcceptanceReport, { t }: ReportWording): Markup | false {
   const { twin } = report.verdict
   if (twin === 'none') return false
-  const whatTwinsShow = t('tests-ran-on-twin-same-kind')
+  const simulated = hasTwin(report)
   return twin === 'all'
-    ? html`<p class="notice"><b>${t('this-no-acceptance-of-customer-cluster')}</b> ${whatTwinsShow}</p>`
-    : html`<p class="notice"><b>${t('only-part-of-tests-ran')}</b> ${t('real-clusters', { runs: ranOn(report, false) })} ${t('twins-which-same-kind-of-software', { runs: ranOn(report, true) })}</p>`
+    ? html`<p class="notice"><b>${t('this-no-acceptance-of-customer-cluster')}</b> ${t(simulated ? 'tests-ran-on-twin-same-kind' : 'tests-ran-in-containers')}</p>`
+    : html`<p class="notice"><b>${t('only-part-of-tests-ran')}</b> ${t('real-clusters', { runs: ranOn(report, false) })} ${t(simulated ? 'twins-which-same-kind-of-software' : 'runs-in-containers', { runs: ranOn(report, true) })}</p>`
 }
 
 export function cover(report: AcceptanceReport, words: ReportWording): Markup {
@@ -144,7 +151,7 @@ ${paperTable(
 <p>${t('this-seal-sha-256-hash')}</p>
 <p class="seal">${new Markup(places.whole)}</p>
 <p>${fingerprint === undefined ? t('no-key-has-signed-this-report') : html`${t('signed-with-ed25519-key-whose-public')} <span class="mono">${fingerprint}</span>`}</p>
-<p>${t('checked')} <code>haywire verify BOOK --digest DIGEST${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('seal-covers-report-html-and-evidence')}</p></div>
+<p>${t('checked')} <code>haywire verify REPORT --digest DIGEST${fingerprint !== undefined && ' --public-key KEY'}</code><br>${t('seal-covers-report-html-and-evidence')}</p></div>
 <div class="beside"><div><h3>${t('distribution')}</h3>${details.distribution ? html`<ul>${details.distribution.map(who => html`<li>${who}</li>`)}</ul>` : html`${textOrBlank(undefined)}${textOrBlank(undefined)}`}</div>
 <div><h3>${t('changes')}</h3>${
     details.changes

@@ -46,7 +46,7 @@ export async function acceptanceReportOf(
     const { files, others } = filesIn(folder)
     if (others[0] !== undefined)
       throw new RangeError(
-        `${path}/${others[0]} is a link or a device, not a file: evidence has to be in the run's own folder`,
+        `${path}/${others[0]} is a link or a device. Evidence must be a regular file in the run's folder`,
       )
     evidence.push({ path, files: await Promise.all(files.map(file => listedFile(folder, file))) })
   }
@@ -71,7 +71,7 @@ export async function acceptanceReportOf(
 function requireRuns({ retests = [] }: Details, paths: string[]): void {
   const strange = retests.flatMap(({ run, replaces }) => [run, replaces]).find(name => !paths.includes(name))
   if (strange !== undefined)
-    throw new RangeError(`retests: there is no run ${strange} in this book; there are: ${paths.join(', ')}`)
+    throw new RangeError(`retests: this report has no run ${strange}; its runs are: ${paths.join(', ')}`)
 }
 
 export function renderAcceptanceReport(

@@ -3,7 +3,6 @@ import type { Translate, Translator } from '../language/translator.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { icon, type Tone } from '../html/words.ts'
 import { oneLine } from '../redact.ts'
-import { firstSentence } from '../say.ts'
 import type { CheckReport } from '../model.ts'
 import type { Details } from './details.ts'
 import { withoutPatterns } from './pattern-words.ts'
@@ -85,18 +84,22 @@ export function cut(text: string, most = 220): string {
   return line.length <= most ? line : `${line.slice(0, most)}…`
 }
 
-const mostRequirements = 3
+const mostChecks = 5
+
+/** The short names of checks, in quotes so that “No data loss” is not read as a result. */
+export function sayChecks(titles: string[], { t, translate }: ReportWording): string {
+  const more = titles.length - mostChecks
+  const shown = titles.slice(0, mostChecks).map(title => t('quoted', { text: translate(title) }))
+  return `${shown.join(', ')}.${more > 0 ? ` ${t('and-more', { number: more })}` : ''}`
+}
 
 /** What a scenario could not show, in the words of those who sign: the beginning of each promise. */
 export function sayShortfall(
-  { causes = [], promises: requirements, reason }: Shortfall,
-  { t, translate, translateReason }: ReportWording,
-): string {
-  const more = requirements.length - mostRequirements
+  { causes = [], checks, reason }: Shortfall, words: ReportWording): string {
+  const { t, translateReason } = words
   return [
     ...causes.map(cause => `${cut(translateReason(cause))}.`),
-    ...requirements.slice(0, mostRequirements).map(requirement => firstSentence(translate(requirement))),
-    ...(more > 0 ? [t('and-more', { number: more })] : []),
+    ...(checks.length > 0 ? [sayChecks(checks, words)] : []),
     ...(reason ? [t(reason)] : []),
   ].join(' ')
 }
@@ -106,8 +109,16 @@ const undecidedWords = {
   'late host': 'not-counted-as-host-of-tests',
 } as const
 
-/** What was seen, of a check that did not hold. */
-export function notHeld(
+/** A check in a table: its short name, its id and its statement. */
+export function checkHeading(
+  { name, title, statement }: Pick<CheckReport, 'name' | 'title' | 'statement'>,
+  { translate }: ReportWording,
+): Markup {
+  return html`<b>${translate(title)}</b> <span class="mono">${name}</span>${statement && html`<br>${translate(statement)}`}`
+}
+
+/** What a check observed, if it did not pass. */
+export function whyNotPassed(
   { verdict, told: why, short, undecided }: CheckReport,
   { t, translateReason }: ReportWording,
 ): Markup | false {

@@ -7,10 +7,11 @@ import { checkWords, endingWords, sayDate, sayLength, sayMoment } from '../html/
 import type { FaultReport, ScenarioReport } from '../model.ts'
 import { precise, sayLimit, triedIn } from '../say.ts'
 import {
+  checkHeading,
   cut,
   textOrBlank,
   momentIn,
-  notHeld,
+  whyNotPassed,
   scenarioLabel,
   sign,
   paperTable,
@@ -29,12 +30,12 @@ export function scenarioRecord({ tested }: AcceptanceReport, one: Tested, words:
   const index = tested.indexOf(one)
   const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
   // What a check has to say stands beside its promise.
-  const untold = scenario.reasons.filter(({ check }) => check === undefined)
+  const otherReasons = scenario.reasons.filter(({ check }) => check === undefined)
   const remarks = run.remarks.filter(remark => remark.t >= from && remark.t <= to)
   return html`<section class="scenario" id="scenario-${index + 1}">
 <h3><span class="number">${scenarioLabel(index)}</span> ${translate(one.title)}</h3>
 <p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${one.id}</span> · ${run.label} · ${sayDate(new Date(Date.parse(run.report.startedAt) + from).toISOString())}${to > from && ` · ${sayLength(to - from)}`}</p>
-${untold.length > 0 && html`<ul class="findings">${untold.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
+${otherReasons.length > 0 && html`<ul class="findings">${otherReasons.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
 ${endedEarly !== undefined && html`<p>${t('scenario-ended-early-what-held-until')}</p>`}
 ${faults.length > 0 && html`<h4>${t('what-was-done-and-how-long')}</h4>${faultTable(scenario, words)}`}
 ${made.filter(tally => triedIn(tally) > 0).map(({ thing, acknowledged, refused, unknown, lost }) => html`<p>${t('made-by-clients-meanwhile-acknowledged-refused', { things: translate(`${thing}s`), acknowledged, refused, unknown })} ${lost === null ? t('they-were-not-read-back') : lost.length === 0 ? t('all-acknowledged-ones-there-in-end') : html`<b>${t('acknowledged-ones-lost', { number: lost.length })}</b> ${cut(lost.join(', '))}`}</p>`)}
@@ -97,11 +98,11 @@ function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): M
         .toSorted((a, b) => byGravity.indexOf(a.verdict) - byGravity.indexOf(b.verdict))
         .map(
           check =>
-            html`<tr><td>${translate(check.statement || check.name)}${notHeld(check, words)}</td><td>${check.bounds.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
+            html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${check.bounds.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
         ),
       ...unseen.map(
-        ({ statement, why }) =>
-          html`<tr><td>${translate(statement)}<small>${translateReason(why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
+        check =>
+          html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
       ),
     ],
   )

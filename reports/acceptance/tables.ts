@@ -101,9 +101,9 @@ export function deviations(
       ({ title, decisive: { scenario } }) =>
         html`<tr><td>${t('not-tested')}: ${translate(title)}</td><td>${translateReason(scenario.why)}</td><td>${textOrBlank(undefined)}</td></tr>`,
     ),
-    ...[...new Map(unseen.map(one => [one.statement, one])).values()].map(
-      ({ statement, why }) =>
-        html`<tr><td>${t('not-checked')}: ${translate(statement)}</td><td>${translateReason(why)}</td><td>${textOrBlank(undefined)}</td></tr>`,
+    ...[...new Map(unseen.map(one => [one.title, one])).values()].map(
+      ({ title, why }) =>
+        html`<tr><td>${t('not-checked')}: ${t('quoted', { text: translate(title) })}</td><td>${translateReason(why)}</td><td>${textOrBlank(undefined)}</td></tr>`,
     ),
     ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(
       caveat =>

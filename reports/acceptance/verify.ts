@@ -37,13 +37,24 @@ export interface Problem {
     | 'is neither the PDF nor the HTML of this book'
 }
 
-/** Throws SyntaxError where book.json is none. */
+/** The values of `what` are part of the JSON output and never change. People read these instead. */
+const problemWords: Partial<Record<Problem['what'], string>> = {
+  'is no file of its own': 'is not a regular file',
+  'does not fit the seal': 'does not match the digest',
+  'is neither the PDF nor the HTML of this book': 'is neither the PDF nor the HTML of this report',
+}
+
+export function sayProblem({ path, what }: Problem): string {
+  return `${path} ${problemWords[what] ?? what}`
+}
+
+/** Throws SyntaxError if book.json is not valid. */
 export function readSealed(folder: string): Sealed {
   const path = join(folder, 'book.json')
   const read = sealedSchema.safeParse(JSON.parse(readFileSync(path, 'utf8')))
   if (read.success) return read.data
   const [issue] = read.error.issues
-  throw new SyntaxError(`${path} is no book's: ${issue?.path.join('.')}: ${issue?.message}`)
+  throw new SyntaxError(`${path} is not the record of an acceptance report: ${issue?.path.join('.')}: ${issue?.message}`)
 }
 
 /** What the reader has from elsewhere. */
@@ -124,9 +135,9 @@ function notCovered(folder: string, { pdf, record }: Sealed, { key, file }: Expe
   const others = readdirSync(folder).filter(name => !covered.includes(name))
   return [
     ...(pdf !== null && !key
-      ? ['the seal does not cover the PDF: it was only compared with book.json. Read book.html, or give --public-key']
+      ? ['the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key']
       : []),
-    ...(others.length > 0 ? [`other files in the folder are not part of the book: ${sayFirst(others)}`] : []),
+    ...(others.length > 0 ? [`other files in the folder are not part of the report: ${sayFirst(others)}`] : []),
   ]
 }
 

@@ -16,6 +16,7 @@ import type { Report, ScenarioReport, StepReport } from '../model.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending } from '../run-file.ts'
 import { sayCounted, sayOutage, triedIn } from '../say.ts'
+import { sayCheck } from '../verdict/check-titles.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
@@ -32,15 +33,15 @@ const statusOf: Record<Ending, Status> = {
 const statusOfOutcome: Record<Outcome, Status> = { pass: Status.PASSED, fail: Status.FAILED, unknown: Status.BROKEN }
 
 const categories = [
-  { name: 'A promise was broken', matchedStatuses: [Status.FAILED] },
+  { name: 'A check failed', matchedStatuses: [Status.FAILED] },
   {
-    name: 'A fault was not proven',
+    name: 'A fault did not take effect or was not healed',
     // As Allure 2 reads it, which is Java, and Allure 3, which is JavaScript.
-    messageRegex: String.raw`[\s\S]*(every-fault-proven-and-healed|not proven|never proven)[\s\S]*`,
+    messageRegex: String.raw`[\s\S]*every-fault-proven-and-healed[\s\S]*`,
     matchedStatuses: [Status.BROKEN],
   },
-  { name: 'Inconclusive: the evidence does not decide', matchedStatuses: [Status.BROKEN] },
-  { name: 'Skipped: the target cannot do it', matchedStatuses: [Status.SKIPPED] },
+  { name: 'Inconclusive: not enough evidence', matchedStatuses: [Status.BROKEN] },
+  { name: 'Skipped: not supported by the target', matchedStatuses: [Status.SKIPPED] },
 ]
 
 /** Writes `allure-results/` anew. */
@@ -137,7 +138,7 @@ function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): 
     ...scope.caveats,
     ...outages.map(
       outage =>
-        `Without service after ${outage.title}: ${sayOutage(outage.ms, outage.errorMs)}${sayCounted(outage.countedFrom)}${outage.boundMs === undefined ? '' : `, limit ${sayMs(outage.boundMs)}`}${outage.breakdown && ` (${outage.breakdown})`}`,
+        `Outage after ${outage.title}: ${sayOutage(outage.ms, outage.errorMs)}${sayCounted(outage.countedFrom)}${outage.boundMs === undefined ? '' : `, limit ${sayMs(outage.boundMs)}`}${outage.breakdown && ` (${outage.breakdown})`}`,
     ),
     ...made
       .filter(tally => triedIn(tally) > 0)
@@ -147,7 +148,7 @@ function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): 
       ),
     ...(rows.length > 0
       ? [
-          `Rows proven: ${
+          `Requirements verified: ${
             rows
               .filter(({ outcome }) => outcome === 'pass')
               .map(({ id }) => id)
@@ -185,7 +186,7 @@ function stepOf(one: StepReport, at: (t: number) => number, attach: (evidence: E
       ...(one.expected === undefined ? [] : [{ name: 'expected', value: oneLine(one.expected) }]),
       ...(observed === '' ? [] : [{ name: 'observed', value: oneLine(observed).slice(0, 1000) }]),
       ...(one.check === undefined ? [] : [{ name: 'check', value: one.check }]),
-      ...(one.rows.length === 0 ? [] : [{ name: 'rows', value: one.rows.join(' ') }]),
+      ...(one.rows.length === 0 ? [] : [{ name: 'requirements', value: one.rows.join(' ') }]),
     ],
     attachments: one.evidence.flatMap(attach),
   }
@@ -197,10 +198,10 @@ function judgement(scenario: ScenarioReport, at: (t: number) => number): StepRes
     {
       ...step('judge', worst(scenario.checks.map(({ verdict }) => verdict)), at(scenario.to), at(scenario.to)),
       steps: scenario.checks.map(check => ({
-        ...step(check.name, check.verdict, at(scenario.to), at(scenario.to)),
+        ...step(sayCheck({ check: check.name, title: check.title }), check.verdict, at(scenario.to), at(scenario.to)),
         statusDetails: { message: plain(check.why) },
         parameters: [
-          ...(check.statement ? [{ name: 'promise', value: check.statement }] : []),
+          ...(check.statement ? [{ name: 'statement', value: check.statement }] : []),
           { name: 'why', value: oneLine(check.why).slice(0, 1000) },
         ],
       })),
@@ -264,7 +265,8 @@ export async function generateAllureReport(runDir: string): Promise<AllureReport
       generated: false,
       message: there
         ? `no Allure report: allure-commandline failed: ${plain((error as { stderr?: string }).stderr || (error as Error).message).trim()}`
-        : `no Allure report: it needs Java 8 or newer, and ${java} does not run here. The results are in allure-results/; haywire report makes the report once Java is there.`,
+        : `no Allure report: it needs Java 8 or newer, and ${java} does not run. ` +
+          'The results are in allure-results/. Install Java, then run `haywire report`.',
     }
   }
   const page = join(runDir, 'allure-report', 'index.html')

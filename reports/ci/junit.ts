@@ -33,7 +33,7 @@ function casesOf(scenario: ScenarioReport): Case[] {
     classname: `${classname}.checks`,
     seconds: 0,
     outcome: check.verdict,
-    message: firstLine(check.why),
+    message: firstLine(`${check.title}: ${check.why}`),
     text: [check.statement, check.why].filter(Boolean).join('\n'),
   }))
   const steps = scenario.stages

@@ -12,13 +12,15 @@ import type {
 } from '../../harness/history/history.ts'
 import type { Lane, Presentation, Tally } from '../../harness/presentation.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
 import { freshMs, takeFault, takeSample, type Faults, type Silent, type LatestStates } from '../known.ts'
 import { inShort } from '../say.ts'
+import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
 
 export interface Storyteller extends Pick<Presentation, 'present' | 'allWrites'> {
-  checks: readonly Pick<Check, 'name' | 'statement'>[]
+  checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
 }
 
 /** What the checks measure in a scenario that may not have ended yet. */
@@ -119,8 +121,9 @@ export class ChangeBuilder {
         // A check that the target cannot support is not passed by one assertion under its name.
         if (verdict === 'pass' && this.#begin?.unseen?.some(one => one.check === check)) return []
         const checks = [...customChecksIn({ begin: this.#begin }), ...(this.#system?.checks ?? [])]
-        const statement = checks.find(({ name }) => name === check)?.statement ?? check
-        return [{ t, of: 'verdict', check, statement, verdict, why: inShort({ why, short }), undecided }]
+        const statement = checks.find(({ name }) => name === check)?.statement ?? ''
+        const title = titleIn(checks, check)
+        return [{ t, of: 'verdict', check, title, statement, verdict, why: inShort({ why, short }), undecided }]
       }
       case 'pause': {
         const { type: _, ...pause } = event
@@ -269,7 +272,7 @@ function runChange({ target, clock }: RunEvent): RunChange {
     of: 'run',
     name: target.name,
     startedAt: clock.utc,
-    twin: target.twin,
+    cluster: clusterKindOf(target),
     nodes: target.nodes.map(({ name, addresses }) => ({ name, address: Object.values(addresses)[0] ?? '' })),
   }
 }

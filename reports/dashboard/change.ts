@@ -11,6 +11,7 @@ import type {
 } from '../../harness/history/history.ts'
 import type { Lane } from '../../harness/presentation.ts'
 import type { Decision } from '../acceptance/decision.ts'
+import type { ClusterKind } from '../cluster-kind.ts'
 import type { Ending } from '../run-file.ts'
 
 export type Change = { t: number } & (
@@ -34,7 +35,7 @@ export interface RunChange {
   name: string
   /** as an ISO date in UTC */
   startedAt: string
-  twin: boolean
+  cluster: ClusterKind
   nodes: { name: string; address: string }[]
 }
 export interface ScenarioChange {
@@ -100,6 +101,8 @@ export interface StallChange {
 export interface VerdictChange {
   of: 'verdict'
   check: string
+  /** the check's short name */
+  title: string
   statement: string
   verdict: Outcome
   why: string

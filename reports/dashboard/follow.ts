@@ -83,7 +83,7 @@ export class Follower {
     this.#number = feed.beginRun()
     // Whatever goes wrong here, the run goes on.
     this.#following = (run.lasts ? this.#follow() : this.#readAll()).catch((error: unknown) => {
-      this.#trouble = `the board cannot follow: ${messageOf(error)}`
+      this.#trouble = `the dashboard cannot read the run: ${messageOf(error)}`
       this.#lasts = false
     })
   }
@@ -100,8 +100,8 @@ export class Follower {
       return
     }
     const path = join(this.#run.runDir, 'history.jsonl')
-    if (!endsWhole(path))
-      throw new Error('the record of this run breaks off in the middle of a line: nothing can follow')
+    if (!endsWithNewline(path))
+      throw new Error('nothing can be added to this run, because its history ends in the middle of a line')
     const dated = { ...event, t: Math.min(Math.max(0, t), this.#story.t) } as HistoryEvent
     this.#writer.append(dated)
     this.#tell([dated])
@@ -187,7 +187,7 @@ export class Follower {
   }
 }
 
-function endsWhole(path: string): boolean {
+function endsWithNewline(path: string): boolean {
   const file = openSync(path, 'r')
   try {
     const last = Buffer.alloc(1)

@@ -1,6 +1,5 @@
 // What a run tells, in the language of the board. Names, and what people have said, stay as they are.
 import type { Translator } from '../language/translator.ts'
-import { firstSentence } from '../say.ts'
 import type { Change } from './change.ts'
 
 export function inWords(change: Change, { translate, translateReason }: Translator): Change {
@@ -24,8 +23,7 @@ export function inWords(change: Change, { translate, translateReason }: Translat
     case 'outage':
       return { ...change, countedFrom: perhaps(change.countedFrom) }
     case 'verdict':
-      // A list of promises has to fit on one screen.
-      return { ...change, statement: firstSentence(translate(change.statement)), why: translateReason(change.why) }
+      return { ...change, title: translate(change.title), statement: translate(change.statement), why: translateReason(change.why) }
     case 'pause':
       return { ...change, title: change.title && translate(change.title), promised: change.promised?.map(translate) }
     case 'end':

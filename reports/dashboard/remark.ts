@@ -10,15 +10,15 @@ export function readRemark(body: string): RemarkEvent | string {
   try {
     sent = JSON.parse(body) as typeof sent
   } catch {
-    return 'this is no remark'
+    return 'the comment is not valid JSON'
   }
   const { t, who, text, severity } = sent ?? {}
-  if (typeof who !== 'string' || oneLine(who) === '') return 'a remark needs a name'
-  if (typeof text !== 'string' || plain(text).trim() === '') return 'a remark needs a text'
+  if (typeof who !== 'string' || oneLine(who) === '') return 'enter your name'
+  if (typeof text !== 'string' || plain(text).trim() === '') return 'enter a comment'
   if (who.length > longest.who || text.length > longest.text)
-    return `a name has up to ${longest.who} characters, a remark up to ${longest.text}`
+    return `a name can have at most ${longest.who} characters, and a comment at most ${longest.text}`
   const known = severities.find(one => one === severity)
-  if (severity !== undefined && known === undefined) return `a reservation is one of ${severities.join(', ')}`
+  if (severity !== undefined && known === undefined) return `the severity must be one of: ${severities.join(', ')}`
   return {
     t: typeof t === 'number' && Number.isFinite(t) ? t : Infinity,
     type: 'remark',

@@ -110,12 +110,12 @@ export async function serveDashboard({
   app.use('/run/*', async (c, next) => {
     const given = /^Bearer (.+)$/.exec(c.req.header('Authorization') ?? '')?.[1] ?? ''
     const role = (['presenter', 'viewer'] as const).find(role => same(given, secrets[role]))
-    if (role === undefined) return c.text('this address lacks its secret', 401)
+    if (role === undefined) return c.text('the access token is missing or wrong: open the full address that Haywire printed', 401)
     c.set('role', role)
     return next()
   })
   app.get('/run/changes', c => {
-    if (viewers >= mostViewers) return c.text(`${mostViewers} viewers are following already`, 503)
+    if (viewers >= mostViewers) return c.text(`the limit of ${mostViewers} viewers is reached`, 503)
     const [run, seen] = (c.req.header('Last-Event-ID') ?? '').split('.').map(Number)
     viewers += 1
     return streamSSE(c, async stream => {
@@ -160,18 +160,18 @@ export async function serveDashboard({
   })
   app.post(
     '/run/remarks',
-    bodyLimit({ maxSize: mostBytes, onError: c => c.text('this is too long for a remark', 413) }),
+    bodyLimit({ maxSize: mostBytes, onError: c => c.text('the comment is too long', 413) }),
     async c => {
       const remark = readRemark(await c.req.text())
       if (typeof remark === 'string') return c.text(remark, 400)
-      if (!shown) return c.text('no run has begun', 409)
+      if (!shown) return c.text('no run has started yet', 409)
       const { t, ...event } = remark
       shown.note(event, t)
       return c.body(null, 204)
     },
   )
   app.post('/run/:control{go-on|stop}', c => {
-    if (c.get('role') !== 'presenter' || !controls) return c.text("only the presenter's page may do that", 403)
+    if (c.get('role') !== 'presenter' || !controls) return c.text("only the presenter can do that", 403)
     if (c.req.param('control') === 'stop') controls.stop()
     else controls.goOn?.()
     return c.body(null, 204)

@@ -17,8 +17,8 @@ const verdicts = 22
 /** for a date, or the name of a build */
 const labelWidth = 74
 
-export function nightsPart(told: ScenarioNights): Markup | false {
-  const { nights, measured } = told
+export function nightsPart(trend: ScenarioNights): Markup | false {
+  const { nights, measured } = trend
   if (nights.length < 2) return false
   const step = (width - left - right) / nights.length
   const x = (night: number): number => left + (night + 0.5) * step
@@ -27,8 +27,8 @@ export function nightsPart(told: ScenarioNights): Markup | false {
   const builds = nights.flatMap(({ build }, night) => (build === nights[night - 1]?.build ? [] : [{ build, night }]))
   // Where every night has its own build, lines would tell nothing.
   const lines = builds.length <= nights.length / 2 ? builds.slice(1) : []
-  return html`<h3>Over the nights</h3>
-<figure class="nights"><div class="scroll"><svg viewBox="0 0 ${width} ${bottom + 32}" role="img" aria-label="${summaryOf(told)}">
+  return html`<h3>Nightly trend</h3>
+<figure class="nights"><div class="scroll"><svg viewBox="0 0 ${width} ${bottom + 32}" role="img" aria-label="${summaryOf(trend)}">
 ${lines.map(({ night }) => html`<path class="build" d="M${at(x(night) - step / 2)} 0V${verdicts - 4}${tops.map(top => `M${at(x(night) - step / 2)} ${top + heading}v${plot}`).join('')}"/>`)}
 ${nights.map(({ ending }, night) => {
   const size = Math.min(13, step * 0.9)
@@ -39,8 +39,8 @@ ${measured.map((one, index) => panel(one, { top: tops[index] ?? 0, nights, x }))
 ${spaced(nights.map(({ startedAt }, night) => ({ text: startedAt.slice(0, 10), x: x(night) }))).map(label => text(label, bottom + 12))}
 ${spaced(builds.map(({ build, night }) => ({ text: build.replace(/^build /, ''), x: x(night) }))).map(label => text(label, bottom + 26))}
 </svg></div>
-<figcaption>${legendOf(nights)} Each mark is the median of a night, with its shortest and longest run, or how exact a single one is. Dashed: the limit.${lines.length > 0 && ' A thin upright line: another build.'}</figcaption></figure>
-<details><summary>The same as a table</summary>${tableOf(told)}</details>`
+<figcaption>${legendOf(nights)} Each mark is the median of a night. Its whiskers show the shortest and longest run, or the error of a single run. The dashed line is the limit.${lines.length > 0 && ' A thin vertical line marks a new build.'}</figcaption></figure>
+<details><summary>Show as a table</summary>${tableOf(trend)}</details>`
 }
 
 function panel(
@@ -55,7 +55,7 @@ function panel(
   const y = (ms: number): number => floor - (ms / fullMs) * plot
   const limitY = limitMs === undefined ? 0 : isFar ? top + heading : y(limitMs)
   return html`<text class="title" x="0" y="${top + 12}">${capital(title)}</text>
-${limitMs !== undefined && html`<text class="limit" x="${width - right}" y="${top + 12}" text-anchor="end">${sayMs(limitMs)} allowed${isFar && ', far above'}</text><path class="${isFar ? 'limit far' : 'limit'}" d="M${left} ${at(limitY)}H${width - right}"/>`}
+${limitMs !== undefined && html`<text class="limit" x="${width - right}" y="${top + 12}" text-anchor="end">limit ${sayMs(limitMs)}${isFar && ' (off the scale)'}</text><path class="${isFar ? 'limit far' : 'limit'}" d="M${left} ${at(limitY)}H${width - right}"/>`}
 ${gridOf(fullMs).map(ms => html`<path class="grid" d="M${left} ${at(y(ms))}H${width - right}"/><text x="${left - 5}" y="${at(y(ms) + 3.5)}" text-anchor="end">${ms === 0 ? '0' : sayMs(ms)}</text>`)}
 ${spreads.map(
   (spread, night) =>
@@ -116,9 +116,9 @@ function summaryOf({ nights, measured }: ScenarioNights): string {
   const figures = measured.flatMap(({ title, limitMs, spreads }) => {
     const last = spreads.at(-1)
     const most = Math.max(...spreads.map(spread => spread?.mostMs ?? 0))
-    const limit = limitMs === undefined ? '' : `, ${sayMs(limitMs)} allowed`
+    const limit = limitMs === undefined ? '' : `, limit ${sayMs(limitMs)}`
     return [
-      `${capital(title)}: ${last ? precise(last.medianMs) : 'not measured'} in the last, at most ${precise(most)}${limit}.`,
+      `${capital(title)}: ${last ? precise(last.medianMs) : 'not measured'} in the last night, at most ${precise(most)}${limit}.`,
     ]
   })
   return [

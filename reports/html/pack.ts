@@ -96,7 +96,7 @@ function stripOf(samples: SampleEvent[]): Strip {
   const t = new Uint32Array(samples.length)
   const took = new Uint16Array(samples.length)
   const code = new Uint8Array(samples.length)
-  const words = ['answers']
+  const words = ['responds']
   samples.forEach((sample, index) => {
     t[index] = Math.max(0, Math.round(sample.t * tick))
     took[index] = Math.min(65_535, Math.round((sample.tookMs ?? 0) * tick))
@@ -169,6 +169,6 @@ function packedScenario({ from, to, stages, faults, outages, checks }: ScenarioR
     ),
     findings: checks
       .filter(({ verdict }) => verdict === 'fail')
-      .flatMap(({ name, at }) => at.map(t => ({ t, text: name }))),
+      .flatMap(({ title, at }) => at.map(t => ({ t, text: title }))),
   }
 }

@@ -50,12 +50,12 @@ export function scenarioSection(
   return html`<section class="card scenario" id="s${number}">
 <header>${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${title}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>
 ${several && html`<div class="${ending}">${reasonList(reasons)}</div>`}</header>
-${faults.length > 0 && html`<h3>What was done, and how long clients were without service</h3>${faults.map((fault, index) => faultPart(fault, scenario, faults.findIndex(({ fault: kind }) => kind === fault.fault) === index))}`}
-${made.length > 0 && html`<h3>What clients made meanwhile</h3>${made.map(tallyPart)}`}
+${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, index) => faultPart(fault, scenario, faults.findIndex(({ fault: kind }) => kind === fault.fault) === index))}`}
+${made.length > 0 && html`<h3>Client writes</h3>${made.map(tallyPart)}`}
 ${nights && nightsPart(nights)}
 ${timeline >= 0 && timelineFigure(scenario, timeline)}
 ${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors)}
-${stages.length > 0 && html`<h3>Step by step</h3><p class="tools muted">Each step opens, with what was expected, what was seen, and the console's or the page's own words. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
+${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
 ${rows.length > 0 && rowTable(rows, anchors)}
 </section>`
 }
@@ -72,12 +72,12 @@ function faultPart(fault: FaultReport, { outages, to }: ScenarioReport, firstOfI
   const { requested, proven, healed } = fault.phases
   const told = proven
     ? `At ${sayMoment(requested?.t ?? proven.t)}, in effect for ${precise((healed?.t ?? to) - proven.t)}${healed ? '' : ' until the end'}.`
-    : html`${word('unknown', 'Never proven')}${requested && `, requested at ${sayMoment(requested.t)}`}.`
+    : html`${word('unknown', 'Never took effect')}${requested && `, requested at ${sayMoment(requested.t)}`}.`
   const outage = outages.find(({ id }) => id === fault.id)
   const shared = outages.some(({ alsoFaults }) => alsoFaults?.includes(fault.id))
   return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${fault.what}</span>`}</p></div>
-${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No time without service was measured.'}</p>`}
-<details><summary>Proof</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Shown by</th></tr></thead><tbody>
+${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}
+<details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
 ${phaseWords.map(([phase, said]) => phaseRow(fault, phase, said))}</tbody></table></div>
 ${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div>`
 }
@@ -90,8 +90,8 @@ function outagePart(outage: OutageReport): Markup {
   const x = (value: number): string => ((value / full) * 1000).toFixed(1)
   const [least, most] = [x(Math.max(0, ms - errorMs)), x(ms + errorMs)]
   return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}"><b>${sayOutage(ms, errorMs)}</b>
-<span>${unlimited && 'no limit set'}${boundMs !== undefined && html`${sayMs(boundMs)} allowed${broken && html`, <b>${precise(ms - boundMs)} too long</b>`}`}${sayCounted(countedFrom)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
-<svg viewBox="0 0 1000 22" preserveAspectRatio="none" role="img" aria-label="${precise(ms)} of ${boundMs === undefined ? 'no bound' : `${sayMs(boundMs)} allowed`}">
+<span>${unlimited && 'no limit set'}${boundMs !== undefined && html`limit ${sayMs(boundMs)}${broken && html`, <b>exceeded by ${precise(ms - boundMs)}</b>`}`}${sayCounted(countedFrom)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
+<svg viewBox="0 0 1000 22" preserveAspectRatio="none" role="img" aria-label="${precise(ms)}, ${boundMs === undefined ? 'no limit' : `limit ${sayMs(boundMs)}`}">
 <rect class="all" x="0" y="6" width="1000" height="10"/><rect class="had" x="0" y="6" width="${x(ms)}" height="10"/>
 <path d="M${least} 3v16M${most} 3v16M${least} 11H${most}"/>
 ${boundMs !== undefined && html`<path class="bound" d="M${x(boundMs)} 0v22"/>`}</svg>
@@ -100,9 +100,9 @@ ${boundMs !== undefined && html`<path class="bound" d="M${x(boundMs)} 0v22"/>`}<
 
 const phaseWords = [
   ['requested', 'Requested'],
-  ['proven', 'Proven'],
+  ['proven', 'Injected'],
   ['healed', 'Healed'],
-  ['proven-healed', 'Proven healed'],
+  ['proven-healed', 'Heal confirmed'],
 ] as const
 
 function phaseRow({ phases }: FaultReport, phase: keyof FaultReport['phases'], said: string): Markup {
@@ -112,19 +112,19 @@ function phaseRow({ phases }: FaultReport, phase: keyof FaultReport['phases'], s
 }
 
 function observerTable({ sightings }: OutageReport): Markup {
-  return html`<div class="scroll"><table class="stack"><thead><tr><th>Without service, seen by</th><th class="number">For</th></tr></thead><tbody>
+  return html`<div class="scroll"><table class="stack"><thead><tr><th>Observer</th><th class="number">Outage</th></tr></thead><tbody>
 ${sightings.map(({ seenBy, ms, errorMs }) => html`<tr><td>${seenBy}</td><td class="number">${sayOutage(ms, errorMs)}</td></tr>`)}</tbody></table></div>`
 }
 
 function timelineFigure({ title, outages }: ScenarioReport, timeline: number): Markup {
   const drawn = outages.filter(({ from, to }) => from !== undefined && to !== undefined && to > from)
-  return html`<figure data-timeline="${timeline}"><h3>What happened when</h3>
+  return html`<figure data-timeline="${timeline}"><h3>Timeline</h3>
 <div class="tools"><button type="button" data-do="all">All</button>${drawn.map((outage, index) => html`<button type="button" data-do="outage" data-index="${index}">Outage ${drawn.length > 1 && index + 1} (${precise(outage.ms)})</button>`)}
 <button type="button" data-do="in" aria-label="Zoom in">+</button><button type="button" data-do="out" aria-label="Zoom out">−</button><button type="button" data-do="left" aria-label="Earlier">‹</button><button type="button" data-do="right" aria-label="Later">›</button><span class="muted mouse">Drag to zoom, shift-drag to move, double-click for all.</span></div>
 <canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom, n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
 <ul class="legend"></ul>
 <dl class="readout" aria-live="polite"></dl>
-<noscript><p class="muted">The timeline is drawn by a script, which this viewer does not run. Everything it shows is told in words, too.</p></noscript></figure>`
+<noscript><p class="muted">The timeline needs JavaScript. The rest of the report gives the results as text.</p></noscript></figure>`
 }
 
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
@@ -135,26 +135,32 @@ function checkPart(
 ): Markup {
   const sorted = checks.toSorted((a, b) => outcomesByGravity.indexOf(a.verdict) - outcomesByGravity.indexOf(b.verdict))
   const used = limits.filter(({ name }) => checks.some(check => check.bounds.some(limit => limit.name === name)))
-  return html`<h3>What was judged</h3>
-${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>What held until then need not have held in the rest of it, and is not known.</p>`}
-${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(({ name, statement, why }) => html`<tr class="none"><td>${word('none', 'Not checked')}</td><td>${statement}<small><span class="mono">${name}</span></small></td><td class="muted">${why}</td></tr>`)])}
-${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'The target file says so.'}</dd></div>`)}</dl></details>`}`
+  return html`<h3>Checks</h3>
+${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
+${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${check.why}</td></tr>`)])}
+${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'Set in the target file.'}</dd></div>`)}</dl></details>`}`
 }
 
 function checkTable(rows: Markup[]): Markup {
-  return html`<div class="scroll"><table class="stack"><thead><tr><th>Verdict</th><th>Promise</th><th>What was seen</th></tr></thead><tbody>
+  return html`<div class="scroll"><table class="stack"><thead><tr><th>Verdict</th><th>Check</th><th>Observed</th></tr></thead><tbody>
 ${rows}
 </tbody></table></div>`
 }
 
-const undecidedWords = { 'ended early': 'Until then: ', 'late host': 'Not counted, as the host was late: ' }
+const undecidedWords = { 'ended early': 'Until then: ', 'late host': 'Not counted, because the test host was overloaded: ' }
 
-function checkRow(
-  { name, statement, verdict, told, assertions, undecided, bounds: limits }: CheckReport,
-  anchors: Map<string, string>,
+function checkCell(
+  { name, title, statement }: Pick<CheckReport, 'name' | 'title' | 'statement'>,
+  limits: CheckReport['bounds'] = [],
 ): Markup {
+  const applied = limits.map(({ name, limit }) => sayLimit(name, limit)).join(', ')
+  return html`<td><b>${title}</b><small>${statement}</small><small><span class="mono">${name}</span>${applied && ` · ${applied}`}</small></td>`
+}
+
+function checkRow(check: CheckReport, anchors: Map<string, string>): Markup {
+  const { verdict, told, assertions, undecided, bounds: limits } = check
   return html`<tr class="${verdict}"><td>${word(verdict, checkWords[verdict])}</td>
-<td>${statement || name}<small><span class="mono">${name}</span>${limits.length > 0 && ` · ${limits.map(({ name, limit }) => sayLimit(name, limit)).join(', ')}`}</small></td>
+${checkCell(check, limits)}
 <td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}</td></tr>`
 }
 
@@ -178,8 +184,8 @@ function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]): Markup
     exhibits.length === 0
   if (empty) return html`<div class="step ${tone}" id="${anchor}"><p class="title">${head}</p></div>`
   return html`<details class="step ${tone}" id="${anchor}"${new Markup(wanted ? ' open' : '')}><summary class="title">${head}</summary>
-<dl>${step.expected !== undefined && html`<dt>Expected</dt><dd>${step.expected}</dd>`}${step.observed !== undefined && html`<dt>Seen</dt><dd>${capped(step.observed)}</dd>`}
-${(step.rows.length > 0 || step.check) && html`<dt>Speaks for</dt><dd>${[...(step.check ? [step.check] : []), ...step.rows].join(', ')}</dd>`}</dl>
+<dl>${step.expected !== undefined && html`<dt>Expected</dt><dd>${step.expected}</dd>`}${step.observed !== undefined && html`<dt>Observed</dt><dd>${capped(step.observed)}</dd>`}
+${(step.rows.length > 0 || step.check) && html`<dt>Counts toward</dt><dd>${[...(step.check ? [step.check] : []), ...step.rows].join(', ')}</dd>`}</dl>
 ${exhibits.length > 0 && html`<div class="exhibits">${exhibits.map(exhibitPart)}</div>`}</details>`
 }
 
@@ -206,7 +212,7 @@ function exhibitPart(exhibit: Exhibit): Markup {
 
 function textOf({ path, head, tail, leftOutBytes, passages }: Extract<Exhibit, { kind: 'text' }>): Markup {
   const gap = (what: string): Markup =>
-    html`<span class="cut">… ${what} left out here; the whole transcript: ${fileLink(path, path)} …</span>`
+    html`<span class="cut">… ${what} omitted; full transcript: ${fileLink(path, path)} …</span>`
   if (!passages) return html`${head}${leftOutBytes > 0 && html`${gap(sayBytes(leftOutBytes))}${tail}`}`
   return html`${passages.map(passage => ('text' in passage ? passage.text : gap(count(passage.leftOutLines, 'line'))))}`
 }
@@ -229,13 +235,13 @@ function rowTable(rows: RowReport[], anchors: Map<string, string>): Markup {
     .filter(({ outcome }) => outcome !== undefined)
     .toSorted((a, b) => outcomesByGravity.indexOf(a.outcome ?? 'pass') - outcomesByGravity.indexOf(b.outcome ?? 'pass'))
   const others = rows.filter(({ outcome }) => outcome === undefined)
-  return html`<h3>Rows of the acceptance document</h3>
+  return html`<h3>Requirements</h3>
 ${ran.length > 0 && rowPart(ran, anchors)}
 ${others.length > 0 && html`<details><summary>${others.length} not reached: no assertion for ${others.length === 1 ? 'it' : 'them'} ran</summary>${rowPart(others, anchors)}</details>`}`
 }
 
 function rowPart(rows: RowReport[], anchors: Map<string, string>): Markup {
-  return html`<div class="scroll"><table class="stack"><thead><tr><th>Row</th><th>State</th><th>Statement</th><th>Shown by</th></tr></thead><tbody>
+  return html`<div class="scroll"><table class="stack"><thead><tr><th>Id</th><th>Result</th><th>Requirement</th><th>Tested by</th></tr></thead><tbody>
 ${rows.map(
   row => html`<tr class="${row.outcome ?? 'none'}"><td class="mono nowrap">${row.id}</td><td>${word(row.outcome ?? 'none', rowWords[row.outcome ?? 'none'])}</td><td>${row.statement}${row.source && html`<small>Source: ${row.source}</small>`}</td>
 <td>${row.provenBy.map((step, index) => html`${index > 0 && ', '}<a href="#${anchors.get(step) ?? ''}">step ${(anchors.get(step) ?? '').split('-')[1]}</a>`)}</td></tr>`,

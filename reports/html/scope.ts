@@ -1,5 +1,6 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
-import { notCheckedName, sayNoLimit, type RunScope } from '../verdict/scope.ts'
+import { sayCheck } from '../verdict/check-titles.ts'
+import { sayNoLimit, type RunScope } from '../verdict/scope.ts'
 import { html, type Markup } from './markup.ts'
 
 export function scopeSection(scope: RunScope): Markup | false {
@@ -7,7 +8,9 @@ export function scopeSection(scope: RunScope): Markup | false {
   const parts = [
     part(
       'Not checked',
-      [...Map.groupBy(notChecked, ({ why }) => why)].map(([why, items]) => named(items.map(notCheckedName), why)),
+      [...Map.groupBy(notChecked, ({ why }) => why)].map(
+        ([why, items]) => `${[...new Set(items.map(item => ('check' in item ? sayCheck(item) : item.assertion)))].join(', ')}: ${why}`,
+      ),
     ),
     part(
       'Scenarios skipped',
@@ -23,7 +26,7 @@ export function scopeSection(scope: RunScope): Markup | false {
     part(
       'Tolerances applied',
       tolerances.map(({ name, check, allows, reason }) =>
-        named([name], `in ${check}${allows && `, not counted: ${allows}. ${reason}`}`),
+        named([name], `applied in ${check}${allows && `. Allows: ${allows}. ${reason}`}`),
       ),
     ),
   ].filter(part => part !== false)

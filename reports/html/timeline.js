@@ -132,7 +132,7 @@
       this.listen()
       new ResizeObserver(() => this.redraw()).observe(this.canvas)
       this.redraw()
-      this.tell()
+      this.updateReadout()
     }
 
     /** Where each lane stands at this width. */
@@ -262,7 +262,7 @@
         const half = (this.view[1] - this.view[0]) / 2
         this.show(this.cursor - half, this.cursor + half)
       }
-      this.tell()
+      this.updateReadout()
       this.redraw()
     }
 
@@ -644,8 +644,8 @@
     }
 
     /** What lies under the cursor, in words. */
-    tell() {
-      const hint = 'Point at the timeline, or give it the focus and use the arrow keys; n and p go from event to event.'
+    updateReadout() {
+      const hint = 'Point at the timeline, or focus it and use the arrow keys. Press n or p for the next or previous event.'
       const facts = this.cursor === undefined ? [['', hint]] : this.facts(this.cursor)
       this.readout.replaceChildren(
         ...facts.map(([name, text]) => {
@@ -671,9 +671,9 @@
       ])
       for (const fault of faults) {
         const phase = [
-          ['proven healed', fault.provenHealed],
+          ['heal confirmed', fault.provenHealed],
           ['healed', fault.healed],
-          ['proven', fault.proven],
+          ['injected', fault.proven],
           ['requested', fault.requested],
         ].find(([, at]) => at !== undefined && at <= t)
         if (phase) facts.push([fault.title, `${phase[0]} ${sayMs(t - phase[1])} ago`])
@@ -694,29 +694,29 @@
       if (outage) facts.push(['Outage', outage.text])
       findings
         .filter(finding => Math.abs(finding.t - t) < (this.view[1] - this.view[0]) / 100)
-        .forEach(finding => facts.push(['Finding', finding.text]))
+        .forEach(finding => facts.push(['Failed check', finding.text]))
       return facts
     }
   }
 
-  const unseen = 'not looked at here'
+  const notSampled = 'no sample at this time'
 
   function saidIn({ t, took, code, words }, moment) {
     const after = lowerBound(t, moment * tick)
     const away = index => Math.abs(t[index] / tick - moment)
     const [near] = [after - 1, after].filter(index => index >= 0 && index < t.length).sort((a, b) => away(a) - away(b))
-    if (near === undefined || away(near) > 1000) return unseen
-    return code[near] ? words[code[near]] : `answers in ${sayMs(took[near] / tick)}`
+    if (near === undefined || away(near) > 1000) return notSampled
+    return code[near] ? words[code[near]] : `responds in ${sayMs(took[near] / tick)}`
   }
 
   function stateAt(stretches, t) {
-    return stretches.findLast(([from, to]) => t >= from && t <= to)?.[3] ?? unseen
+    return stretches.findLast(([from, to]) => t >= from && t <= to)?.[3] ?? notSampled
   }
 
   const madeStyles = [
     ['ok', () => colour('answers'), 'acknowledged'],
     ['fail', context => hatch(context, 'warning', 'dark'), 'refused'],
-    ['info', context => hatch(context, 'bad', 'pale'), 'of unknown fate'],
+    ['info', context => hatch(context, 'bad', 'pale'), 'unknown'],
   ]
 
   function fontOf(size) {
@@ -746,19 +746,19 @@
   function legendOf({ faults }) {
     const used = new Set(rows.flatMap(({ stretches = [] }) => stretches.flatMap(([, , style]) => style.split('+'))))
     const usual = { active: 'active', standby: 'standby', down: 'down', marked: 'marked' }
-    const words = { ...usual, good: 'good', warning: 'not as it should be', bad: 'no answer', ...data.legend }
+    const words = { ...usual, good: 'good', warning: 'degraded', bad: 'no response', ...data.legend }
     return [
       ...(faults.length > 0
         ? [
-            ['fault requested, not proven yet', context => hatch(context, 'fault', 'pale')],
-            ['in effect', () => colour('fault')],
-            ['healed, not proven yet', context => hatch(context, 'healed', 'pale')],
+            ['fault being injected', context => hatch(context, 'fault', 'pale')],
+            ['fault in effect', () => colour('fault')],
+            ['fault being healed', context => hatch(context, 'healed', 'pale')],
           ]
         : []),
       ...(rows.some(({ strip }) => strip)
         ? [
-            ['answers (height: how fast)', () => colour('looked'), 'answers'],
-            ['does not answer', () => colour('bad')],
+            ['responds (height: latency)', () => colour('looked'), 'answers'],
+            ['does not respond', () => colour('bad')],
           ]
         : []),
       ...['active', 'standby', 'down', 'good', 'warning', 'bad']

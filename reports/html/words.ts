@@ -19,16 +19,14 @@ export const endingWords: Record<Ending, string> = {
   interrupted: message('result.interrupted', 'Interrupted'),
 }
 export const checkWords: Record<Outcome | 'none', string> = {
-  pass: message('result.held', 'Held'),
-  fail: message('result.broken', 'Broken'),
-  unknown: message('result.not-known', 'Not known'),
+  pass: endingWords.pass,
+  fail: endingWords.fail,
+  unknown: endingWords.inconclusive,
   none: message('result.not-run', 'Not run'),
 }
 export const rowWords: Record<Outcome | 'none', string> = {
-  pass: message('result.proven', 'Proven'),
-  fail: message('result.failed', 'Failed'),
-  unknown: message('result.inconclusive', 'Inconclusive'),
-  none: message('result.not-run', 'Not run'),
+  ...checkWords,
+  pass: message('result.proven', 'Verified'),
 }
 
 export const icons = html`<svg width="0" height="0" class="icons" aria-hidden="true"><defs>
@@ -63,7 +61,7 @@ const shownReasons = 8
 export function reasonList(reasons: Reason[]): Markup | false {
   return (
     reasons.length > 0 &&
-    html`<ul class="reasons">${reasons.slice(0, shownReasons).map(({ check, why }) => html`<li>${check && html`<b>${check}</b>`}${why}</li>`)}${reasons.length > shownReasons && html`<li>and ${reasons.length - shownReasons} more, below</li>`}</ul>`
+    html`<ul class="reasons">${reasons.slice(0, shownReasons).map(({ check, title, why }) => html`<li>${check && html`<b>${title} <code>${check}</code></b>`}${why}</li>`)}${reasons.length > shownReasons && html`<li>and ${reasons.length - shownReasons} more, below</li>`}</ul>`
   )
 }
 
@@ -90,15 +88,15 @@ export function sayLost({ lost, acknowledged }: Tally): string {
 export function tallyPart({ thing, acknowledged, refused, unknown, lost }: Tally): Markup {
   const others = [
     ...(refused > 0 ? [`${refused.toLocaleString('en')} refused`] : []),
-    ...(unknown > 0 ? [`${unknown.toLocaleString('en')} got no answer after sending, so they may exist or not`] : []),
+    ...(unknown > 0 ? [`${unknown.toLocaleString('en')} got no response, so they may or may not exist`] : []),
   ]
-  return html`<p>${count(acknowledged, thing)} acknowledged. ${fateOf(lost)}${others.length > 0 && ` Besides: ${others.join('; ')}.`}</p>`
+  return html`<p>${count(acknowledged, thing)} acknowledged. ${fateOf(lost)}${others.length > 0 && ` Also: ${others.join('; ')}.`}</p>`
 }
 
 const namedLost = 12
 
 function fateOf(lost: string[] | null): Markup | string {
-  if (lost === null) return 'Nobody read back whether they are there.'
-  if (lost.length === 0) return 'All of them are there in the end.'
+  if (lost === null) return 'They were not read back.'
+  if (lost.length === 0) return 'None was lost.'
   return html`<b class="fail word">${lost.length} of them lost</b>: ${lost.slice(0, namedLost).join(', ')}${lost.length > namedLost && ` and ${lost.length - namedLost} more`}.`
 }

@@ -6,10 +6,11 @@ import type { Tally } from '../../harness/presentation.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
 import { count, inShort, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
+import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { sayBreakdown } from '../verdict/figures.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
-import { notCheckedName, sayScope, type Scope } from '../verdict/scope.ts'
+import { notCheckedTitle, sayScope, type Scope } from '../verdict/scope.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
 
 export const words: Record<Ending, string> = {
@@ -28,26 +29,32 @@ export function endText(runDir: string, run: JudgedRun): string {
     headline(run),
     ...[
       subject(run),
-      ...(run.planted ?? []).map(({ name, what }) => `planted on purpose: ${name}: ${what}`),
+      ...(run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`),
       ...whyLines(run),
       ...outageLines(run),
       ...run.made.filter(tally => triedIn(tally) > 0).map(tallyLine),
       ...scopeLines(run.scope),
     ].map(line => `  ${line}`),
     ...reportLines(runDir, run),
-    ...(run.verdict === 'pass' || run.again === undefined ? [] : [`again   ${run.again}`]),
+    ...(run.verdict === 'pass' || run.again === undefined ? [] : [`rerun   ${run.again}`]),
   ].join('\n')
 }
 
 /** `PASSED: 7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
 export function headline({ verdict, scope, damage }: RunVerdict): string {
-  return `${words[verdict]}: ${damage.length > 0 ? 'the record of the run is incomplete; ' : ''}${oneLine(sayScope(scope))}`
+  return `${words[verdict]}: ${damage.length > 0 ? "the run's history or evidence is incomplete; " : ''}${oneLine(sayScope(scope))}`
 }
 
 /** One line for a scenario among several, once it has ended. */
 export function endingLine(scenario: ScenarioEnd): string {
-  const [why] = reasonLines(reasonsOf(scenario))
-  return `${signs[scenario.verdict]} ${titleOf(scenario)}${why === undefined ? '' : `: ${why}`}`
+  const why = reasonsOf(scenario).slice(0, 1).map(inOneLine)
+  return [`${signs[scenario.verdict]} ${titleOf(scenario)}`, ...why].join(': ')
+}
+
+function inOneLine(reason: Reason): string {
+  const { check, title, why } = reason
+  if (check === undefined) return plain(why).trim().split('\n')[0] ?? ''
+  return oneLine(`${sayCheck({ check, title })}: ${inShort(reason)}`)
 }
 
 const signs: Record<Ending, string> = {
@@ -93,10 +100,17 @@ function reasonLines(reasons: Reason[]): string[] {
   const hidden = reasons.filter(({ check }) => check !== undefined).slice(shownChecks)
   return reasons.flatMap(reason => {
     if (hidden.includes(reason)) return reason === hidden[0] ? rest(hidden.length, 'check') : []
-    if (reason.check !== undefined) return [`${reason.check}: ${oneLine(inShort(reason))}`]
+    if (reason.check !== undefined) return checkLines(reason)
     const lines = plain(reason.why).trim().split('\n')
     return [...lines.slice(0, shownLines), ...rest(lines.length - shownLines, 'line')]
   })
+}
+
+function checkLines(reason: Reason): string[] {
+  const { check, title, verdict } = reason
+  const details = oneLine(`${check}: ${inShort(reason)}`)
+  if (title === undefined) return [details]
+  return [`${verdict === 'fail' ? signs.fail : signs.inconclusive} ${oneLine(title)}`, `  ${details}`]
 }
 
 function rest(number: number, thing: string): string[] {
@@ -114,7 +128,7 @@ function outageLines({ outages, sightings }: RunVerdict): string[] {
     const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
     const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
     return [
-      oneLine(`without service: ${length} after ${fault} on ${node}${others}${sayCounted(countedFrom)}${limit}`),
+      oneLine(`outage: ${length} after ${fault} on ${node}${others}${sayCounted(countedFrom)}${limit}`),
       ...(breakdown === '' ? [] : [`  ${breakdown}`]),
     ]
   })
@@ -138,7 +152,7 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
   return [
     ...groups
       .slice(0, shownGroups)
-      .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedName))], 6)} (${why})`),
+      .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${why})`),
     ...rest(groups.length - shownGroups, 'reason'),
     ...(noLimit.length > 0
       ? [
@@ -146,7 +160,7 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
         ]
       : []),
     ...caveats.map(caveat => `note: ${caveat}`),
-    ...(tolerances.length > 0 ? [`tolerated: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`] : []),
+    ...(tolerances.length > 0 ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`] : []),
   ].map(oneLine)
 }
 
@@ -158,6 +172,6 @@ function reportLines(runDir: string, { takes = { all: '.' } }: JudgedRun): strin
     .map(folder => join(runDir, folder, 'report.html'))
     .filter(path => existsSync(path))
   const first = join(runDir, 'report.html')
-  const reports = all.length > mostReports && existsSync(first) ? [`${first}, which leads to all others`] : all
+  const reports = all.length > mostReports && existsSync(first) ? [`${first} (links to the other reports)`] : all
   return reports.length > 0 ? reports.map(report => `report  ${report}`) : [`run     ${runDir}`]
 }

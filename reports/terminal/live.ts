@@ -2,6 +2,7 @@
 // say now.
 import { setTimeout as pause } from 'node:timers/promises'
 import { sayMs } from '../../harness/time/duration.ts'
+import { customChecksIn } from '../../harness/check.ts'
 import type { HistoryEvent, PauseEvent, StepEvent } from '../../harness/history/history.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
 import type { Lane, Presentation } from '../../harness/presentation.ts'
@@ -19,6 +20,7 @@ import {
 import { oneLine, plain } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { precise, sayFirst } from '../say.ts'
+import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
 import type { Paint, Screen } from './screen.ts'
 import { remindEveryMs, sayWaiting } from './waiting.ts'
 
@@ -82,13 +84,13 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       const title = oneLine(fault.title)
       // The node keeps its new version: nothing is undone.
       if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
-        return line(`${paint('cyan', 'over:')} ${title} (${oneLine(event.detail ?? '')})`)
-      if (event.phase === 'proven') return line(`${paint('cyan', 'in effect:')} ${title}`)
-      return event.phase === 'proven-healed' ? line(`${paint('cyan', 'undone:')} ${title}`) : []
+        return line(`${paint('cyan', 'finished:')} ${title} (${oneLine(event.detail ?? '')})`)
+      if (event.phase === 'proven') return line(`${paint('cyan', 'injected:')} ${title}`)
+      return event.phase === 'proven-healed' ? line(`${paint('cyan', 'healed:')} ${title}`) : []
     }
     case 'sample': {
       const back = takeSample(state, event, presentation.present)?.back
-      return back ? line(`${oneLine(back.name)} answers again after ${sayWait(back.afterMs)}`) : []
+      return back ? line(`${oneLine(back.name)} responds again after ${sayWait(back.afterMs)}`) : []
     }
     case 'op': {
       const writes = presentation.allWrites.find(({ create }) => create === event.f)
@@ -115,7 +117,7 @@ function heldSoFar(state: LiveState, paint: Paint): string[] {
   if (!state.held) return []
   const { t, first, more } = state.held
   state.held = undefined
-  const others = more > 0 ? paint('dim', `, and ${more} more as expected`) : ''
+  const others = more > 0 ? paint('dim', `, and ${more} more passed`) : ''
   return [lineAt(t, `${paint('green', '✓')} ${oneLine(first)}${others}`, paint)]
 }
 
@@ -133,7 +135,7 @@ function takeStep(
   if (outcome === undefined) return []
   if (outcome !== 'pass') {
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
-    return line(`${mark} ${oneLine(title)}: ${plain(observed ?? 'nothing seen').split('\n')[0]}`)
+    return line(`${mark} ${oneLine(title)}: ${plain(observed ?? 'nothing observed').split('\n')[0]}`)
   }
   if (state.held?.stage === stage) {
     state.held.more += 1
@@ -150,13 +152,13 @@ function takePause(
   line: (text: string) => string[],
   paint: Paint,
 ): string[] {
-  if (phase === 'end') return by === 'limit' ? line('goes on: a fault may not last longer') : []
-  const next = at === 'fault' ? `next: ${oneLine(title)}` : `shown: ${oneLine(title)}`
-  const last = limitMs === undefined ? '' : `; it goes on by itself in ${sayWait(limitMs)}`
+  if (phase === 'end') return by === 'limit' ? line('continuing, because a fault reached its time limit') : []
+  const next = at === 'fault' ? `next: ${oneLine(title)}` : `passed: ${oneLine(title)}`
+  const last = limitMs === undefined ? '' : `; the run continues automatically in ${sayWait(limitMs)}`
   return [
     ...line(paint('bold', next)),
-    ...promised.map(expectation => `${' '.repeat(11)}${paint('dim', 'promised:')} ${oneLine(expectation)}`),
-    `${' '.repeat(11)}${paint('cyan', 'Enter goes on')}${last}`,
+    ...promised.map(expectation => `${' '.repeat(11)}${paint('dim', 'requirement:')} ${oneLine(expectation)}`),
+    `${' '.repeat(11)}${paint('cyan', 'Press Enter to continue')}${last}`,
   ]
 }
 
@@ -169,14 +171,14 @@ function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
 }
 
 function awaited({ scenario, step, faults, since, faulted }: LiveState): string {
-  if (since.paused) return 'somebody to continue'
+  if (since.paused) return 'you to continue the run'
   const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
-  if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be undone'}`
+  if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be healed'}`
   if (step) return `the step "${step.title}"`
-  if (!scenario) return 'a healthy cluster, so that a scenario can begin'
+  if (!scenario) return 'a healthy cluster before the scenario starts'
   if (!faulted) return 'the probes and clients to start'
   const [open] = faults.values()
-  return open ? `the scenario to continue, with "${open.title}" in effect` : 'a healthy cluster, and then its evidence'
+  return open ? `the scenario to continue, with "${open.title}" in effect` : 'the cluster to recover, and for its evidence'
 }
 
 /** More doors or nodes than that are told together. */
@@ -211,7 +213,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] 
             `${paint(colourOf[word.style], oneLine(word.text))} ${paint('dim', `for ${sayWait(nowT - word.sinceT)}`)}`,
           ),
         )
-      : [row('doors', endpoints.map(say).join(', '))]),
+      : [row('endpoints', endpoints.map(say).join(', '))]),
     ...(about('node').length > 0 ? [row('nodes', about('node').map(say).join(', '))] : []),
     ...(about('cluster').length > 0 ? [row('cluster', about('cluster').map(say).join(', '))] : []),
     ...[...made].map(([thing, { ok, fail, info }]) =>
@@ -239,14 +241,16 @@ function weightiest(words: LatestState[]): LatestState {
   )
 }
 
+const phaseWords = { requested: 'injecting', proven: 'injected', healed: 'healing', 'proven-healed': 'healed' } as const
+
 function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number, paint: Paint): string {
   const deadline =
     untilT === undefined || phase === 'healed'
       ? ''
       : untilT > nowT
-        ? `, undone by itself in ${sayWait(untilT - nowT)}`
+        ? `, heals automatically in ${sayWait(untilT - nowT)}`
         : ', overdue'
-  return `${oneLine(title)}: ${paint('cyan', phase)} ${paint('dim', `${sayWait(nowT - requestedT)} old${deadline}`)}`
+  return `${oneLine(title)}: ${paint('cyan', phaseWords[phase])} ${paint('dim', `(started ${sayWait(nowT - requestedT)} ago${deadline})`)}`
 }
 
 function sayWait(ms: number): string {
@@ -280,10 +284,16 @@ export function followLive(
     presentation,
     several,
     now,
-  }: { screen: Screen; presentation: Presentation; several: boolean; /** the run's clock, in ms */ now(): number },
+  }: { screen: Screen; 
+    presentation: Presentation & { checks?: readonly TitledCheck[] }
+    several: boolean
+    /** the run's clock, in ms */
+    now(): number
+  },
 ): Live {
   const state = emptyState()
   const history = new HistoryTail(path)
+  const checks = [...(presentation.checks ?? [])]
   const over = new AbortController()
   let saidAt = now()
   const say = (lines: string[]): void => {
@@ -294,6 +304,7 @@ export function followLive(
   const refresh = (): void =>
     say(
       history.read().flatMap(event => {
+        if (event.type === 'scenario') checks.unshift(...customChecksIn({ begin: event }))
         const lines = take(state, event, presentation, screen.paint)
         return several && event.type !== 'pause' ? [] : lines
       }),
@@ -313,7 +324,7 @@ export function followLive(
   })()
   return {
     ended(scenario) {
-      if (several) say([endingLine(scenario)])
+      if (several) say([endingLine({ ...scenario, failures: withTitles(scenario.failures ?? [], checks) })])
     },
     async stop() {
       over.abort()

@@ -19,7 +19,7 @@ export interface Chance {
 /** Equal builds are taken for unequal ones no more often than that. */
 export const mostChance = 1 / 50
 /** So many are needed for it. */
-export const runsThatTell = '4 runs of each, or 2 of the one and 9 of the other'
+export const runsThatTell = '4 runs of each build, or 2 of one and 9 of the other'
 
 /** More ways to deal the runs are not all tried, but so many of them. */
 const mostDeals = 5000

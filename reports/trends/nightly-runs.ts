@@ -20,7 +20,7 @@ export interface Night {
 }
 
 export interface MeasuredNights {
-  /** `without service after power-off` */
+  /** `outage after power-off` */
   title: string
   limitMs: number | undefined
   /** of each night; undefined where nothing was measured */
@@ -51,10 +51,10 @@ export function nightsOf(id: string, runs: RunFile[]): ScenarioNights {
       }
     }),
     measured: [
-      ...measuredOf(nights, 'without service after', ({ outages }) =>
+      ...measuredOf(nights, 'outage after', ({ outages }) =>
         outages.filter(({ scenario }) => scenario === id),
       ),
-      ...measuredOf(nights, 'until whole again after', ({ convergences = [] }) =>
+      ...measuredOf(nights, 'recovery time after', ({ convergences = [] }) =>
         convergences.filter(({ scenario }) => scenario === id),
       ),
     ],

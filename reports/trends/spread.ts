@@ -62,7 +62,7 @@ export function timesIn<T extends MeasuredTimes>(
       const name = nameOf(one)
       const number = (seen.get(name) ?? 0) + 1
       seen.set(name, number)
-      const title = number === 1 ? name : `${name}, time ${number}`
+      const title = number === 1 ? name : `${name} #${number}`
       return one.ms === null ? [] : [{ title, scenario: one.scenario, run, ms: one.ms, errorMs: one.errorMs ?? 0 }]
     })
   })

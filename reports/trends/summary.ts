@@ -13,16 +13,16 @@ export function repeatSummary(runs: RunFile[]): string {
   return [
     `${runs.length} runs`,
     ...textTable(scenariosIn(runs).map(id => [id, ...endings(id, runs)])),
-    ...spreadTable('without service', spreadsOf(runs)),
+    ...spreadTable('outage', spreadsOf(runs)),
     ...spreadTable(
-      'without service, by place',
+      'outage, by observer',
       spreads(
         runs.map(({ sightings = [] }) => sightings),
-        observation => `${faultIn(observation)}, by ${observation.seenBy ?? 'somebody'}`,
+        observation => `${faultIn(observation)}, by ${observation.seenBy ?? 'an unknown observer'}`,
       ).filter(({ maxMs }) => maxMs > 0),
     ),
     ...spreadTable(
-      'whole again after',
+      'recovery time',
       spreads(
         runs.map(({ convergences = [] }) => convergences),
         faultIn,
@@ -66,7 +66,7 @@ function madeTable(all: Tally[]): string[] {
   return [
     '',
     ...textTable([
-      [`${all[0]?.thing}s, in each run`, 'min', 'median', 'max', 'in all'],
+      [`${all[0]?.thing}s per run`, 'min', 'median', 'max', 'total'],
       row(
         'acknowledged',
         all.map(({ acknowledged }) => acknowledged),
@@ -107,7 +107,7 @@ function endings(id: string, runs: RunFile[]): [passed: string, others: string] 
     ),
   ].map(([verdict, group]) => `${group.length} ${words[verdict].toLowerCase()}`)
   const differ = new Set(of.filter(verdict => verdict !== 'interrupted')).size > 1
-  return [`${passed} of ${of.length} passed`, `${differ ? 'unstable: ' : ''}${others.join(', ')}`]
+  return [`${passed} of ${of.length} passed`, `${differ ? 'flaky: ' : ''}${others.join(', ')}`]
 }
 
 /** How a scenario ended, in one run or several. */

@@ -24,23 +24,23 @@ function worseIn({ reds, losses, outages, convergences }: Comparison): string[] 
   const longer = (times: ComparedTime[], what: string): string[] =>
     times.flatMap(({ title, change, before, after }) =>
       change === 'longer' && before && after
-        ? [`longer: ${title}: ${what} ${precise(after.medianMs)}, before ${precise(before.medianMs)}`]
+        ? [`longer: ${title}: ${what} ${precise(after.medianMs)} (before: ${precise(before.medianMs)})`]
         : [],
     )
   return [
     ...losses.flatMap(({ thing, before, after, worse }) =>
       worse && after
-        ? [`lost: ${count(after.lost, thing)} that had been acknowledged, before ${before ? 'none' : 'not read back'}`]
+        ? [`lost: ${count(after.lost, `acknowledged ${thing}`)} (before: ${before ? 'none' : 'not read back'})`]
         : [],
     ),
     ...reds
       .filter(({ worse }) => worse)
       .map(
         ({ scenario, check, before, after }) =>
-          `failed: ${scenario}: ${check}, in ${count(after, 'run')}, before in ${before === 0 ? 'none' : before}`,
+          `failed: ${scenario}: ${check}, in ${count(after, 'run')} (before: ${before === 0 ? 'none' : before})`,
       ),
-    ...longer(outages, 'without service for'),
-    ...longer(convergences, 'whole again after'),
+    ...longer(outages, 'outage'),
+    ...longer(convergences, 'recovery time'),
   ]
 }
 
@@ -51,14 +51,14 @@ function openIn({ scenarios, losses, outages, convergences }: Comparison): strin
   )
   const tooFew = [...byScenario].filter(([, times]) => times.every(({ change }) => change === null))
   return [
-    ...(scenarios.some(({ compared }) => compared) ? [] : ['no scenario passed or failed with both']),
-    ...scenarios.filter(({ open }) => open).map(({ id, before, after }) => `${id}: ${after}, before ${before}`),
+    ...(scenarios.some(({ compared }) => compared) ? [] : ['no scenario passed or failed on both builds']),
+    ...scenarios.filter(({ open }) => open).map(({ id, before, after }) => `${id}: ${after} (before: ${before})`),
     ...losses.flatMap(({ thing, before, after }) =>
-      before && !after ? [`nobody has read back whether ${thing}s were lost`] : [],
+      before && !after ? [`the ${thing}s were not read back, so data loss was not checked`] : [],
     ),
     ...(tooFew.length > 0
       ? [
-          `too few runs to compare the times of ${tooFew.length === 1 ? tooFew[0]?.[0] : count(tooFew.length, 'scenario')}: it takes ${runsThatTell}`,
+          `too few runs to compare the times of ${tooFew.length === 1 ? tooFew[0]?.[0] : count(tooFew.length, 'scenario')}: that needs ${runsThatTell}`,
         ]
       : []),
   ]
@@ -66,8 +66,8 @@ function openIn({ scenarios, losses, outages, convergences }: Comparison): strin
 
 const headings: Record<BuildVerdict['verdict'], (name: string, former: string) => string> = {
   worse: (name, former) => `WORSE  ${name} is worse than ${former}`,
-  'not worse': name => `NOT WORSE  ${name}: nothing new broke or was lost, and nothing takes clearly longer`,
-  unknown: name => `NOT KNOWN  whether ${name} is worse: nothing new broke or was lost, but`,
+  'not worse': name => `NOT WORSE  ${name}: no new failures, no new data loss, and nothing is significantly slower`,
+  unknown: name => `INCONCLUSIVE  ${name}: no new failures and no new data loss, but`,
 }
 const shownWhy = 12
 
@@ -99,7 +99,7 @@ export function compareText(before: Side, after: Side, comparison: Comparison): 
       : [
           '',
           ...textTable([
-            ['failed, in how many runs', 'before', 'after', ''],
+            ['runs in which a check failed', 'before', 'after', ''],
             ...reds.map(({ scenario, check, before, after, worse }) => [
               `${scenario}: ${check}`,
               String(before),
@@ -108,8 +108,8 @@ export function compareText(before: Side, after: Side, comparison: Comparison): 
             ]),
           ]),
         ]),
-    ...timeTable('without service', outages),
-    ...timeTable('whole again after', convergences),
+    ...timeTable('outage', outages),
+    ...timeTable('recovery time', convergences),
     ...(losses.length === 0
       ? []
       : [
@@ -157,12 +157,12 @@ function sayDifference({ differenceMs, change }: ComparedTime): [difference: str
   if (differenceMs === null) return ['', '']
   return [
     `${differenceMs < 0 ? '-' : '+'}${precise(Math.abs(differenceMs))}`,
-    change === null ? 'too few runs' : change === 'none' ? 'no clear difference' : change,
+    change === null ? 'too few runs' : change === 'none' ? 'not significant' : change,
   ]
 }
 
 function sayLoss(loss: Loss | null): string {
   if (!loss) return 'not read back'
   const { lost, acknowledged, runs, least, most } = loss
-  return `${lost} of ${acknowledged.toLocaleString('en')}${lost > 0 && runs > 1 ? `, ${least} to ${most} in a run` : ''}`
+  return `${lost} of ${acknowledged.toLocaleString('en')}${lost > 0 && runs > 1 ? `, ${least} to ${most} per run` : ''}`
 }

@@ -27,7 +27,7 @@ export function damageIn(history: History, views: ScenarioView[], { fromRun, cou
     ...(fromRun && !run ? ['the first line of the history is missing'] : []),
     ...(run?.plan && !end ? [`the run has no end: ${stops}`] : []),
     ...unended.map(scenario => `the scenario ${scenario} has no end in the history`),
-    ...withoutBegin(history, views).map(scenario => `the scenario ${scenario} has no begin in the history`),
+    ...withoutBegin(history, views).map(scenario => `the scenario ${scenario} has no start in the history`),
     ...outside
       .slice(0, 1)
       .map(({ t }) => `the history has ${count(outside.length, 'fault')} outside any scenario, from ${precise(t)}`),

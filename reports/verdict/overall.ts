@@ -14,7 +14,7 @@ export interface Overall {
   reasons: Reason[]
   scope: RunScope
   /** the verdicts of checks that judge the whole run instead of one scenario */
-  runChecks: CheckVerdict[]
+  runChecks: (CheckVerdict & { title?: string })[]
   /** what is missing from the run's history or evidence */
   damage: string[]
   /** anything that was not checked makes this run inconclusive */
@@ -51,7 +51,7 @@ export function overall({ scenarios, runChecks, damage, strict, askedByName, atB
   const ofRun = (outcome: string): Reason[] => failures.filter(failure => failure.verdict === outcome)
   const ofScenarios = reasonsOfScenarios(scenarios).filter(({ why }) => !damage.includes(why))
   const reasons = refused
-    ? [{ why: `--strict requires that nothing is left out: ${sayLeftOut(scope)}` }]
+    ? [{ why: `--strict requires that nothing is skipped: ${sayLeftOut(scope)}` }]
     : [...damage.map(why => ({ why })), ...ofRun('fail'), ...ofScenarios, ...ofRun('unknown')]
   return {
     verdict,

@@ -2,6 +2,7 @@
 import type { Ending } from '../../harness/history/history.ts'
 import type { Failure, ScenarioEnd } from '../run-file.ts'
 import { count } from '../say.ts'
+import { sayCheck } from './check-titles.ts'
 import type { CheckVerdict } from './recorded.ts'
 
 export interface Reason {
@@ -9,6 +10,10 @@ export interface Reason {
   scenario?: string
   /** the check that says so */
   check?: string
+  /** that check's short name */
+  title?: string
+  /** that check's verdict */
+  verdict?: Failure['verdict']
   why: string
   /** in one line, if that is shorter */
   short?: string
@@ -18,7 +23,7 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
   const { verdict, why = '', spoiled, failures = [], causes = [], endedEarly } = scenario
   if (verdict === 'pass') return []
   const checks = (wanted: (failure: Failure) => boolean): Reason[] =>
-    failures.filter(wanted).map(({ check, why, short }) => ({ check, why, ...(short === undefined ? {} : { short }) }))
+    failures.filter(wanted).map(({ undecided: _, ...reason }) => reason)
   const failed = checks(({ verdict }) => verdict === 'fail')
   const unknown = (undecided: Failure['undecided']): Reason[] =>
     checks(failure => failure.verdict === 'unknown' && failure.undecided === undecided)
@@ -28,7 +33,7 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
   const host = spoiled === undefined || late.length > 0 ? late : [{ why: spoiled }]
   if (verdict !== 'fail' && verdict !== 'inconclusive') return [...first, ...own, ...host]
   const cutShort = unknown('ended early').length
-  const because = cutShort === 0 ? '' : `${count(cutShort, 'check')} undecided because `
+  const because = cutShort === 0 ? '' : `${count(cutShort, 'check')} inconclusive because `
   const early = endedEarly === undefined ? [] : [{ why: `${because}the scenario ended early: ${endedEarly}` }]
   const unexplained = failures.length === 0 && early.length === 0
   return [...first, ...(unexplained ? own : []), ...early, ...unknown(undefined), ...host]
@@ -46,13 +51,16 @@ const urgency: Ending[] = ['unhealed', 'fail', 'unfit', 'inconclusive', 'interru
 
 /** One reason per line, in full. */
 export function sayReasons(reasons: Reason[]): string {
-  return reasons.map(({ scenario, check, why }) => [scenario, check, why].filter(Boolean).join(': ')).join('\n')
+  return reasons
+    .map(({ scenario, check, title, why }) => [scenario, check && sayCheck({ check, title }), why])
+    .map(parts => parts.filter(Boolean).join(': '))
+    .join('\n')
 }
 
 /** The checks that did not pass. */
-export function failuresIn(verdicts: readonly Omit<CheckVerdict, 'at'>[]): Failure[] {
-  return verdicts.flatMap(({ check, verdict, why, short, undecided }) =>
-    verdict === 'pass' ? [] : [{ check, verdict, why, ...(short && { short }), ...(undecided && { undecided }) }],
+export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title'>)[]): Failure[] {
+  return verdicts.flatMap(({ check, title, verdict, why, short, undecided }) =>
+    verdict === 'pass' ? [] : [{ check, ...(title && { title }), verdict, why, ...(short && { short }), ...(undecided && { undecided }) }],
   )
 }
 

@@ -4,6 +4,7 @@ import type { Outcome, StepEvent } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, roughly, sayFirst } from '../say.ts'
+import { withTitles } from './check-titles.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
 import { topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
@@ -29,7 +30,7 @@ export interface RunScope extends Scope {
 }
 
 /** A whole check, or one assertion of a check that was otherwise judged. */
-export type NotChecked = { scenario?: string; why: string } & ({ check: string } | { assertion: string })
+export type NotChecked = { scenario?: string; why: string } & ({ check: string; title?: string } | { assertion: string })
 
 /** Whether `--strict` refuses a run, and an acceptance report has reservations about it. */
 export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial<RunScope>): boolean {
@@ -42,7 +43,7 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
   const counts = (
     [
       [failed, 'failed'],
-      [undecided, 'undecided'],
+      [undecided, 'inconclusive'],
       [passed, 'passed'],
       [notChecked.length, `not checked (${sayTopics(notChecked)})`],
     ] as const
@@ -67,6 +68,11 @@ export function sayNoLimit({ noLimit }: Scope): string {
 
 export function notCheckedName(item: NotChecked): string {
   return 'check' in item ? item.check : item.assertion
+}
+
+/** What people read: the short name of a check, or the title of an assertion. */
+export function notCheckedTitle(item: NotChecked): string {
+  return 'check' in item ? (item.title ?? item.check) : item.assertion
 }
 
 /**
@@ -99,7 +105,7 @@ export function scopeOf(
       .map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
     caveats: [
       ...glossary.caveats(view),
-      ...(recoveryMs > 0 ? ['no limit set for the time that the cluster takes to become healthy again'] : []),
+      ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : []),
     ],
   }
 }
@@ -143,7 +149,7 @@ export function withUntestedNodes(combined: Scope, scenarios: Scope[]): Scope {
   const [first, ...others] = scenarios.flatMap(({ neverPrimary }) => (neverPrimary ? [neverPrimary] : []))
   const neverPrimary = first?.filter(node => others.every(nodes => nodes.includes(node))) ?? []
   if (neverPrimary.length === 0) return combined
-  const caveat = `never primary in this run, so not shown to be able to take over: ${neverPrimary.join(', ')}`
+  const caveat = `these nodes were never primary, so failover to them was not tested: ${neverPrimary.join(', ')}`
   return { ...combined, neverPrimary, caveats: [...combined.caveats, caveat] }
 }
 
@@ -170,7 +176,7 @@ function notCheckedIn(
     ...without.map(check => ({ check, why: 'left out with --without' })),
   ].filter(({ check }) => !judged.has(check))
   return [
-    ...unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index),
+    ...withTitles(unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index), checks),
     ...steps
       .filter(({ check = '' }) => judged.has(check))
       .map(step => ({ assertion: assertionTitle(step), why: step.unwatched })),

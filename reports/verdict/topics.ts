@@ -43,6 +43,12 @@ const topics: [id: RegExp, topic: string][] = [
   [/^load-high-enough$/, 'test load'],
 ]
 
+/** Sorts checks by their ids, the most important first. */
+export function byImportance(one: string, other: string): number {
+  const rankOf = (name: string): number => (topics.findIndex(([id]) => id.test(name)) + 1 || topics.length + 1)
+  return rankOf(one) - rankOf(other)
+}
+
 /** Each topic once, the most important first. A name without a topic stands for itself. */
 export function topicsOf(names: string[]): string[] {
   return [

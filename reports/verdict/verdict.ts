@@ -4,12 +4,13 @@ import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/
 import type { Glossary } from '../glossary.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { causesIn } from './causes.ts'
+import { withTitles } from './check-titles.ts'
 import { damageIn, missingVerdicts } from './damage.ts'
 import { figuresOf, type Figures } from './figures.ts'
 import { gravestEnding, overall, type Overall } from './overall.ts'
 import { failuresIn, whyOf } from './reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
-import { checkedIn, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
+import { checkedIn, checksFor, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
@@ -57,16 +58,17 @@ export function verdictOf(record: RunRecord, glossary: Glossary, { strict, rejud
     ...(rejudged ? [] : parts.flatMap(part => missingFrom(part, glossary))),
   ]
   const scenarios = parts.map(part => judged(part, { glossary, damage, without }))
+  const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
   const frameless = views.some(({ begin }) => begin === undefined)
   return {
     ...overall({
       scenarios,
-      runChecks: frameless ? [] : worstOfEach(verdicts.filter(({ scenario }) => scenario === undefined)),
+      runChecks: frameless ? [] : withTitles(worstOfEach(verdicts.filter(({ scenario }) => scenario === undefined)), allChecks),
       damage,
       askedByName: plan?.askedByName ?? false,
       strict: strict === true || plan?.strict === true,
       atBest: end || rejudged ? 'pass' : (stored?.verdict ?? 'pass'),
-      tolerances: Object.values(glossary.systems).flatMap(({ checks }) => tolerancesOfChecks(checks)),
+      tolerances: tolerancesOfChecks(allChecks),
     }),
     scenarios,
     ...figuresOf(views, glossary),
@@ -147,7 +149,7 @@ function judged(
     ...(onlyWith === undefined ? {} : { onlyWith }),
     verdict,
     why: asRecorded?.why || whyOf(verdict, failures, doubt),
-    failures,
+    failures: view ? withTitles(failures, checksFor(view, glossary)) : failures,
     ...(asRecorded?.spoiled === undefined ? {} : { spoiled: asRecorded.spoiled }),
     ...(endedEarly === undefined ? {} : { endedEarly }),
     ...(causes.length > 0 ? { causes } : {}),

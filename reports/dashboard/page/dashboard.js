@@ -16,6 +16,8 @@ import { say, sayClock, sayDate, speak } from './words.js'
 /** An eye sees no more, and old machines have other things to do, in ms. */
 const drawEveryMs = 80
 
+const clusterKinds = /** @type {const} */ ({ twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' })
+
 const page = { clock: new Clock(), tape: new Tape(), presents: false }
 let drawing = 0
 let begun = false
@@ -60,7 +62,7 @@ function draw() {
   const moment = tape.at(clock.t)
   const { run, scenario } = moment
   write(byId('target'), run?.name ?? '')
-  write(byId('twin'), run === undefined ? '' : run.twin ? say('twin-in-containers') : say('real-cluster'))
+  write(byId('twin'), run === undefined ? '' : say(clusterKinds[run.cluster]))
   write(byId('scenario'), scenario?.title ?? '')
   write(byId('date'), run ? sayDate(run.startedAt) : '')
   write(byId('clock'), sayClock(moment.nowT))

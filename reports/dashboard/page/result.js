@@ -40,18 +40,23 @@ function fit(place) {
 function promises(verdicts) {
   const of = (/** @type {string} */ outcome) =>
     verdicts.filter(({ verdict, undecided }) => verdict === outcome && undecided === undefined)
-  const wrong = [...of('fail'), ...of('unknown')].map(({ verdict, statement, why }) => line(verdict, statement, why))
+  const wrong = [...of('fail'), ...of('unknown')].map(one => checkLine(one, `${one.check}: ${one.why}`))
   const open = verdicts.filter(({ undecided }) => undecided !== undefined)
   return [
     list(wrong),
-    list(of('pass').map(({ statement }) => line('pass', statement))),
+    list(of('pass').map(one => checkLine(one))),
     ...(open.length === 0
       ? []
       : [
           element('h2', say('not-decided-as-scenario-ended-early')),
-          list(open.map(({ statement }) => line('unknown', statement))),
+          list(open.map(one => checkLine(one))),
         ]),
   ]
+}
+
+/** The full statement is the tooltip. @param {Moment['verdicts'][number]} verdict @param {string} [why] */
+function checkLine({ verdict, title, statement }, why) {
+  return Object.assign(line(verdict, title, why), { title: statement })
 }
 
 /** @param {Node[]} lines */

@@ -153,10 +153,10 @@ const decisions = /** @type {const} */ ({
 
 /** The acceptance report's verdict, and what it means for going live. @param {import('../change.ts').EndChange} end @param {Moment} moment */
 export function sayGoLive(end, { run }) {
-  return say('label-and-value', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.twin)) })
+  return say('label-and-value', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.cluster === 'twin')) })
 }
 
-/** @param {import('../change.ts').EndChange} end @param {boolean | undefined} twin */
+/** @param {import('../change.ts').EndChange} end @param {boolean} twin */
 function meaningOf({ ending, decision, vetoed }, twin) {
   if (ending === 'fail' || ending === 'unhealed' || vetoed) return 'not-ready-to-go-live'
   if (decision === 'refused') return 'whether-it-may-go-live-still'
