@@ -1,29 +1,28 @@
-// Evidence as a report shows it: transcripts cut to a readable size, pictures as data, everything else as a file beside
-// the report.
+// Prepares evidence for a report: shortens transcripts, embeds pictures, and links to all other files.
 import { closeSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
 import { resolve, sep } from 'node:path'
 import type { Evidence } from '../harness/history/history.ts'
 import { passagesAround, type Passage } from './log-passages.ts'
 
 export type Exhibit = { title: string; path: string; bytes: number } &
-  /** `passages`: of a long log, the lines around the moments that were asked for */
+  /** `passages`: the lines of a long log around the requested times */
   (
     | { kind: 'text'; head: string; tail: string; leftOutBytes: number; passages?: Passage[] }
     | { kind: 'picture'; dataUri: string }
-    /** shown by its name; `linked` unless opening it would let a node's text act */
+    /** listed by name; `linked` unless a browser might run its content */
     | { kind: 'file'; linked: boolean; why: string }
   )
 
 const shownHeadBytes = 14_000
 const shownTailBytes = 6000
-/** All pictures of a report together: it has to fit into a mail. */
+/** The budget for all pictures of a report, so that it fits in an email. */
 const picturesBytes = 6_000_000
 
 const pictureTypes = new Set(['image/png', 'image/jpeg', 'image/webp'])
 /** What a browser opens as text, picture or download, and never runs. */
 const harmless = /\.(txt|log|json|jsonl|csv|png|jpe?g|webp|pcap|pcapng|zip|gz)$/i
 
-/** Reads evidence of one run's folder; pictures are taken as long as the budget lasts. */
+/** Reads evidence from one run's folder. Pictures are embedded until their budget is used up. */
 export class Exhibits {
   readonly #folder: string
   #leftBytes = picturesBytes
@@ -32,7 +31,7 @@ export class Exhibits {
     this.#folder = realpathSync(folder)
   }
 
-  /** `moments`: the times, on the run's clock, around which a log's lines are wanted */
+  /** `moments`: the times, on the run's clock, around which to show a log's lines */
   read({ title, path, contentType }: Evidence, moments: number[] = []): Exhibit {
     const file = this.resolve(path)
     if (file === undefined) return { title, path, bytes: 0, kind: 'file', linked: false, why: 'this file is missing' }
@@ -78,7 +77,7 @@ export class Exhibits {
     }
   }
 
-  /** The file itself, if it is one of this run's folder. */
+  /** The real path of the file, or undefined if it is missing or outside the run's folder. */
   resolve(path: string): string | undefined {
     try {
       const file = realpathSync(resolve(this.#folder, path))

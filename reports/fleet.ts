@@ -1,4 +1,4 @@
-// What the machines of a fleet are at: the labs, who has them, and how far the jobs are; as text, and as one page.
+// Shows the status of a fleet, as text and as an HTML page: its labs, who uses them, and the progress of its jobs.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashOf, html, Markup } from './html/markup.ts'
@@ -14,7 +14,7 @@ export interface FleetStatus {
   batches: FleetBatch[]
 }
 
-/** Times are in UTC, as ISO 8601 has them. */
+/** Times are ISO 8601, in UTC. */
 export interface FleetLab {
   name: string
   /** the worker or person that holds it, and what runs there */
@@ -23,7 +23,7 @@ export interface FleetLab {
   since?: string
   bookedBy?: string
   bookedUntil?: string
-  /** why workers leave it alone */
+  /** why workers skip it */
   unfit?: string
   restsUntil?: string
   /** a crashed run whose faults the next run heals first */
@@ -42,11 +42,11 @@ export interface FleetJob {
   worker?: string
   since?: string
   exitCode?: number
-  /** how the run ended, by its exit code; absent where that was no run */
+  /** derived from the exit code; absent if the job was not a run */
   verdict?: Ending
   run?: string
   why?: string
-  /** how often it was begun */
+  /** how often it was started */
   attempts: number
 }
 
@@ -65,12 +65,12 @@ export function fleetText({ workers, labs, batches }: FleetStatus): string {
   ].join('\n')
 }
 
-/** What passed, and what waits, is counted; people want to know of the others. */
+/** Jobs that passed or are waiting are only counted. */
 function isListed({ state, verdict }: FleetJob): boolean {
   return state === 'running' || state === 'given up' || (state === 'ended' && verdict !== 'pass')
 }
 
-/** From what matters most now. */
+/** The most urgent fact comes first. */
 function labLines({ holder, doing, since, bookedBy, bookedUntil, unfit, restsUntil, leftBy }: FleetLab): string[] {
   const lines = [
     holder !== undefined && `${oneLine(doing ?? 'in use')}, by ${oneLine(holder)} since ${time(since)}`,
@@ -101,12 +101,12 @@ function jobDetails({ state, lab, worker, since, run, why, attempts }: FleetJob)
   ].join(', ')
 }
 
-/** In the time of this machine, to the minute. */
+/** In local time, to the minute. */
 export function time(utc: string | Date | undefined): string {
   return utc === undefined ? '' : new Date(utc).toLocaleString('sv-SE', { dateStyle: 'short', timeStyle: 'short' })
 }
 
-/** A browser that shows it reads the file again after so many seconds. */
+/** How often the browser reloads the page, in seconds. */
 const readAgainAfter = 30
 
 export function fleetPage(status: FleetStatus): string {

@@ -5,9 +5,9 @@ import type { Presentation } from '../harness/presentation.ts'
 export type GlossaryCheck = Pick<Check, 'name' | 'title' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
 
 export interface Glossary {
-  /** by the fault's kind: one sentence, with what it cannot show */
+  /** by fault kind: what the fault does, and what it cannot show */
   faults: Record<string, string>
-  /** by the acceptance row's id */
+  /** by requirement id */
   rows: Record<string, { statement: string; source: string }>
   /** by the system's name */
   systems: Record<string, Presentation & { checks: readonly GlossaryCheck[] }>

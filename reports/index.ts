@@ -1,4 +1,4 @@
-// All reports of a run, from its folder alone: report.html, junit.xml, allure-results and, with Java, allure-report.
+// Writes all reports of a run from its folder: report.html, junit.xml, allure-results and (with Java) allure-report.
 import { existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateAllureReport, writeAllureResults, type AllureReport } from './ci/allure.ts'
@@ -20,13 +20,13 @@ interface WrittenReports {
   html: string
   junit: string
   allureResults: string
-  /** settles when the Allure report is there, which takes Java some seconds */
+  /** settles when the Allure report is generated, which takes a few seconds */
   allure: Promise<AllureReport>
   /** files in which a secret was found, and removed */
   redacted: string[]
 }
 
-/** Removes the secrets from everything in the folder first, so that whatever is made from it is free of them. */
+/** Redacts the whole folder first, so that no secret can reach a report. */
 export async function writeReports(
   runDir: string,
   {
@@ -38,9 +38,9 @@ export async function writeReports(
   }: Opening & {
     secrets: string[]
     glossary: Glossary
-    /** runs of earlier nights, to be shown beside this one */
+    /** earlier nightly runs, for the trend chart */
     earlier?: RunFile[]
-    /** Allure's own HTML report takes Java some seconds */ allureReport?: boolean
+    /** whether to generate Allure's HTML report, which takes a few seconds */ allureReport?: boolean
   },
 ): Promise<WrittenReports> {
   const redacted = redactFolder(runDir, secrets)
@@ -48,7 +48,7 @@ export async function writeReports(
   const html = join(runDir, 'report.html')
   const junit = join(runDir, 'junit.xml')
   writeAllureResults(report, runDir, counting)
-  // Java is at work while the others are written.
+  // Java runs while the other reports are written.
   const allure = allureReport
     ? generateAllureReport(runDir)
     : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
@@ -81,7 +81,7 @@ function read(
   ])
   const counting = run.scenarios.flatMap(({ id }): Counting[] => {
     const path = run.takes?.[id] ?? '.'
-    // Only the conclusion knows of a scenario for which no cluster came up.
+    // A scenario whose cluster never came up is recorded only in conclusion.json.
     const from = [reports.get(path), report].find(one => one?.scenarios.some(scenario => scenario.id === id))
     const scenario = from?.scenarios.find(one => one.id === id)
     return from && scenario ? [{ report: from, scenario, path: from === report ? '.' : path }] : []

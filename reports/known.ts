@@ -1,34 +1,33 @@
-// What those who follow a run know of its faults, doors and nodes, from the events so far: on a terminal and on the
-// board.
+// Tracks the current state of a run's faults, endpoints and nodes, for the live terminal view and the dashboard.
 import type { FaultEvent, SampleEvent } from '../harness/history/history.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
 
 export interface OpenFault extends Pick<FaultEvent, 'node' | 'phase' | 'effect'> {
   title: string
-  /** the id of the first fault that began with it */
+  /** the id of the first of the faults that were injected together with it */
   blow: string
   requestedT: number
-  /** when it is undone whatever happens */
+  /** when it is healed at the latest */
   untilT: number | undefined
 }
 
-/** What a witness said last, and since when it has said so. */
+/** The latest state that one observer reported, and since when it has been unchanged. */
 export interface LatestState extends Lane {
   t: number
   sinceT: number
 }
 
-/** by id; one that is undone is no longer here */
+/** by id; a fault is removed once it is healed */
 export type Faults = Map<string, OpenFault>
-/** by thing and witness */
+/** by subject and observer */
 export type LatestStates = Map<string, LatestState>
-/** by door, since when it has not answered */
+/** by endpoint, since when it has not responded */
 export type Silent = Map<string, number>
 
-/** Nobody can say which of the faults that begin within that time cost the service, in ms. */
+/** Faults that start within this many ms share one outage, because it cannot be attributed to either. */
 export const togetherMs = 1000
 
-/** Returns the fault as it is now. */
+/** Applies the event, and returns the fault's new state. */
 export function takeFault(faults: Faults, event: FaultEvent): OpenFault {
   const known = faults.get(event.id)
   const requested = event.phase === 'requested'
@@ -46,12 +45,12 @@ export function takeFault(faults: Faults, event: FaultEvent): OpenFault {
   return fault
 }
 
-/** What was said longer ago is no longer known: consoles and pages are asked every few seconds. In ms. */
+/** A sample is stale after this many ms. Consoles and pages are polled every few seconds. */
 export const freshMs = 15_000
-/** A shorter silence of a door is no news, in ms. */
+/** A shorter interruption of an endpoint is not announced, in ms. */
 const silenceMs = 1000
 
-/** Returns what is news: a witness who says something else, a door that fell silent, and one that answers again. */
+/** Applies the sample. Returns what changed, if anything; `back` is set if an endpoint responds again. */
 export function takeSample(
   { words, silent, t: now }: { words: LatestStates; silent: Silent; t: number },
   sample: SampleEvent,
@@ -61,7 +60,7 @@ export function takeSample(
   const lane = t < now - freshMs ? undefined : understood(sample, present)
   const key = lane && `${lane.name} ${lane.by}`
   const before = key === undefined ? undefined : words.get(key)
-  // Records are fetched after the last heal, and a failed look is told when its time is up: both speak of the past.
+  // Ignore late samples: flight records arrive after the last heal, and a timeout is recorded only when it expires.
   if (!lane || key === undefined || (before && before.t > t)) return undefined
   const same = before?.text === lane.text && before.holder === lane.holder
   words.set(key, { ...lane, t, sinceT: same ? before.sinceT : t })
@@ -69,7 +68,7 @@ export function takeSample(
   if (lane.about !== 'door') return news
   const { name } = lane
   const since = silent.get(name)
-  // A port that is open serves nobody yet: every protocol has to answer.
+  // An open port is not enough: every protocol has to respond.
   const heard = [...words.values()].filter(word => word.about === 'door' && word.name === name)
   if (heard.some(word => word.style === 'bad' && word.t > now - freshMs)) {
     if (since === undefined) silent.set(name, t)
@@ -79,7 +78,7 @@ export function takeSample(
   return since !== undefined && t - since >= silenceMs ? { about: lane, back: { name, afterMs: t - since } } : news
 }
 
-/** A value that is not understood is for the checks to complain about. */
+/** Ignores a malformed value. Reporting it is the job of the checks. */
 function understood(sample: SampleEvent, present: Presentation['present']): Lane | undefined {
   try {
     return present(sample)

@@ -1,4 +1,4 @@
-// The rows of a timeline: what each witness said, as its system tells it, in the order in which a reader looks for them.
+// Turns samples into the rows of a timeline, one for each observer: endpoints first, then nodes, then the cluster.
 import type { History, SampleEvent } from '../harness/history/history.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
 import { oneLine } from './redact.ts'
@@ -7,14 +7,14 @@ export interface Row {
   about: Lane['about']
   name: string
   by: string
-  /** for doors: every reading is drawn */
+  /** whether every sample is drawn, as for endpoints */
   every: boolean
   samples: SampleEvent[]
-  /** in time; neighbouring ones differ */
+  /** in order of time; adjacent stretches differ */
   stretches: Stretch[]
 }
 
-/** From and to in ms since the run's start. */
+/** `from` and `to` are in ms since the start of the run. */
 export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'marked'> {
   from: number
   to: number
@@ -26,7 +26,7 @@ export function rowsOf(history: History, { present }: Pick<Presentation, 'presen
   const groups = Map.groupBy(samples, ({ probe, from, node }) => `${probe}|${from ?? ''}|${node ?? ''}`)
   const rows = [...groups.values()].flatMap(group => rowOf(group, present, nodes) ?? [])
   const order = ['door', 'node', 'cluster']
-  // As equal ones stay in the order in which they were first seen.
+  // The sort is stable, so equal rows keep the order of their first sample.
   return rows.sort(
     (a, b) =>
       order.indexOf(a.about) - order.indexOf(b.about) ||
@@ -36,7 +36,7 @@ export function rowsOf(history: History, { present }: Pick<Presentation, 'presen
   )
 }
 
-/** What is of no node, or of one that the run does not name, stands last. */
+/** A row without a known node comes last. */
 function placeIn(nodes: string[], { samples: [first] }: Row): number {
   const place = nodes.indexOf(first?.node ?? '')
   return place < 0 ? nodes.length : place
@@ -57,7 +57,7 @@ function rowOf(samples: SampleEvent[], present: Presentation['present'], nodes: 
   }
 }
 
-/** A value of an unexpected shape is for the checks to complain about; here it is only shown as such. */
+/** A malformed value is only marked here. Reporting it is the job of the checks. */
 function understood(sample: SampleEvent, present: Presentation['present']): Lane | 'unclear' | undefined {
   try {
     return present(sample)
@@ -68,7 +68,7 @@ function understood(sample: SampleEvent, present: Presentation['present']): Lane
 
 const longestText = 120
 
-/** A state holds until the next look; where the looks stop for much longer than usual, nothing is claimed. */
+/** A state lasts until the next sample. If sampling pauses for much longer than usual, the row has a gap. */
 function stretchesOf(samples: SampleEvent[], lanes: (Lane | 'unclear' | undefined)[], nodes: string[]): Stretch[] {
   const found: Stretch[] = []
   const longest = longestPause(samples)
@@ -83,7 +83,7 @@ function stretchesOf(samples: SampleEvent[], lanes: (Lane | 'unclear' | undefine
         : {
             style: lane.style,
             text: oneLine([lane.text, lane.more].filter(Boolean).join(', ')).slice(0, longestText),
-            // What answers may be called by a name of its own, which is no node's.
+            // A server may report a name that is not the name of a node.
             ...(lane.about !== 'node' && nodes.includes(lane.holder ?? '') ? { holder: lane.holder } : {}),
             ...(lane.marked ? { marked: true } : {}),
           }
@@ -107,7 +107,7 @@ function longestPause(samples: SampleEvent[]): number {
   return 5 * (pauses[Math.floor(pauses.length / 2)] ?? 1000)
 }
 
-/** Who served, one after the other, by the first row that knows: `{ name: 'VIP', nodes: ['a', 'b', 'a'] }`. */
+/** The successive primaries, from the first row that has any: `{ name: 'VIP', nodes: ['a', 'b', 'a'] }`. */
 export function primariesIn(rows: Row[]): { name: string; nodes: string[] } | undefined {
   for (const { name, stretches } of rows) {
     const nodes = stretches

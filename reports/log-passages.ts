@@ -5,7 +5,7 @@ export type Passage = { text: string } | { leftOutLines: number }
 /** How many characters are shown for each moment, and for one log at most. */
 const perMoment = 10_000
 const perLog = 80_000
-/** A line after a moment is wanted as much as one that is this many times closer before it: effects follow causes. */
+/** Show this many times more of the log after a moment than before it, because effects follow their cause. */
 const afterOverBefore = 5
 /** A longer line, or a traceback, is cut so that it cannot use up a moment's share. */
 const longestEntry = 2000

@@ -1,4 +1,4 @@
-// What every report shows, worked out once from the history and its verdict; no report interprets events by itself.
+// Builds the data that every report shows from a history and its verdict, so that no report interprets events itself.
 import { customChecksIn, scenariosOf, worst, type ScenarioView } from '../harness/check.ts'
 import type {
   LimitValues,
@@ -30,7 +30,7 @@ export interface Report {
   run: string
   ending: Ending
   exitCode: number
-  /** for people: why it ended so */
+  /** why it did not pass */
   reasons: Reason[]
   scope: RunScope
   /** what is missing from its history or evidence */
@@ -41,7 +41,7 @@ export interface Report {
     name: string
     system: string
     twin: boolean
-    /** where clients come in */
+    /** the endpoints that clients connect to */
     doors: { name: string; address: string }[]
     nodes: { name: string; addresses: Record<string, string> }[]
   }
@@ -55,9 +55,9 @@ export interface Report {
   leftOut: { id: string; why: string }[]
   scenarios: ScenarioReport[]
   made: Tally[]
-  /** which nodes served, one after the other, where the service moves */
+  /** the successive primaries, if the service moves between nodes */
   holders: { name: string; nodes: string[] } | undefined
-  /** what each witness saw, for the timeline */
+  /** what each observer saw, for the timeline */
   rows: Row[]
   presentation: Pick<Presentation, 'product' | 'legend' | 'allWrites'>
 }
@@ -67,17 +67,17 @@ export interface ScenarioReport {
   system: string
   title: string
   ending: Ending
-  /** as run.json has it: all of it */
+  /** the full text, as in run.json */
   why: string
   reasons: Reason[]
-  /** why its body did not run to its end */
+  /** the error that ended it early */
   endedEarly: string | undefined
   /** what went wrong besides the checks, such as a fault that never took effect */
   causes?: string[]
   from: number
   to: number
   rows: RowReport[]
-  /** neighbouring steps of the same stage of the arc */
+  /** consecutive steps, grouped by stage */
   stages: StageReport[]
   checks: CheckReport[]
   scope: Scope
@@ -123,7 +123,7 @@ export interface StepReport {
   rows: string[]
   expected?: string
   observed?: string
-  /** of a wait in vain */
+  /** the last observation of a wait that failed */
   seenLast?: string
   within?: string
   for?: string
@@ -138,13 +138,13 @@ export interface CheckReport {
   statement: string
   verdict: Outcome
   why: string
-  /** the same in one line, where that is shorter */
+  /** `why` in one line, if that is shorter */
   short?: string
-  /** `why` without what is said once for all checks, and without where the limits come from */
+  /** `why` without the part that all checks share, and without the sources of limits */
   told: string
-  /** where that is the word of the scenario's assertions */
+  /** set if the verdict comes from the scenario's assertions */
   assertions?: Assertions
-  /** why `told` decides nothing */
+  /** why the check is inconclusive despite `told` */
   undecided?: 'ended early' | 'late host'
   at: number[]
   bounds: LimitReport[]
@@ -154,9 +154,9 @@ export interface FaultReport {
   id: string
   fault: string
   node: string
-  /** what it does, for people: `isolate primary-node from every network` */
+  /** what it does: `isolate primary-node from every network` */
   title: string
-  /** what this kind of fault is, with what it cannot show */
+  /** the description of this kind of fault, including what it cannot show */
   what: string
   phases: Partial<Record<FaultPhase, { t: number; detail: string }>>
 }
@@ -164,7 +164,7 @@ export interface FaultReport {
 export interface OutageReport extends RecordedOutage {
   title: string
   boundMs: number | undefined
-  /** as each place and protocol saw it */
+  /** the outage as each observer saw it */
   sightings: RecordedOutage[]
   /** `reads 3.80 s, writes 16.00 s`; empty if they do not differ */
   breakdown: string
@@ -302,7 +302,7 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
   }
 }
 
-/** Many assertions are told as the first that failed, and the sources of limits have their own place. */
+/** Shortens a reason: summarizes assertions by the first failure, and drops the sources of limits. */
 function readable(reason: Reason, checks: CheckReport[], limits: LimitReport[]): Reason {
   const { assertions, undecided } = checks.find(({ name }) => name === reason.check) ?? {}
   const why =
@@ -329,7 +329,7 @@ function systemOf(id: string): string {
   return id.split('/')[0] ?? id
 }
 
-/** An assertion whose check was excused shows no more than the check does. */
+/** A failed assertion is shown as inconclusive if its check is, for example because the test host was overloaded. */
 function stepsOf(events: History, checks: CheckReport[]): StepReport[] {
   const tolerated = new Set(checks.flatMap(({ name, verdict }) => (verdict === 'unknown' ? name : [])))
   const steps = new Map<string, StepReport>()

@@ -1,4 +1,4 @@
-// No secret leaves in a report, and no text from a node can act: not on a terminal, not in a page.
+// Keeps secrets out of reports, and strips terminal escape sequences from text that comes from nodes.
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
@@ -7,9 +7,8 @@ export const redacted = '[redacted]'
 type Redact = (text: string) => string
 
 /**
- * Replaces every secret, as it is and as it travels: percent-encoded, form-encoded, escaped for JSON or HTML, in base64
- * (also in the middle of a longer base64 text, as in `Authorization: Basic`), and line by line where it has lines (a
- * private key).
+ * Replaces every secret, verbatim or encoded: percent-encoded, form-encoded, escaped for JSON or HTML, or in base64
+ * (also inside a longer text, as in `Authorization: Basic`). Each line of a multi-line secret is replaced, too.
  */
 export function redactor(secrets: string[]): Redact {
   const forms = formsOf(secrets)
@@ -56,9 +55,8 @@ function encodings(secret: string): string[] {
 const shortestInside = 6
 
 /**
- * Base64 takes three bytes at a time, so a secret inside a longer text looks different at each of three offsets; the
- * characters
- * that also depend on its neighbours are left away:  `user:` + `secret`  →  …c2VjcmV0
+ * Base64 encodes three bytes at a time, so a secret inside a longer text looks different at each of three offsets.
+ * Characters that also depend on the surrounding bytes are dropped: `user:` + `secret` → …c2VjcmV0
  */
 function insideBase64(secret: string): string[] {
   const bytes = Buffer.from(secret)
@@ -72,10 +70,7 @@ function insideBase64(secret: string): string[] {
   return [...whole, ...inside].filter(form => form.length >= shortestInside)
 }
 
-/**
- * Redacts every file of a folder in place; returns those it had to change. Binary files keep their length: the secret
- * is masked.
- */
+/** Redacts every file of a folder in place, and returns the changed ones. Binary files keep their length. */
 export function redactFolder(folder: string, secrets: string[]): string[] {
   const forms = formsOf(secrets).map(form => Buffer.from(form))
   if (forms.length === 0) return []
@@ -87,10 +82,7 @@ export function redactFolder(folder: string, secrets: string[]): string[] {
     .filter(path => statSync(path).size > 0 && redactFile(path, forms, any, redact))
 }
 
-/**
- * One expression over all bytes is twenty times quicker than a search for each form; a string cannot hold more than
- * that.
- */
+/** One regular expression is 20 times faster than a search for each form, but needs the file to fit in a string. */
 const longestString = 2 ** 28
 
 function redactFile(path: string, forms: Buffer[], any: RegExp, redact: Redact): boolean {
@@ -142,14 +134,11 @@ const sequences = new RegExp(
   `(?:${esc}\\[|\u009B)[0-?]*[ -/]*[@-~]|(?:${esc}[\\]PX^_]|[\u009D\u0090\u0098\u009E\u009F])[^\u0007\u009C${esc}\u009D\u0090\u0098\u009E\u009F]{0,4096}(?:\u0007|\u009C|${esc}\\\\)|${esc}[ -/]*[0-~]`,
   'g',
 )
-// What is left of them, other control characters, and the marks that turn the direction of writing.
+// Leftovers of those sequences, other control characters, and bidirectional marks.
 const controls = /(?![\t\n])[\p{Cc}\u200E\u200F\u202A-\u202E\u2066-\u2069\uFEFF]/gu
 const halfCharacters = /[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g
 
-/**
- * A text from a node without anything a terminal would obey. Line ends become `\n`; a carriage return cannot overwrite
- * a line.
- */
+/** Strips everything that a terminal would interpret. A carriage return becomes `\n`, so it cannot overwrite a line. */
 export function plain(text: string): string {
   return text
     .replace(sequences, '')
@@ -158,7 +147,7 @@ export function plain(text: string): string {
     .replace(halfCharacters, '\uFFFD')
 }
 
-/** The same on one line: for titles, table cells and status lines. */
+/** Like `plain`, on one line: for titles, table cells and status lines. */
 export function oneLine(text: string): string {
   return plain(text).replace(/\s+/g, ' ').trim()
 }

@@ -1,4 +1,4 @@
-// run.json: what a run said of itself in the end.
+// Reads run.json, the summary that a run writes when it ends.
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Convergence as Converged, Outage as Measured } from '../harness/check.ts'
@@ -9,17 +9,17 @@ import type { Scope } from './verdict/scope.ts'
 
 export type { Ending }
 
-/** Time without service after a fault; 0 ms: none was seen. The first version's runs hold no more than is required. */
+/** The outage after a fault; 0 ms if none was observed. The first release wrote only the required fields. */
 export type RecordedOutage = Pick<Measured, 'fault' | 'ms' | 'errorMs'> & Partial<Measured> & InScenario
 
-/** From the heal of a fault to a whole cluster. */
+/** The recovery time: from the heal of a fault until the cluster is healthy. */
 export type RecordedConvergence = Pick<Converged, 'fault' | 'ms'> & Partial<Converged> & InScenario
 
 export interface InScenario {
-  /** in which it was measured */
+  /** the scenario in which it was measured */
   scenario?: string
   boundMs?: number
-  /** nobody states a limit for it */
+  /** no limit is set for it */
   unbounded?: true
 }
 
@@ -35,26 +35,26 @@ export interface RunFile {
   versions: Record<string, string>
   scenarios: ScenarioEnd[]
   outages: RecordedOutage[]
-  /** the same outages as each place and protocol saw them */
+  /** the same outages as each observer saw them */
   sightings?: RecordedOutage[]
   convergences?: RecordedConvergence[]
-  /** what clients made; the most important first */
+  /** what clients wrote, the most important kind first */
   made?: Tally[]
-  /** the first of `made`: all that runs of version 0.1.0 tell of it */
+  /** the first entry of `made`; version 0.1.0 wrote only this */
   accounts?: Omit<Tally, 'thing'>
   /** defects that were planted in the twin on purpose */
   planted?: { name: string; what: string }[]
-  /** checks that were taken out on purpose */
+  /** checks that were disabled with `--without` */
   without?: string[]
-  /** scenarios of the system that were not asked for */
+  /** scenarios of the system that were not selected */
   leftOut?: { id: string; why: string }[]
-  /** which part of all scenarios it was, where several machines shared them: `2/5` */
+  /** its share of the scenarios, if several machines split them: `2/5` */
   shard?: string
   /** anything that was not checked makes it inconclusive */
   strict?: boolean
-  /** the command that runs it again */
+  /** the command that reruns it */
   again?: string
-  /** by scenario, the folder of the take that counts, relative to this; only where something was taken again */
+  /** by scenario, the relative folder of the attempt that counts; absent if the run has only one part */
   takes?: Record<string, string>
 }
 
@@ -65,10 +65,10 @@ export interface ScenarioEnd {
   covers: string[]
   /** the option that added it to the run, if it is not a test of its own */
   onlyWith?: string
-  /** from its first look at the cluster to its last, in ms */
+  /** from its first sample to its last, in ms */
   tookMs?: number
   why?: string
-  /** what this host did, where that alone is why nothing was shown */
+  /** how the test host was overloaded, if that is the only reason why there is no result */
   spoiled?: string
   /** the checks that did not pass */
   failures?: Failure[]
@@ -88,11 +88,11 @@ export interface Failure extends Pick<VerdictEvent, 'undecided'> {
   title?: string
   verdict: 'fail' | 'unknown'
   why: string
-  /** in one line, where that is shorter */
+  /** `why` in one line, if that is shorter */
   short?: string
 }
 
-/** Throws SyntaxError where the file is no run's. */
+/** Throws SyntaxError if the file is not a run's result. */
 export function readRun(runDir: string, file = 'run.json'): RunFile {
   const path = join(runDir, file)
   const run = parsed(path) as Partial<RunFile> | null
@@ -101,7 +101,7 @@ export function readRun(runDir: string, file = 'run.json'): RunFile {
   return run as RunFile
 }
 
-/** What was tested, by the name that the run was given; of a twin that is Haywire itself. */
+/** The name of the build under test. The default is Haywire's own version, which includes the twins. */
 export function buildOf({ versions: { build, haywire = 'of unknown version' } }: Pick<RunFile, 'versions'>): string {
   return build === undefined ? `haywire ${haywire}` : `build ${build}`
 }
@@ -115,22 +115,22 @@ function parsed(path: string): unknown {
   }
 }
 
-/** How the run ended with what was taken again, where something was: of each scenario the take that counts. */
+/** The final result of a run, including its reruns. */
 export function readConcluded(runDir: string): RunFile {
   return readRun(runDir, existsSync(join(runDir, 'conclusion.json')) ? 'conclusion.json' : 'run.json')
 }
 
-/** Whether a run ended in that folder: that is enough to compare it with others. */
+/** Whether the folder has a run.json, which is enough to compare it with other runs. */
 export function hasResult(folder: string): boolean {
   return existsSync(join(folder, 'run.json'))
 }
 
-/** Whether a folder is a run's: it has what reports are made from. */
+/** Whether the folder has the files that reports are generated from. */
 export function isRunFolder(folder: string): boolean {
   return hasResult(folder) && existsSync(join(folder, 'history.jsonl'))
 }
 
-/** What clients made, whichever version wrote it down. */
+/** What clients wrote, whichever version recorded the run. */
 export function madeIn({ made, accounts }: Pick<RunFile, 'made' | 'accounts'>): Tally[] {
   return made ?? (accounts ? [{ thing: 'account', ...accounts }] : [])
 }

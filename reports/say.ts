@@ -1,4 +1,4 @@
-// Figures and counts in words, the same in every report.
+// Formats times and counts the same way in every report.
 import { sayMs } from '../harness/time/duration.ts'
 import { message } from '../harness/message.ts'
 import type { Tally } from '../harness/presentation.ts'
@@ -9,12 +9,12 @@ export function sayOutage(ms: number, errorMs: number): string {
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
-/** Behind an outage that does not count from the first attempt in vain. */
+/** The suffix for an outage that is not counted from the first failed request. */
 export function sayCounted(countedFrom: string | undefined): string {
   return countedFrom === undefined ? '' : `, counted from when ${countedFrom}`
 }
 
-/** Milliseconds while they can be told apart, then seconds. */
+/** Milliseconds below one second, otherwise seconds. */
 export function precise(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`
   return ms < 60_000 ? `${(ms / 1000).toFixed(2)} s` : `${(ms / 1000).toFixed(1)} s`
@@ -25,12 +25,12 @@ export function count(number: number, thing: string): string {
   return `${number.toLocaleString('en')} ${thing}${number === 1 ? '' : 's'}`
 }
 
-/** Everything that clients tried to make. */
+/** The number of writes that clients attempted. */
 export function triedIn({ acknowledged, refused, unknown }: Tally): number {
   return acknowledged + refused + unknown
 }
 
-/** A limit of a run, in the unit that its name ends in. */
+/** A limit, in the unit that its name ends in. */
 export function sayLimit(name: string, limit: number): string {
   if (name.endsWith('Ms')) return sayMs(limit)
   const figure = Number(limit.toPrecision(3))
@@ -41,7 +41,7 @@ export function sayLimit(name: string, limit: number): string {
       : `${name} ${figure}`
 }
 
-/** In one line. What has several begins with what was wanted, and ends with what was seen last. */
+/** A reason in one line. Of several lines, keeps the first (the expectation) and the last (the last observation). */
 export function inShort({ why, short = why }: { why: string; short?: string }): string {
   const [first = '', ...more] = short.trim().split('\n')
   const last = more.at(-1)

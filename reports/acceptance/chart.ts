@@ -1,5 +1,4 @@
-// What happened when, for paper: one bar for each door and each node, with the faults above them by their numbers. Patterns tell states
-// apart, not colours.
+// Draws the printed timeline: a bar for each endpoint and node, below the numbered faults, in black and white.
 import { html, Markup } from '../html/markup.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { ScenarioReport } from '../model.ts'
@@ -47,7 +46,7 @@ export function timeline(
     return own === undefined ? t(style) : translate(own)
   }
   const seconds = stepFor((to - from) / 1000)
-  // On the run's clock, like every other time in the book.
+  // Use the run's clock, like every other time in the report.
   const [first, last] = [Math.ceil(from / 1000 / seconds), Math.floor(to / 1000 / seconds)]
   const marks = Array.from({ length: last - first + 1 }, (_, index) => (first + index) * seconds)
   return html`<figure class="timeline"><svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="${t('what-happened-when')}">
@@ -63,7 +62,7 @@ const patterns = new Markup(
   '<defs><pattern id="hatch" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="4" height="4" fill="#fff"/><path d="M0 0V4" stroke="#000" stroke-width="2"/></pattern><pattern id="dots" width="4" height="4" patternUnits="userSpaceOnUse"><rect width="4" height="4" fill="#fff"/><circle cx="2" cy="2" r=".9" fill="#000"/></pattern></defs>',
 )
 
-/** Those that overlap lie above each other. */
+/** Overlapping faults are stacked. */
 function bracketsOf(faults: { begin: number; end: number }[]): { begin: number; end: number; level: number }[] {
   const ends: number[] = []
   return faults.map(({ begin, end }) => {
@@ -74,7 +73,7 @@ function bracketsOf(faults: { begin: number; end: number }[]): { begin: number; 
   })
 }
 
-/** Of several witnesses the first. */
+/** Keeps the first observer of each endpoint or node. */
 function onePerThing(rows: Row[]): Row[] {
   return [...new Map(rows.toReversed().map(row => [row.name, row])).values()].toReversed()
 }
@@ -101,7 +100,7 @@ function barsOf({ every, samples, stretches }: Row): Bar[] {
   return bars
 }
 
-/** At most some ten marks, at round seconds. */
+/** A round number of seconds that gives at most about ten ticks. */
 function stepFor(seconds: number): number {
   return [5, 10, 20, 30, 60, 120, 300, 600].find(step => seconds / step <= 10) ?? 1800
 }

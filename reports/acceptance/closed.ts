@@ -1,4 +1,4 @@
-// Reads `closed` of a reservation. A wrong guess would accept a cluster, so unclear text is refused.
+// Parses the `closed` field of an open issue. A wrong guess could accept a cluster, so unclear text is refused.
 import { z } from 'zod'
 
 const negative = anyOf(
@@ -21,7 +21,7 @@ const saysOpen = new RegExp(`^(?:${negative}|${filler}|否|没有|[未待](?:关
 const mayBeOpen = new RegExp(`^[^\\p{L}\\d]*(?:${negative}|[否未待没])|${unfinished}`, 'iu')
 const saysClosed = new RegExp(`[1-9]|${positive}|[是已✓✔]`, 'iu')
 
-/** The text if the reservation is closed, and undefined if it is still open. */
+/** The text if the issue is closed, and undefined if it is still open. */
 export const closed = z.string().transform((text, context) => {
   if (saysClosed.test(text) && !mayBeOpen.test(text)) return text
   if (saysOpen.test(text) && !/[1-9]/.test(text)) return undefined

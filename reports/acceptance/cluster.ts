@@ -1,4 +1,4 @@
-// What was tested and with what, what held before the first fault, and what was left behind.
+// The sections about the cluster: what was tested, its state before the first fault, and its state after the tests.
 import { worst } from '../../harness/check.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { html, type Markup } from '../html/markup.ts'
@@ -65,7 +65,7 @@ ${paperTable(
 <p>${t('times-in-utc-each-measured-time')}</p>`
 }
 
-/** As the product itself had it before the first fault, once for each cluster. */
+/** The product's configuration before the first fault, once for each cluster. */
 function configurations(runs: AcceptanceRun[], words: ReportWording): Markup[] {
   const clusters = new Map(runs.toReversed().map(run => [run.report.target.name, run]))
   return [...clusters].flatMap(([name, { exhibits: files }]) => {
@@ -125,7 +125,7 @@ function labels(runs: Pick<AcceptanceRun, 'label'>[]): string {
   return [...new Set(runs.map(({ label }) => label))].join(', ')
 }
 
-/** Checks of what a cluster looks like when all is over. */
+/** The checks that judge the final state of the cluster. */
 const afterwards = [
   'every-fault-proven-and-healed',
   'nothing-left-behind',

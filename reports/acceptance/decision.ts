@@ -1,4 +1,4 @@
-// Whether what the runs show may be accepted: only what was proven accepts anything. docs/acceptance-report.md has the rules.
+// Decides whether the runs justify accepting the cluster. docs/acceptance-report.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
 import type { ScenarioReport } from '../model.ts'
@@ -13,41 +13,41 @@ export type Decision = 'accepted' | 'accepted with reservations' | 'refused'
 
 export interface AcceptanceDecision {
   decision: Decision
-  /** whether what counts ran on twins: all of it, or a part */
+  /** how many of the attempts that count ran on a cluster that Haywire started in containers */
   twin: 'all' | 'some' | 'none'
   findings: DecisionReason[]
   /** of the attempts that count */
   scope: Scope
 }
 
-/** Why it is not simply accepted; the gravest first. */
+/** One reason why the cluster is not accepted outright. */
 export interface DecisionReason {
   kind: (typeof fromGravest)[number]
-  /** what it is about: a scenario's title, a defect, a reservation's text */
+  /** what it is about: a scenario's title, a defect, or the text of an open issue */
   about: string
-  /** in its own or in people's words, where there is more to say */
+  /** further details, if any */
   why: string
-  /** of a scenario: what it could not show */
+  /** for a scenario: why it did not pass */
   shortfall?: Shortfall
   /** the short names of the checks that it is about, in place of `about` */
   checks?: string[]
   severity?: Severity
 }
 
-/** What a scenario that did not pass leaves open, for those who sign; what a check has seen stands in its record. */
+/** Why a scenario did not pass, in brief. What each check observed is in the scenario's record. */
 export interface Shortfall {
   /** what went wrong besides the checks, such as a fault that never took effect */
   causes?: string[]
-  /** statements of the promises that were broken, or that nobody could judge */
+  /** the short names of the checks that failed or were inconclusive */
   checks: string[]
-  /** where it is no promise's fault */
+  /** a cause other than a check */
   reason?: AcceptancePhrase
 }
 
 export interface OpenIssue {
   text: string
   severity: Severity
-  /** who has it, and of a remark in which run and when */
+  /** who raised it; for a comment on the dashboard, also in which run and when */
   who: string
   run?: string
   t?: number
@@ -111,8 +111,8 @@ export function acceptanceDecisionOf(
 }
 
 /**
- * A later pass does not undo a failed check, even if those who sign agree to count the later one. An incomplete run may
- * have lost one.
+ * A later pass does not cancel a failed check, even if the signatories agree to count the later run. An incomplete
+ * run may have lost a failure.
  */
 function mayHaveFailed({ attempts }: Tested): boolean {
   return attempts.some(
@@ -153,7 +153,7 @@ function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
   return combinedScope([...countingIn(tested).map(({ scenario }) => scenario.scope), countedScope(runChecks, [])])
 }
 
-/** A check that was taken out on purpose has a finding of its own. */
+/** A check that was disabled with `--without` has a reason of its own. */
 function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
   const takenOut = runs.flatMap(({ report }) => report.without)
   const titles = scope.notChecked
@@ -172,7 +172,7 @@ function incomplete({ label, path, concluded }: AcceptanceRun): DecisionReason[]
   return damage.length > 0 ? [{ kind: 'incomplete', about: `${label} (${path})`, why: damage.join('; ') }] : []
 }
 
-/** Whether those who sign have agreed that later runs replace every scenario of this one. */
+/** Whether the signatories have agreed that later runs replace every scenario of this one. */
 function isRetested({ concluded, path }: AcceptanceRun, tested: Tested[]): boolean {
   const attempts = tested.flatMap(({ attempts }) => attempts.filter(({ run }) => run.path === path))
   return (
@@ -200,7 +200,7 @@ function gravity({ kind, severity }: DecisionReason): number {
   return fromGravest.indexOf(kind) + (severity ? severities.indexOf(severity) / 10 : 0)
 }
 
-/** What did not pass, and does not count because people say so, is told on the first page. */
+/** An attempt that did not pass and was replaced by an agreed retest is still listed on the first page. */
 function testedAgain({ title, attempts }: Tested): DecisionReason[] {
   return attempts.flatMap(({ scenario, replaced }) =>
     replaced?.reason === undefined || scenario.ending === 'pass'
@@ -230,8 +230,8 @@ function unique(planted: { name: string; what: string }[]): { name: string; what
 }
 
 /**
- * Those that people put on record during a run stand as they were said. The details may name who mends them, by when,
- * and that it is done: by the same text.
+ * Issues raised during a run keep their text and severity. An entry with the same text in details.yaml can add an
+ * owner, a due date and a closing date.
  */
 export function openIssuesIn(runs: AcceptanceRun[], { reservations: written = [] }: Details): OpenIssue[] {
   const alike = (text: string): string => oneLine(text).toLowerCase()

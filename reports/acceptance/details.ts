@@ -1,4 +1,4 @@
-// details.yaml: what only people know of an acceptance. Everything may be missing: the book then has an empty line.
+// The schema of details.yaml: facts that Haywire cannot know. For a missing key, the report has a blank line.
 import { z } from 'zod'
 import { severities } from '../../harness/history/history.ts'
 import { closed } from './closed.ts'

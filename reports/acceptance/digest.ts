@@ -1,13 +1,13 @@
-// What makes a book provable. book.json holds the record: each file of the runs with its hash, and the hash of the book's
-// own text. The record's hash is the seal. It is printed on every page, so that signed paper vouches for all of that.
+// Makes an acceptance report verifiable. book.json holds the record: the hash of each file of the runs, and the hash of
+// the report's text. The record's hash is the digest. It is printed on every page, so signed paper vouches for it all.
 //
-//   evidence, text of book.html → record → seal → pages → book.pdf → signature of seal and PDF
+//   evidence, text of book.html → record → digest → pages → book.pdf → signature of digest and PDF
 import { createHash, createPublicKey, sign, verify, type KeyObject } from 'node:crypto'
 import { z } from 'zod'
 import { sha256 } from './evidence-list.ts'
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/)
-/** Names nothing outside the folder that it is taken from. */
+/** A relative path that cannot leave its folder. */
 const inside = z
   .string()
   .refine(path => path !== '' && !path.includes('\0') && path.split('/').every(part => !['', '.', '..'].includes(part)))
@@ -26,7 +26,7 @@ export const sealedSchema = z.strictObject({
         files: z.array(z.strictObject({ path: inside, bytes: z.number(), sha256: hash })),
       }),
     ),
-    /** of book.html without the seal in it */
+    /** the hash of book.html with placeholders instead of the digest */
     text: hash,
   }),
   pdf: hash.nullable(),
@@ -37,8 +37,8 @@ export type Sealed = z.infer<typeof sealedSchema>
 export type Record = Sealed['record']
 
 /**
- * They stand for the seal until it is known. No text of a node can hold them, since `<` in it is escaped: on the page for
- * signatures the whole seal, on every page its beginning.
+ * Placeholders for the digest: in full on the signature page, and shortened on every page. Text from a node cannot
+ * contain them, because its `<` is escaped. Stored records hash these strings, so they must never change.
  */
 export const places = { whole: '<!--seal-->', short: '<!--short seal-->' }
 
@@ -46,7 +46,7 @@ export function digestOfRecord(record: Record): string {
   return sha256(JSON.stringify(record))
 }
 
-/** For people who compare it: in groups of eight. */
+/** In groups of eight, for comparing by eye. */
 export function grouped(seal: string): string {
   return seal.replaceAll(/.{8}(?=.)/g, '$& ')
 }
@@ -59,13 +59,13 @@ export function withDigest(page: string, seal: string): string {
   return page.replaceAll(places.whole, grouped(seal)).replaceAll(places.short, shortened(seal))
 }
 
-/** The text that the record has the hash of; undefined where the page does not carry that seal. */
+/** The text that the record hashes, or undefined if the page does not carry that digest. */
 export function withoutDigest(page: string, seal: string): string | undefined {
   if (!page.includes(grouped(seal)) || page.includes(places.whole) || page.includes(places.short)) return undefined
   return page.replaceAll(grouped(seal), places.whole).replaceAll(shortened(seal), places.short)
 }
 
-/** What is signed, in a form that openssl can check, too. */
+/** The signed text, which openssl can verify too. Stored signatures cover these exact words, so never change them. */
 function signedText({ record, pdf }: Pick<Sealed, 'record' | 'pdf'>): Buffer {
   return Buffer.from(`haywire book ${digestOfRecord(record)} pdf ${pdf ?? 'none'}\n`)
 }

@@ -1,20 +1,20 @@
-// Every file of a run with its size and SHA-256, as the book lists it and as it is found again.
+// Lists every file of a run with its size and SHA-256, for writing and for verifying an acceptance report.
 import { createHash } from 'node:crypto'
 import { createReadStream, lstatSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 
 export interface Listed {
-  /** below the run's folder, with slashes */
+  /** relative to the run's folder, with slashes */
   path: string
   bytes: number
   sha256: string
 }
 
-/** Reports that are made from the evidence, with new names in them each time: `haywire report` makes them again. */
+/** Allure's files are excluded: `haywire report` regenerates them, with new names each time. */
 const remade = /^(?:retakes\/[^/]+\/)*allure-(?:results|report)\//
 
-/** `others`: what is neither a file nor a folder, such as a link. Its target is never read. */
+/** `others`: entries that are neither a file nor a folder, such as links. Their targets are never read. */
 export function filesIn(folder: string): { files: string[]; others: string[] } {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => !entry.isDirectory())
@@ -27,7 +27,7 @@ export function filesIn(folder: string): { files: string[]; others: string[] } {
   }
 }
 
-/** As long as it is, or its first so many bytes. */
+/** Hashes the whole file, or only its first `bytes`. */
 export async function listedFile(folder: string, path: string, bytes?: number): Promise<Listed> {
   const file = join(folder, path)
   const length = bytes ?? lstatSync(file).size

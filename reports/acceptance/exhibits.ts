@@ -1,5 +1,4 @@
-// What the console printed and what the page showed, side by side and short enough for paper. The whole of it is in the
-// list of evidence, under the name that stands above.
+// Shows console output and screenshots side by side, shortened for print. Each caption names the full file.
 import type { Exhibit } from '../evidence.ts'
 import { html, Markup } from '../html/markup.ts'
 import { plain } from '../redact.ts'
@@ -7,7 +6,7 @@ import type { ReportWording } from './report.ts'
 
 type Shown = Exclude<Exhibit, { kind: 'file' }>
 
-/** `logs`: they are named alone, as they fill books of their own. */
+/** With `logs`, the files are only listed by name, because they are too long to print. */
 export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false } = {}): Markup {
   const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file')
   const named = all.filter(one => !(shown as Exhibit[]).includes(one))
@@ -28,10 +27,10 @@ function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
   }</figure>`
 }
 
-/** As many as leave room for the next step on the same page. */
+/** Few enough rows to leave room for the next step on the same page. */
 const headRows = 20
 const tailRows = 8
-/** Characters in a row of the page, where the text stands alone. */
+/** The characters in a full-width row. */
 const rowWidth = 150
 
 function excerpt({ head, tail, leftOutBytes }: Shown & { kind: 'text' }, shortened: string): string {

@@ -1,4 +1,4 @@
-// Says why a cluster is not simply accepted: on the first page, in the terminal and on the dashboard.
+// Says why a cluster is not accepted outright: on the first page, in the terminal and on the dashboard.
 import { html, type Markup } from '../html/markup.ts'
 import { cut, sayChecks, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
 import { severityPhrase, type AcceptancePhrase } from './phrases.ts'

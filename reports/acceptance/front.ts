@@ -1,4 +1,4 @@
-// The first two pages: what was decided and why, and where people sign.
+// The first two pages: the decision with its reasons, and the signatures.
 import { sayMs } from '../../harness/time/duration.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { html, Markup } from '../html/markup.ts'
@@ -39,13 +39,13 @@ function hasTwin({ runs }: AcceptanceReport): boolean {
   return runs.some(({ report }) => clusterKindOf(report.target) === 'twin')
 }
 
-/** As the contract has it, or as the runs do. */
+/** The product's name from details.yaml, or else from the runs. */
 function productOf({ details, runs }: AcceptanceReport): string {
   const names = runs.map(({ report }) => report.versions.product ?? report.presentation.product ?? report.target.name)
   return details.product ?? [...new Set(names)].join(', ')
 }
 
-/** `ssm-twin (R1, R3)`, for those that are twins or for the others. */
+/** `ssm-twin (R1, R3)`: the clusters that Haywire started in containers, or the others. */
 function ranOn({ runs }: AcceptanceReport, twin: boolean): string {
   const those = runs.filter(({ report }) => report.target.twin === twin)
   return [...Map.groupBy(those, ({ report }) => report.target.name)]

@@ -1,4 +1,4 @@
-// Puts a book together: what the runs and the people say, its pages, and the record that proves both.
+// Assembles an acceptance report from runs and details.yaml: its data, its pages, and the record that verifies them.
 import type { KeyObject } from 'node:crypto'
 import type { Glossary } from '../model.ts'
 import type { Language } from '../language/language.ts'
@@ -23,7 +23,7 @@ export interface AcceptanceOptions {
   documents?: SourceDocument[]
 }
 
-/** `folders`: of the runs, by the paths that the book calls them by. Throws RangeError where one cannot be listed. */
+/** `folders`: the runs' folders, by their names in the report. Throws RangeError if one cannot be listed. */
 export async function acceptanceReportOf(
   folders: Map<string, string>,
   { details, language, paper, haywire, key, documents = [] }: AcceptanceOptions,
@@ -79,11 +79,11 @@ export function renderAcceptanceReport(
   { key }: AcceptanceOptions,
 ): {
   html: string
-  /** the same for a printer, with the pages of the contents */
+  /** the print version, with page numbers in the table of contents */
   paper: (pages?: ReadonlyMap<string, number>) => string
   anchors: string[]
   decision: string
-  /** why it is not simply accepted, one line each */
+  /** why it is not accepted outright, one line each */
   reasons: string[]
   sealed: (pdf: Buffer | undefined) => { seal: string; content: string }
 } {

@@ -1,4 +1,4 @@
-// The matrix: each statement of the product's documents, what became of it, and which scenario showed it.
+// The requirements matrix: each documented requirement, its result, and the scenarios that tested it.
 import { worst } from '../../harness/check.ts'
 import type { Outcome } from '../../harness/history/history.ts'
 import { html, type Markup } from '../html/markup.ts'
@@ -10,11 +10,11 @@ interface MatrixRow {
   statement: string
   source: string
   outcome: Outcome | undefined
-  /** places of the scenarios in the book */
+  /** the indexes of those scenarios in the report */
   shownBy: number[]
 }
 
-/** Every requirement of the documents, with the worst that the attempts that count showed of it. */
+/** Every documented requirement, with its worst result in the attempts that count. */
 export function rowsIn({ tested, documents }: AcceptanceReport): MatrixRow[] {
   const all = [
     ...tested.flatMap(({ decisive }, index) => decisive.scenario.rows.map(row => ({ ...row, number: index }))),

@@ -1,4 +1,4 @@
-// book.html: the whole book in one file, for the screen, for a mail and for paper. Nothing in it can act or reach out.
+// Renders book.html, the whole acceptance report in one file. It runs no scripts and loads nothing.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { html, Markup } from '../html/markup.ts'
@@ -43,12 +43,12 @@ const sections: {
   { id: 'reading', title: 'how-to-read-this-report', body: howToRead },
 ]
 
-/** Every heading that the contents list, by its anchor. */
+/** The anchors of all headings in the table of contents. */
 export function anchorsIn({ tested }: AcceptanceReport): string[] {
   return ['signatures', ...sections.map(({ id }) => id), ...tested.map((_, index) => `scenario-${index + 1}`)]
 }
 
-/** `pages`: where a printer has put each anchor; only a book on paper knows that. */
+/** `pages`: the page number of each anchor, which is known only for the print version. */
 export function acceptanceReportPage(
   report: AcceptanceReport,
   words: ReportWording,
@@ -92,7 +92,7 @@ ${[...kinds].map(([kind, what]) => fact(kind, translate(what)))}
 </dl>`
 }
 
-/** Number of the document, seal and page stand on every page, whoever prints it. */
+/** Puts the document number, the digest and the page number on every printed page. */
 function pageRule({ document, paper }: AcceptanceReport, { t }: ReportWording): string {
   const quoted = (text: string): string =>
     `"${text.replaceAll(/[\\"<>]/g, character => `\\${character.codePointAt(0)?.toString(16)} `)}"`

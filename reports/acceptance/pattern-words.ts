@@ -1,16 +1,16 @@
-// A pattern for what a console or a page shows, in the words that those who sign can read: `/^Active as \S+/` is “Active as …”.
+// Rewrites regular expressions as readable text: `/^Active as \S+/` becomes “Active as …”.
 
-/** The other characters of a pattern than those that stand for themselves. */
+/** The special characters of a regular expression. */
 const signs = /[\\^$*+?|()[\]{}]/
 
-/** Replaces each pattern in a text; one without any words of its own is `otherwise`. */
+/** Replaces each pattern in a text. A pattern without literal words becomes `otherwise`. */
 export function withoutPatterns(text: string, otherwise = '…'): string {
   return text.replaceAll(/(?<![^\s[(])\/((?:[^/\\\n]|\\.)+)\/[a-z]*(?=$|[\s,;\])])/g, (whole, pattern: string) =>
     signs.test(pattern) ? (wordsOf(pattern) ?? otherwise) : whole,
   )
 }
 
-/** The same of what was expected, which may be a pattern as a whole. */
+/** Like `withoutPatterns`, for an expectation, which may be a bare pattern without slashes. */
 export function expectedWords(expected: string, otherwise: string): string {
   const text = withoutPatterns(expected, otherwise)
   return /^\^|\.\*|\\d/.test(text) ? (wordsOf(text) ?? otherwise) : text

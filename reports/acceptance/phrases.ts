@@ -206,22 +206,21 @@ const english = {
   files: 'Files:',
   screenshot: 'Screenshot: {title}',
   'shortened-here-file-has-all': '… truncated; see the file for the full text …',
-  // What happened when
+  // Timeline
   'what-happened-when': 'Timeline',
   // Matrix
   'scenarios-of-this-report-name-no': 'The scenarios in this report cover no documented requirements.',
   'row': 'Id',
   'statement-and-its-source': 'Requirement and source',
   'state': 'Result',
-  // Why a check decided nothing
+  // Why a check is inconclusive
   'until-scenario-ended-early': 'Until the scenario ended early:',
   'not-counted-as-host-of-tests': 'Not counted, because the test host was overloaded:',
-  // Verdicts of scenarios, checks and statements
-  // Severities of reservations
+  // Severities of open issues
   blocking: 'blocking',
   'before-go-live': 'before go-live',
   minor: 'minor',
-  // States in the picture of what happened when
+  // States in the timeline
   active: 'active',
   standby: 'standby',
   down: 'down',

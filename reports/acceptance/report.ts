@@ -1,4 +1,4 @@
-// All that a book is made of, and the few signs that every part of it uses.
+// The data of an acceptance report, and the formatting helpers that its sections share.
 import type { Translate, Translator } from '../language/translator.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { icon, type Tone } from '../html/words.ts'
@@ -14,7 +14,7 @@ import type { OpenIssue, Shortfall, AcceptanceDecision } from './decision.ts'
 export type Paper = 'a4' | 'letter'
 
 export interface AcceptanceReport {
-  /** its number, which stands on every page */
+  /** the document number, printed on every page */
   document: string
   paper: Paper
   language: string
@@ -24,7 +24,7 @@ export interface AcceptanceReport {
   details: Details
   runs: AcceptanceRun[]
   tested: Tested[]
-  /** those of the systems that were tested */
+  /** the vendors' documents for the systems that were tested */
   documents: SourceDocument[]
   reservations: OpenIssue[]
   verdict: AcceptanceDecision
@@ -37,7 +37,7 @@ export interface AcceptanceReport {
 export interface SourceDocument {
   system: string
   title: string
-  /** what the letters in the sources of its rows stand for */
+  /** what the letters in the sources of its requirements stand for */
   parts?: Record<string, string>
   rows: { id: string; statement: string; source: string }[]
 }
@@ -52,7 +52,7 @@ export function wordsOf(translator: Translator): ReportWording {
   return { t: translator.phrases(phrases), translate, translateReason, messageOf }
 }
 
-/** What people know, or an empty line for it. */
+/** The text, or a blank line to fill in by hand. */
 export function textOrBlank(text: string | undefined): Markup {
   return text === undefined || text.trim() === ''
     ? html`<span class="blank"></span>`
@@ -67,7 +67,7 @@ export function sign(tone: Tone, text: string): Markup {
   return html`<span class="sign ${tone}">${icon(tone)} ${text}</span>`
 }
 
-/** Columns with their widths in percent: nothing that a node has printed can make a table wider than the paper. */
+/** Column widths are fixed, in percent, so that output from a node cannot make a table wider than the paper. */
 export function paperTable(classes: string, columns: [head: string, width: number][], rows: Markup[]): Markup {
   return html`<table class="${classes}"><colgroup>${columns.map(([, width]) => html`<col style="width:${width}%">`)}</colgroup><thead><tr>${columns.map(([head]) => html`<th>${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>`
 }
@@ -78,7 +78,7 @@ export function list(items: string[] | undefined): Markup {
     : html`<ul>${items.map(item => html`<li>${item}</li>`)}</ul>`
 }
 
-/** In one line, as long as there is room for it. */
+/** On one line, truncated to `most` characters. */
 export function cut(text: string, most = 220): string {
   const line = oneLine(text)
   return line.length <= most ? line : `${line.slice(0, most)}…`
@@ -93,7 +93,7 @@ export function sayChecks(titles: string[], { t, translate }: ReportWording): st
   return `${shown.join(', ')}.${more > 0 ? ` ${t('and-more', { number: more })}` : ''}`
 }
 
-/** What a scenario could not show, in the words of those who sign: the beginning of each promise. */
+/** Why a scenario did not pass, in brief. */
 export function sayShortfall(
   { causes = [], checks, reason }: Shortfall, words: ReportWording): string {
   const { t, translateReason } = words
@@ -127,12 +127,12 @@ export function whyNotPassed(
   return verdict !== 'pass' && html`<small>${cut(seen, 600)}</small>`
 }
 
-/** `S1`: how the book calls a scenario; a run is `R1`. */
+/** A scenario's label in the report: `S1`. A run is `R1`. */
 export function scenarioLabel(index: number): string {
   return `S${index + 1}`
 }
 
-/** 14:25:08, of a moment in a run. */
+/** The UTC time of day of a moment in a run: `14:25:08`. */
 export function momentIn(run: AcceptanceRun, t: number): string {
   return new Date(Date.parse(run.report.startedAt) + t).toISOString().slice(11, 19)
 }

@@ -1,4 +1,4 @@
-// What a book tells of: every attempt at every scenario, the run that it was made in, and which of them count.
+// Collects every attempt at every scenario from the runs, and decides which attempts count.
 import { join } from 'node:path'
 import type { History, RemarkEvent } from '../../harness/history/history.ts'
 import { Exhibits } from '../evidence.ts'
@@ -8,21 +8,21 @@ import type { JudgedRun } from '../verdict/conclusion.ts'
 import { openConcluded, type Opening } from '../verdict/open-run.ts'
 
 export interface AcceptanceRun {
-  /** `R1`: how the book calls it */
+  /** its label in the report: `R1` */
   label: string
-  /** its folder, as the list of evidence has it */
+  /** its folder, as named in the list of evidence */
   path: string
-  /** it was made in the folder of another one, for scenarios that only the host had spoiled */
+  /** it is a further part of another run, such as a rerun after the test host was overloaded */
   retake: boolean
-  /** by its own history alone */
+  /** judged by its own history only */
   judged: JudgedRun
   report: Report
   history: History
   remarks: RemarkEvent[]
   exhibits: Exhibits
-  /** how it ended with its retakes; of those themselves nothing */
+  /** the result including its reruns; undefined for a rerun */
   concluded: JudgedRun | undefined
-  /** by scenario, the folder of the take that counts */
+  /** by scenario, the folder of the attempt that counts */
   takes: Record<string, string>
 }
 
@@ -35,28 +35,28 @@ export interface Attempt {
 
 export interface Replaced {
   by: string
-  /** what people say of it; of the run's own retakes the book knows the reason */
+  /** the reason from details.yaml; absent for an automatic rerun */
   reason?: string
 }
 
-/** One scenario with everything that was tried of it. */
+/** One scenario with all its attempts. */
 export interface Tested {
   id: string
   title: string
-  /** in the order in which they were made */
+  /** in order of time */
   attempts: Attempt[]
-  /** the worst of those that count, and of equals the last */
+  /** the worst attempt that counts; of equal ones, the last */
   decisive: Attempt
 }
 
-/** A later run that people let count in the place of an earlier one. */
+/** A later run that the signatories count in place of an earlier one. */
 export interface Retest {
   run: string
   replaces: string
   reason: string
 }
 
-/** `folders`: by the path that the book calls them by. */
+/** `folders`: the runs' folders, by their names in the report. */
 export function readRuns(folders: Map<string, string>, glossary: Glossary, opening: Opening = {}): AcceptanceRun[] {
   return [...folders]
     .flatMap(([path, folder]) => takesIn(path, folder, glossary, opening))
@@ -83,7 +83,7 @@ function takesIn(path: string, folder: string, glossary: Glossary, opening: Open
       ),
     }
   })
-  // Of a scenario that no run was made for, only the conclusion tells.
+  // A scenario whose cluster never came up is recorded only in conclusion.json.
   const told = new Set(runs.flatMap(({ report }) => report.scenarios.map(({ id }) => id)))
   const [first] = runs
   if (first && concluded.scenarios.some(({ id }) => !told.has(id)))

@@ -1,5 +1,4 @@
-// The record of one scenario: what had to hold, what was done, what was measured, and each step with console and page
-// side by side.
+// The record of one scenario: its faults, outages and checks, and each step with its evidence.
 import { sayMs } from '../../harness/time/duration.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
 import { html, type Markup } from '../html/markup.ts'
@@ -29,7 +28,7 @@ export function scenarioRecord({ tested }: AcceptanceReport, one: Tested, words:
   const { run, scenario } = one.decisive
   const index = tested.indexOf(one)
   const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
-  // What a check has to say stands beside its promise.
+  // The reasons of checks are shown in the table of checks.
   const otherReasons = scenario.reasons.filter(({ check }) => check === undefined)
   const remarks = run.remarks.filter(remark => remark.t >= from && remark.t <= to)
   return html`<section class="scenario" id="scenario-${index + 1}">
@@ -73,7 +72,7 @@ function faultTable({ faults, outages, to }: ScenarioReport, { t, translate }: R
   )
 }
 
-/** What was measured with its error, and the limit as a line. */
+/** A bar for the outage, with its error and a line at the limit. */
 function outageBar(
   { ms, errorMs, boundMs }: { ms: number; errorMs: number; boundMs: number | undefined },
   longest: number,

@@ -1,4 +1,4 @@
-// The procedure of a scenario as it was done: each step with what was expected and seen, and its evidence below.
+// The procedure table of a scenario: each step with what was expected and observed, and its evidence below.
 import { observedAfter } from '../../harness/steps/story.ts'
 import { html, Markup } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
@@ -10,7 +10,7 @@ import type { AcceptanceRun } from './runs.ts'
 
 const columns = 5
 const shownCharacters = 500
-/** A step that has so much to say may end a page, with its evidence on the next. */
+/** A step with a longer text may end a page, with its evidence on the next. */
 const longText = 160
 
 export function stepTable({ stages }: ScenarioReport, run: AcceptanceRun, words: ReportWording): Markup {
@@ -34,7 +34,7 @@ function stepRows(step: StepReport, run: AcceptanceRun, words: ReportWording): M
   const result = outcome ?? (to === undefined ? 'unknown' : undefined)
   const expected = expectedWords(step.expected ?? '', t('as-documented'))
   const observed = readable(step.observed ?? '')
-  // What was kept for experts is named, and not told.
+  // Logs that are collected at the end are only listed by name.
   const kept = stage === 'judge' && evidence.length > 0
   const asserted = !kept && (expected !== '' || observed !== '')
   return html`<tr class="step ${evidence.length > 0 && expected.length < longText && 'shown'}"><td>${momentIn(run, from)}</td><td${new Markup(asserted ? '' : ' colspan="3"')}>${translate(title)}</td>${
@@ -65,7 +65,7 @@ function readable(observed: string): string {
   return unquoted(withoutPatterns(observed))
 }
 
-/** Of what was seen as expected only that is told again which the expectation left open. */
+/** Replaces the part of an observation that repeats the expectation with "as expected". */
 function shortSeen(expected: string, observed: string, asExpected: string): string {
   if (expected !== '' && observed.startsWith(expected)) return `${asExpected}${observed.slice(expected.length)}`
   const facts = observed.split(', ')
@@ -73,7 +73,7 @@ function shortSeen(expected: string, observed: string, asExpected: string): stri
   return left.length <= facts.length / 2 ? `${asExpected}: ${left.join(', ')}` : observed
 }
 
-/** The text that a console printed, where that stands in quotes. */
+/** Removes the JSON quoting from console output. */
 function unquoted(said: string): string {
   return said.replace(/^"(?:[^"\\]|\\.)*"/, quoted => {
     try {

@@ -1,4 +1,4 @@
-// What was tried and what came of it, what was done otherwise than planned, what is still to be mended, and all evidence.
+// The report's tables of results, deviations, open issues and evidence.
 import { severities } from '../../harness/history/history.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { html, type Markup } from '../html/markup.ts'
@@ -21,7 +21,7 @@ import { severityPhrase } from './phrases.ts'
 import { countingIn, type Attempt } from './runs.ts'
 import { shortfallOf } from './decision.ts'
 
-/** Every attempt, also those that others replace; and what was measured again and again. */
+/** Every attempt, including replaced ones, and the statistics of outages that were measured in several runs. */
 export function results(report: AcceptanceReport, words: ReportWording): Markup {
   return html`${attempts(report, words)}${spread(report, words)}`
 }

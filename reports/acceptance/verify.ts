@@ -1,5 +1,5 @@
-// Whether a book and its evidence are still those that were made. What is read here may have been changed by anybody: only
-// regular files below the folders of the book and of its runs are looked at.
+// Verifies that an acceptance report and its evidence are unchanged. The input is untrusted, so only regular files
+// below the folders of the report and of its runs are read.
 import { createPublicKey, type KeyObject } from 'node:crypto'
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, sep } from 'node:path'
@@ -11,17 +11,17 @@ import { fingerprint, isSignedBy, sealedSchema, digestOfRecord, withoutDigest, t
 export interface Verified {
   document: string
   seal: string
-  /** hexadecimal, of the key that the book names */
+  /** the fingerprint of the key in the report, in hexadecimal */
   signedBy: string | null
-  /** whether that key is one that the reader has, or only the book's own word */
+  /** whether the user supplied the key, as opposed to trusting the one in the report */
   keyKnown: boolean
   problems: Problem[]
-  /** runs whose folders are not there, so that nothing is known of their files */
+  /** runs whose folders were not found, so their files were not verified */
   notLookedAt: string[]
-  /** by the run's history: what people have put on record since the book was made, which it does not tell */
+  /** for each history, the number of comments added after the report was written */
   laterRemarks: { path: string; remarks: number }[]
   files: number
-  /** what this verification says nothing about, one sentence each */
+  /** what this verification does not cover, one sentence each */
   notCovered: string[]
 }
 
@@ -57,13 +57,13 @@ export function readSealed(folder: string): Sealed {
   throw new SyntaxError(`${path} is not the record of an acceptance report: ${issue?.path.join('.')}: ${issue?.message}`)
 }
 
-/** What the reader has from elsewhere. */
+/** What the user knows from a trusted source. */
 interface Expected {
-  /** the signer's */
+  /** the signer's public key */
   key?: KeyObject
-  /** from the signed paper */
+  /** the digest on the signed paper */
   seal?: string
-  /** the path of a file that should be this book, under any name */
+  /** the path of a file that should be this report, under any name */
   file?: string
 }
 
@@ -165,7 +165,7 @@ function ownFile(folder: string, name: string): Buffer | 'is missing' | 'is no f
   return stat.isFile() ? readFileSync(join(folder, name)) : 'is no file of its own'
 }
 
-/** The run's folder, unless a link on the way leads out of the folder of the runs. */
+/** The run's folder, unless a symbolic link leads outside `runs`. */
 function folderIn(runs: string, path: string): string | undefined {
   const at = join(runs, path)
   if (!existsSync(at) || !lstatSync(at).isDirectory()) return undefined
@@ -197,10 +197,10 @@ async function inspect(
   return { problems, laterRemarks }
 }
 
-/** People write no more than that, in bytes. */
+/** The most that comments can plausibly add to a history, in bytes. */
 const mostRemarks = 1_000_000
 
-/** How many remarks a file has beyond its first so many bytes; undefined where it is shorter, or has anything else there. */
+/** The number of comments after the first `bytes`. Undefined if the file is shorter, or has anything else there. */
 function remarksAfter(file: string, bytes: number): number | undefined {
   const more = lstatSync(file).size - bytes
   if (more === 0) return 0

@@ -1,5 +1,4 @@
-// Allure: results with nested steps and attachments, environment and categories; and the generated report where Java is
-// there.
+// Writes a run's Allure results and, if Java is installed, generates the Allure report from them.
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
@@ -36,7 +35,7 @@ const categories = [
   { name: 'A check failed', matchedStatuses: [Status.FAILED] },
   {
     name: 'A fault did not take effect or was not healed',
-    // As Allure 2 reads it, which is Java, and Allure 3, which is JavaScript.
+    // Must be valid both in Java (Allure 2) and in JavaScript (Allure 3).
     messageRegex: String.raw`[\s\S]*every-fault-proven-and-healed[\s\S]*`,
     matchedStatuses: [Status.BROKEN],
   },
@@ -44,7 +43,7 @@ const categories = [
   { name: 'Skipped: not supported by the target', matchedStatuses: [Status.SKIPPED] },
 ]
 
-/** Writes `allure-results/` anew. */
+/** Replaces `allure-results/`. */
 export function writeAllureResults(report: Report, runDir: string, counting?: Counting[]): void {
   const resultsDir = join(runDir, 'allure-results')
   rmSync(resultsDir, { recursive: true, force: true })
@@ -131,7 +130,7 @@ function skippedResults(scenario: ScenarioReport, result: TestResult): TestResul
   }))
 }
 
-/** Markdown in Allure, and Markdown may carry HTML: nothing of it is left. */
+/** Allure renders the description as Markdown, which may contain HTML, so both are escaped. */
 function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): string {
   const lines = [
     ...(stages.length > 0 ? [sayScope(scope)] : []),
@@ -209,7 +208,7 @@ function judgement(scenario: ScenarioReport, at: (t: number) => number): StepRes
   ]
 }
 
-/** Allure shows HTML and SVG attachments as pages: what comes from a node goes in as plain text. */
+/** Allure renders HTML and SVG attachments, so all other types are attached as plain text. */
 const shownAsTheyAre = new Set(['image/png', 'image/jpeg', 'application/json', 'text/csv'])
 
 function attachment(
@@ -226,14 +225,14 @@ function attachment(
   return [{ name: oneLine(title), type: harmless ? contentType : 'text/plain', source }]
 }
 
-/** The same result of the same run has the same id, so that a report made again replaces itself. */
+/** Ids are deterministic, so regenerated results replace the old ones. */
 function idOf(text: string): string {
   const hash = createHash('sha256').update(text).digest('hex')
   return [hash.slice(0, 8), hash.slice(8, 12), hash.slice(12, 16), hash.slice(16, 20), hash.slice(20, 32)].join('-')
 }
 
 const generateLimitMs = 120_000
-/** A JVM that lives for two seconds gains nothing from compiling well, and loses time to it. */
+/** The JVM runs for only two seconds, so its optimizing compiler costs more than it saves. */
 const quickStart = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
 
 /** Where the Allure report is, or why there is none. */
@@ -242,9 +241,7 @@ export interface AllureReport {
   message: string
 }
 
-/**
- * Generates `allure-report/` from the results. Without Java there is none, and the message says so; that fails nothing.
- */
+/** Generates `allure-report/` from the results. Missing Java is reported in the message and fails nothing. */
 export async function generateAllureReport(runDir: string): Promise<AllureReport> {
   const run = promisify(execFile)
   try {

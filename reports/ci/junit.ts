@@ -1,5 +1,4 @@
-// junit.xml, as CI servers read it: a suite per scenario, a case per check and per asserted step; inconclusive is an
-// error, never a pass.
+// Writes junit.xml: a suite for each scenario, and a case for each check and assertion. Inconclusive is an error.
 import type { Outcome } from '../../harness/history/history.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { plain } from '../redact.ts'
@@ -63,7 +62,7 @@ function casesOf(scenario: ScenarioReport): Case[] {
   const cases = [...checks, ...skipped, ...asserted]
   const outcome = outcomes[scenario.ending] ?? 'unknown'
   if (cases.some(one => one.outcome === outcome)) return cases
-  // A scenario that was skipped, or ended badly without any check or step that says so, must show nevertheless.
+  // If no check or step reflects the scenario's result, it needs a case of its own.
   const text = sayReasons(scenario.reasons)
   const message = firstLine(text) || scenario.ending
   return [...cases, { name: scenario.title, classname, seconds: 0, outcome, message, text }]
@@ -134,10 +133,7 @@ function firstLine(text: string): string {
   return plain(text).split('\n')[0]?.slice(0, 300) ?? ''
 }
 
-/**
- * plain() leaves no control characters but tab and line feed; U+FFFE and U+FFFF are the other two that XML has no place
- * for.
- */
+/** XML also forbids U+FFFE and U+FFFF, which `plain` keeps. */
 function content(text: string): string {
   return plain(text)
     .replaceAll(/[\uFFFE\uFFFF]/g, '')

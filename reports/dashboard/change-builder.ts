@@ -1,4 +1,4 @@
-// Tells a run's history as the changes that a board is drawn from.
+// Converts a run's history into the changes that the dashboard draws.
 import { customChecksIn, type Check, type Outage, type ScenarioView } from '../../harness/check.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import type {
@@ -29,13 +29,13 @@ export interface LiveMeasures {
   made(view: ScenarioView): Tally[]
 }
 
-/** Counts change many times a second, and nobody reads them so quickly, in ms. */
+/** How often write counts are sent, in ms. They change faster than anyone can read. */
 const countsEveryMs = 500
-/** What nobody speaks of any more is looked for that often, in ms. */
+/** How often stale states are removed, in ms. */
 const staleEveryMs = 1000
-/** How often an outage is measured while it lasts, in ms: that looks at all of the scenario. */
+/** How often an ongoing outage is measured, in ms. Each measurement reads the whole scenario. */
 const measureEveryMs = 3000
-/** Measuring has a fiftieth of a processor. */
+/** Measuring may use at most 1/50 of a CPU. */
 const mostShare = 50
 
 export class ChangeBuilder {
@@ -44,16 +44,16 @@ export class ChangeBuilder {
   #system: Storyteller | undefined
   #run: RunEvent | undefined
   #begin: ScenarioEvent | undefined
-  /** of this scenario, for those who measure */
+  /** the events of the current scenario */
   #events: HistoryEvent[] = []
   #t = 0
   readonly #faults: Faults = new Map()
   readonly #words: LatestStates = new Map()
   readonly #silent: Silent = new Map()
-  /** by door, the node whose own it is */
+  /** by endpoint, the node that it belongs to */
   readonly #nodeOf = new Map<string, string>()
   readonly #made = new Map<string, MadeChange>()
-  /** by what is written */
+  /** by the kind of record written */
   readonly #stalls = new Map<string, WriteStall>()
   #stalled = false
   #countsToldT = 0
@@ -61,7 +61,7 @@ export class ChangeBuilder {
   #staleT = 0
   #measureT = Infinity
   #measureEveryMs = measureEveryMs
-  /** by outage, what was said of it last */
+  /** by outage, the value that was sent last */
   readonly #told = new Map<string, string>()
 
   constructor(of: (system: string) => Storyteller | undefined, measured: LiveMeasures) {
@@ -69,7 +69,7 @@ export class ChangeBuilder {
     this.#measured = measured
   }
 
-  /** The run's time, by the last event. */
+  /** The time of the latest event. */
   get t(): number {
     return this.#t
   }
@@ -177,7 +177,7 @@ export class ChangeBuilder {
     return []
   }
 
-  /** What time alone brings. */
+  /** The changes that are due only because time has passed. */
   #passed(): Change[] {
     const changes = this.#stallNews()
     const t = this.#t
@@ -227,7 +227,7 @@ export class ChangeBuilder {
     const lasting = !atEnd && (this.#silent.size > 0 || this.#stalled)
     const outages = this.#measured
       .outages(view, this.#t)
-      // That there was none is known when the fault is undone.
+      // "No outage" is certain only once the fault is healed.
       .filter(({ ms, id }) => ms > 0 || !this.#faults.has(id))
       .flatMap(outage => [outage.id, ...(outage.alsoFaults ?? [])].map(id => this.#outage({ ...outage, id }, lasting)))
     const changes: Change[] = outages.filter(({ id, ms, toT }) =>
@@ -246,7 +246,7 @@ export class ChangeBuilder {
     return changes
   }
 
-  /** Dated by its beginning; one that nobody saw, by when that is known. */
+  /** Dated by its start. An outage of 0 ms is dated now. */
   #outage({ id, ms, from, to, countedFrom, limitName }: Outage, lasting: boolean): OutageChange & { t: number } {
     const open = lasting && this.#t - to < measureEveryMs
     return {
@@ -291,7 +291,7 @@ function stepChange({ step, phase, title, stage = '', check, observed, outcome, 
   }
 }
 
-/** Logs are evidence for those who look for a cause; nobody reads them from a distance. */
+/** Logs are left out, because they cannot be read on a projector. */
 function kindOf({ contentType, path }: Evidence): EvidenceChange['kind'] | undefined {
   if (/^image\/(png|jpeg|webp)/.test(contentType)) return 'picture'
   return contentType.startsWith('text/plain') && !path.endsWith('.log') ? 'text' : undefined

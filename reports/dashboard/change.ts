@@ -1,5 +1,4 @@
-// What a board is drawn from: dated changes, a few where a history has thousands of events. Drawn up to any moment, they
-// show the run as it was then.
+// The timestamped changes that the dashboard draws. Replayed up to any time, they show the run as it was then.
 import type { Outage } from '../../harness/check.ts'
 import type {
   FaultEvent,
@@ -42,53 +41,53 @@ export interface ScenarioChange {
   of: 'scenario'
   phase: 'begin' | 'end'
   title: string
-  /** how long clients may get no answer after a fault; absent where nobody states it */
+  /** the outage limit; absent if none is set */
   limitMs?: number
   /** with `end`: why it ended early */
   error?: string
-  /** with `end`: how many of its promises nobody could see on that cluster */
+  /** with `end`: how many checks could not run on this cluster */
   unseen?: number
 }
 export interface StepChange extends Pick<StepEvent, 'step' | 'phase' | 'title' | 'check' | 'outcome' | 'observed'> {
   of: 'step'
   stage: string
-  /** how long it may take */
+  /** its timeout */
   limitMs?: number
 }
 export interface FaultChange extends Pick<FaultEvent, 'id' | 'node' | 'phase' | 'effect'> {
   of: 'fault'
   title: string
-  /** the same for all that began together */
+  /** the same for all faults that were injected together */
   blow: string
 }
-/** What is said of a door, a node, or the cluster; without words, nobody knows any more. */
+/** The state of an endpoint, a node or the cluster. Empty `words` mean that it is no longer known. */
 export interface ThingChange extends Pick<Lane, 'about' | 'name'> {
   of: 'thing'
-  /** of a door, the node whose own it is */
+  /** for an endpoint: the node that it belongs to */
   node?: string
   words: Pick<Lane, 'style' | 'text' | 'holder'>[]
-  /** of a door that does not answer */
+  /** for an endpoint: since when it has not responded */
   silentT?: number
 }
 export interface MadeChange {
   of: 'made'
-  /** one of them; on the page the word for several */
+  /** the kind of record; translation makes it plural */
   thing: string
   acknowledged: number
   refused: number
   unknown: number
-  /** how many were acknowledged and are missing; absent until somebody has read them back */
+  /** acknowledged but missing; absent until they are read back */
   lost?: number
 }
-/** The longest time without service after a fault, as the checks measure it; dated by its beginning. */
+/** The longest outage after a fault, as the checks measure it. It is dated by its start. */
 export interface OutageChange extends Pick<Outage, 'id' | 'ms' | 'countedFrom'> {
   of: 'outage'
-  /** a stall of writes has another limit than a silent endpoint; absent if none is set */
+  /** write stalls and endpoint outages have separate limits; absent if none is set */
   limitMs?: number
   /** absent while it lasts */
   toT?: number
 }
-/** Whether the silence that goes on is an outage: a cluster without its majority promises no service. */
+/** Whether the current interruption counts as an outage. A cluster without quorum is not expected to serve. */
 export interface InterruptionChange {
   of: 'silence'
   counts: boolean
@@ -106,7 +105,7 @@ export interface VerdictChange {
   statement: string
   verdict: Outcome
   why: string
-  /** nothing of its own kept it open, but how the scenario ended, or the host */
+  /** set if it is inconclusive only because the scenario ended early or the test host was overloaded */
   undecided?: VerdictEvent['undecided']
 }
 export interface EvidenceChange {
@@ -115,16 +114,16 @@ export interface EvidenceChange {
   kind: 'text' | 'picture'
   path: string
 }
-/** The verdict on the whole run. It is sent again when a reservation changes it. */
+/** The verdict on the whole run. It is sent again if a new open issue changes it. */
 export interface EndChange {
   of: 'end'
   ending: Ending
   /** of the run's acceptance report */
   decision: Decision
-  /** a blocking reservation is on record */
+  /** a blocking issue is open */
   vetoed: boolean
   checks: Record<'passed' | 'failed' | 'undecided' | 'notChecked', number>
-  /** why it is not simply accepted, the gravest first */
+  /** why it is not accepted outright, the most serious first */
   reasons: string[]
   scenarios: { title: string; ending: Ending; why: string }[]
 }

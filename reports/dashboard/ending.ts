@@ -1,4 +1,4 @@
-// The dashboard's last word on a run: the verdict that the run's acceptance report would have.
+// The dashboard's final result for a run: the decision that the run's acceptance report would have.
 import { basename } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import type { ReportWording } from '../acceptance/report.ts'
@@ -28,7 +28,7 @@ export class RunEnd {
     return this.#parts.filter(({ retake }) => retake)
   }
 
-  /** A reservation may change the verdict after the run is over. */
+  /** An issue that is raised after the run may change the decision. */
   add(remark: RemarkEvent): void {
     this.#parts[0]?.remarks.push(remark)
   }

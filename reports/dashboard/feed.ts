@@ -1,19 +1,18 @@
-// What every viewer of a board gets, in the order in which it became known. Each reads it at his own pace, so nothing is
-// kept for one who does not read.
+// The messages for all viewers of the dashboard. They share one list, so a slow viewer needs no buffer of its own.
 import type { Change } from './change.ts'
 
-/** A message of that many changes is drawn while the next one is on its way. */
+/** Changes are sent in batches, so that the page can draw one while the next is in transit. */
 const mostChanges = 2000
 
 export class Feed {
-  /** counts the runs that were shown: a message's number is one of its run */
+  /** the number of the current run; message numbers start at 0 for each run */
   run = 0
   /** nothing more will come */
   over = false
   #messages: string[] = []
   readonly #waiting = new Set<() => void>()
 
-  /** Another run is shown from now on: returns its number. */
+  /** Starts showing another run, and returns its number. */
   beginRun(): number {
     this.run += 1
     this.#messages = []
@@ -21,7 +20,7 @@ export class Feed {
     return this.run
   }
 
-  /** What comes late of a run that is no longer shown is left out. */
+  /** Late changes of an earlier run are dropped. */
   add(run: number, changes: Change[]): void {
     if (run !== this.run) return
     for (let from = 0; from < changes.length; from += mostChanges)
@@ -38,7 +37,7 @@ export class Feed {
     return this.#messages[number]
   }
 
-  /** Waits for the next message, and no longer than that. */
+  /** Waits for the next message, for at most `mostMs`. */
   news(mostMs: number): Promise<void> {
     return new Promise(resolve => {
       const wake = (): void => {

@@ -1,4 +1,4 @@
-// Reads a run's folder for a board: its history, while that is written or all at once, and what the run said of itself.
+// Feeds the dashboard from a run's folder, either while the history is written or after the run has ended.
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as others, setTimeout as pause } from 'node:timers/promises'
@@ -19,17 +19,17 @@ import type { Feed } from './feed.ts'
 import { inWords } from './in-words.ts'
 import { ChangeBuilder, type LiveMeasures } from './change-builder.ts'
 
-/** What an eye follows; more would only take time from the probes. */
+/** Polling more often would not be noticeable, and would take CPU time from the probes. */
 const pollEveryMs = 200
-/** Others have their turn in between: the first scenario is drawn while the last is read. */
+/** A long history is read in chunks, so that the first scenario is drawn while the rest is read. */
 const bytesAtOnce = 2_000_000
 
 export interface ShownRun {
   runDir: string
   clock: RunClock
-  /** kept out of everything that is sent */
+  /** redacted from everything that is sent */
   secrets: string[]
-  /** whether it is still going on */
+  /** whether it is still running */
   lasts: boolean
 }
 
@@ -81,19 +81,19 @@ export class Follower {
     const redact = redactor(run.secrets)
     this.#clean = text => redact(plain(text))
     this.#number = feed.beginRun()
-    // Whatever goes wrong here, the run goes on.
+    // An error in the dashboard must not stop the run.
     this.#following = (run.lasts ? this.#follow() : this.#readAll()).catch((error: unknown) => {
       this.#trouble = `the dashboard cannot read the run: ${messageOf(error)}`
       this.#lasts = false
     })
   }
 
-  /** Whether the run goes on, and its time. */
+  /** Whether the run is still going, and its current time. */
   get state(): { lasts: boolean; t: number; trouble: string } {
     return { lasts: this.#lasts, t: this.#lasts ? now(this.#run.clock) : this.#story.t, trouble: this.#trouble }
   }
 
-  /** One that is left later is of the moment that its author looked at. */
+  /** Adds an event to the history. After the run has ended, it is dated `t`, the time that its author was viewing. */
   note(event: NewEvent, t: number): void {
     if (this.#lasts) {
       this.#writer.append(event)
@@ -110,7 +110,7 @@ export class Follower {
     if (this.#endIsTold) this.#tellEnd()
   }
 
-  /** Evidence of this run, and nothing else of its folder. */
+  /** Reads a file below `evidence/`. No other file of the run is served. */
   evidence(path: string): { text: string } | { picture: string } | undefined {
     const folder = join(this.#run.runDir, 'evidence')
     if (!path.startsWith('evidence/') || !existsSync(folder)) return undefined
@@ -124,7 +124,7 @@ export class Follower {
     return { text: this.#clean([shown.head, shown.tail].filter(Boolean).join('\n…\n')) }
   }
 
-  /** The run is over: tells the rest, and how it ended. */
+  /** Call this when the run is over: sends the remaining events and the result. */
   async end(): Promise<void> {
     if (!this.#over.signal.aborted) {
       this.#over.abort()
@@ -198,7 +198,7 @@ function endsWithNewline(path: string): boolean {
   }
 }
 
-/** The figures of a run that is over, as far as they were known at each moment. */
+/** The figures of a finished run, as far as they were known at each time. */
 function measuredBefore({ outages }: JudgedRun): LiveMeasures {
   return {
     outages: ({ scenario }, t) =>

@@ -1,4 +1,4 @@
-// What a run tells, in the language of the board. Names, and what people have said, stay as they are.
+// Translates changes into the dashboard's language. Names and viewers' comments stay as they are.
 import type { Translator } from '../language/translator.ts'
 import type { Change } from './change.ts'
 
@@ -14,7 +14,7 @@ export function inWords(change: Change, { translate, translateReason }: Translat
     case 'thing':
       return {
         ...change,
-        // Doors and nodes have names of their own.
+        // The names of endpoints and nodes are data.
         name: change.about === 'cluster' ? translate(change.name) : change.name,
         words: change.words.map(word => ({ ...word, text: translate(word.text) })),
       }

@@ -1,4 +1,4 @@
-// The dashboard's own phrases, as ICU templates in English. Reword them freely, but keep the keys: translations use them.
+// The dashboard's own phrases, as ICU templates in English. Keep the keys: translations use them.
 import type { Phrases, Translate } from '../language/translator.ts'
 
 const english = {

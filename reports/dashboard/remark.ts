@@ -1,10 +1,10 @@
-// What a viewer wants on record, as his page sends it.
+// Validates a comment that a viewer posts from the dashboard.
 import { severities, type RemarkEvent } from '../../harness/history/history.ts'
 import { oneLine, plain } from '../redact.ts'
 
 const longest = { who: 80, text: 1000 }
 
-/** The remark, or what is wrong with it. */
+/** Returns the event, or an error message. */
 export function readRemark(body: string): RemarkEvent | string {
   let sent: Partial<Record<keyof RemarkEvent, unknown>> | null
   try {

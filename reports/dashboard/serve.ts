@@ -1,5 +1,5 @@
-// Serves the board: one page, the run as a stream of changes, and what viewers may do. Whoever has one of the two
-// addresses is let in; the secret stands behind their `#`, which a browser sends to nobody.
+// Serves the dashboard: the page, the stream of changes, and the actions of presenter and viewers. Each role has its
+// own address, with a secret token in the fragment (after `#`), which browsers do not send in requests.
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
@@ -22,16 +22,16 @@ import { phrases } from './phrases.ts'
 import { readRemark } from './remark.ts'
 import type { LiveMeasures } from './change-builder.ts'
 
-/** What the presenter may do with a run that is going on. */
+/** What the presenter can do during a run. */
 export interface Controls {
-  /** ends a pause; absent where the run never pauses */
+  /** ends a pause; absent if the run never pauses */
   goOn?(): void
-  /** heals what was done, and stops: as Ctrl-C does */
+  /** heals all faults and stops the run, like Ctrl-C */
   stop(): void
 }
 
 export interface DashboardOptions {
-  /** `HOST` or `HOST:PORT`; without a port, any that is free */
+  /** `HOST` or `HOST:PORT`; the default is any free port */
   address?: string
   language?: Language
   glossary: Glossary
@@ -40,7 +40,7 @@ export interface DashboardOptions {
 }
 
 export interface Dashboard {
-  /** for the one who leads the demo: it also goes on after a pause, and stops the run */
+  /** the presenter's address, which can also continue after a pause and stop the run */
   presenter: string
   viewers: string
   /** Shows this run from now on. */
@@ -53,13 +53,13 @@ type Env = { Bindings: HttpBindings; Variables: { role: Role } }
 
 const mostViewers = 50
 const mostBytes = 4096
-/** A viewer who takes nothing for so long is gone, in ms. */
+/** A viewer that reads nothing for this many ms is disconnected. */
 const stuckMs = 15_000
-/** How often the page hears what time it is, in ms. */
+/** How often the run's time is sent to the page, in ms. */
 const tickMs = 1000
 const lastWordMs = 1000
 
-/** Rejects where nobody can listen at that address. */
+/** Rejects if it cannot listen on the address. */
 export async function serveDashboard({
   address = '127.0.0.1',
   language = 'en',
@@ -105,8 +105,8 @@ export async function serveDashboard({
       : c.body(content, 200, { 'Content-Type': types[extname(name)] ?? 'text/plain' })
   }
 
-  // The secret alone proves who asks: no other site knows it, and a browser never adds this header by itself. Origin
-  // and Host cannot be compared, because a reverse proxy rewrites Host.
+  // The token is the only authentication: other sites do not know it, and browsers never add this header themselves.
+  // Origin and Host cannot be compared, because a reverse proxy rewrites Host.
   app.use('/run/*', async (c, next) => {
     const given = /^Bearer (.+)$/.exec(c.req.header('Authorization') ?? '')?.[1] ?? ''
     const role = (['presenter', 'viewer'] as const).find(role => same(given, secrets[role]))
@@ -195,7 +195,7 @@ export async function serveDashboard({
     async close() {
       await shown?.close()
       feed.end()
-      // The last word is on its way to everybody who listens.
+      // Let the final messages reach the viewers.
       const limit = setTimeout(() => server.closeAllConnections(), lastWordMs)
       await new Promise(resolve => server.close(resolve))
       clearTimeout(limit)
@@ -207,7 +207,7 @@ function newSecret(): string {
   return randomBytes(16).toString('base64url')
 }
 
-/** Takes the same time whatever was given. */
+/** Compares in constant time. */
 function same(given: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(given), digest(secret))
@@ -247,7 +247,7 @@ function templatesIn(language: Language): Record<string, string> {
   )
 }
 
-/** Where others find one who listens at every address of this machine. */
+/** The host to print. For a wildcard address, that is this machine's first external address. */
 function reachable(host: string): string {
   const outward = Object.values(networkInterfaces())
     .flat()

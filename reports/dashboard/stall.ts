@@ -1,7 +1,7 @@
-// Notices while it happens that clients keep writing and nothing is acknowledged.
+// Detects a write stall while it happens: clients keep writing, but nothing is acknowledged.
 import type { OpEvent } from '../../harness/history/history.ts'
 
-/** As the checks have it: a gap is a stall if it lasts a second and five times the clients' usual gap. */
+/** The same rule as in the checks: a stall lasts at least a second, and five times the usual gap between writes. */
 const stall = { leastMs: 1000, timesUsual: 5 }
 const recentGaps = 21
 
@@ -25,7 +25,7 @@ export class WriteStall {
     this.#waitingT = this.#inFlight > 0 ? t : undefined
   }
 
-  /** When the stall began that is going on at `t`, if there is one. */
+  /** The start of the stall that is going on at `t`, if there is one. */
   since(t: number): number | undefined {
     if (this.#waitingT === undefined || t - this.#waitingT <= stall.leastMs) return undefined
     const usualMs = this.#gaps.toSorted((a, b) => a - b)[this.#gaps.length >> 1] ?? 0

@@ -1,4 +1,4 @@
-// HTML in which every inserted value is text, unless it was made here: what a node printed can never become markup.
+// HTML templates that escape every inserted value, so that output from a node can never become markup.
 import { createHash } from 'node:crypto'
 import { plain } from '../redact.ts'
 
@@ -14,7 +14,7 @@ export class Markup {
   }
 }
 
-/** By which a page's policy lets in its own styles and scripts. */
+/** The hash by which a Content Security Policy allows an inline style or script. */
 export function hashOf(source: string): string {
   return `sha256-${createHash('sha256').update(source).digest('base64')}`
 }

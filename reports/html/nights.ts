@@ -1,5 +1,4 @@
-// A scenario over many nights as a picture, for the screen and for paper: shapes tell how a night ended, colour only repeats
-// it, and all of it stands in a table, too.
+// Draws the nightly trend of a scenario as a chart and a table. Shapes show each result, so it reads without colour.
 import { sayMs } from '../../harness/time/duration.ts'
 import type { MeasuredNights, Night, ScenarioNights } from '../trends/nightly-runs.ts'
 import type { Ending } from '../run-file.ts'
@@ -14,7 +13,7 @@ const heading = 18
 const plot = 62
 const gap = 10
 const verdicts = 22
-/** for a date, or the name of a build */
+/** room for a date or the name of a build */
 const labelWidth = 74
 
 export function nightsPart(trend: ScenarioNights): Markup | false {
@@ -25,7 +24,7 @@ export function nightsPart(trend: ScenarioNights): Markup | false {
   const bottom = verdicts + measured.length * (heading + plot + gap)
   const tops = measured.map((_, index) => verdicts + index * (heading + plot + gap))
   const builds = nights.flatMap(({ build }, night) => (build === nights[night - 1]?.build ? [] : [{ build, night }]))
-  // Where every night has its own build, lines would tell nothing.
+  // If most nights have a new build, lines between builds are only clutter.
   const lines = builds.length <= nights.length / 2 ? builds.slice(1) : []
   return html`<h3>Nightly trend</h3>
 <figure class="nights"><div class="scroll"><svg viewBox="0 0 ${width} ${bottom + 32}" role="img" aria-label="${summaryOf(trend)}">
@@ -48,7 +47,7 @@ function panel(
   { top, nights, x }: { top: number; nights: Night[]; x: (night: number) => number },
 ): Markup {
   const mostMs = Math.max(1, ...spreads.map(spread => spread?.mostMs ?? 0))
-  // A limit that is far away would press all marks to the ground.
+  // Scaling to a far larger limit would flatten all marks.
   const isFar = limitMs !== undefined && limitMs > 4 * mostMs
   const fullMs = (limitMs === undefined || isFar ? mostMs : Math.max(limitMs, mostMs)) * 1.15
   const floor = top + heading + plot
@@ -69,14 +68,14 @@ function whisker(x: number, from: number, to: number): string {
   return `M${at(x)} ${at(from)}V${at(to)}${end(from)}${end(to)}`
 }
 
-/** Its shape tells what did not pass. */
+/** A dot for a pass, otherwise the icon of the result. */
 function mark(ending: Ending = 'pass', x: number, y: number): Markup {
   return ending === 'pass'
     ? html`<circle cx="${at(x)}" cy="${at(y)}" r="2.6"/>`
     : html`<use href="#i-${shapes[ending]}" x="${at(x - 4.5)}" y="${at(y - 4.5)}" width="9" height="9"/>`
 }
 
-/** Nought and one or two round figures. */
+/** Zero and one or two round figures. */
 function gridOf(fullMs: number): number[] {
   const unit = 10 ** Math.floor(Math.log10(fullMs))
   const step = [unit / 5, unit / 2, unit, 2 * unit, 5 * unit].find(ms => fullMs / ms < 3) ?? fullMs
@@ -88,7 +87,7 @@ interface Label {
   x: number
 }
 
-/** Those for which there is room, from the last one back: that is tonight. */
+/** The labels that fit, giving priority to the latest night. */
 function spaced(labels: Label[]): Label[] {
   return labels.reduceRight<Label[]>(
     (shown, label) => (shown[0] && shown[0].x - label.x < labelWidth ? shown : [label, ...shown]),

@@ -1,5 +1,4 @@
-// The timeline's data: every look at a door, packed; all else as the stretches in which it did not change. What the
-// page's script needs to know of a system stands here, too: the page opens offline.
+// Packs the data for the timeline's script: every sample of an endpoint, and all other states as stretches.
 import type { History, OpEvent, SampleEvent } from '../../harness/history/history.ts'
 import type { Writes, Presentation } from '../../harness/presentation.ts'
 import type { Row, Stretch } from '../lanes.ts'
@@ -17,7 +16,7 @@ interface TimelineData {
 
 interface PackedRow {
   label: string
-  /** one more witness of what the row above shows */
+  /** another observer of the subject of the row above */
   thin: boolean
   strip?: Strip
   /** from, to, style, text */
@@ -32,11 +31,11 @@ interface Strip {
   took: string
   /** Uint8, index into `words` */
   code: string
-  /** the first means that it answered */
+  /** the first means that it responded */
   words: string[]
 }
 
-/** When what clients tried to make was acknowledged, refused, or left unknown: base64 of Uint32, units of 10 µs. */
+/** The times of acknowledged, refused and unknown writes: base64 of Uint32, in units of 10 µs. */
 export interface PackedWrites {
   things: string
   ok: string
@@ -50,7 +49,7 @@ interface PackedScenario {
   stages: { from: number; to: number; stage: string }[]
   steps: { from: number; to: number; title: string; outcome: string }[]
   faults: { title: string; requested?: number; proven?: number; healed?: number; provenHealed?: number }[]
-  /** `row`: of the door that stayed without an answer; -1 where no row is of it alone */
+  /** `row`: the row of the endpoint that did not respond, or -1 if no single row shows it */
   outages: { from: number; to: number; text: string; row: number }[]
   findings: { t: number; text: string }[]
 }
@@ -85,7 +84,7 @@ function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow
       }
 }
 
-/** `active`, `active+marked`, or `node1` where it tells who served. */
+/** `active`, `active+marked`, or `node1` for a stretch that names the primary. */
 function styleOf({ style, holder: primary, marked }: Stretch, nodes: string[]): string {
   return `${primary === undefined ? style : `node${nodes.indexOf(primary)}`}${marked ? '+marked' : ''}`
 }

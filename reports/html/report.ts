@@ -1,5 +1,4 @@
-// report.html: one file that says first what was proven, then shows it. It opens offline anywhere, and nothing in it
-// can reach out or act.
+// Renders report.html: one self-contained file with the verdict first, then the evidence. It loads nothing else.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sayMs } from '../../harness/time/duration.ts'
@@ -22,7 +21,7 @@ const script = readFileSync(join(import.meta.dirname, 'timeline.js'), 'utf8')
 
 type Concluded = Pick<RunFile, 'takes' | 'scenarios' | 'outages'>
 
-/** `concluded`: how it ended with what ran in other folders, where something did. `nights`: earlier runs, and this one. */
+/** `concluded`: the result of all parts of the run. `nights`: the runs for the trend chart, including this one. */
 export function htmlReport(
   report: Report,
   history: History,
@@ -62,7 +61,7 @@ ${dataBlock('timeline-data', timelineOf(history, report))}
 </html>`)}\n`
 }
 
-/** Pictures of what did not pass come first: they are the ones that must not be left out when the budget ends. */
+/** Steps that did not pass are read first, so that their pictures are embedded before the size budget is used up. */
 function exhibitsOf(report: Report, exhibits: Exhibits): Map<StepReport, Exhibit[]> {
   const steps = report.scenarios.flatMap(scenario =>
     scenario.stages.flatMap(stage => stage.steps).map(step => ({ step, scenario })),
@@ -76,7 +75,7 @@ function exhibitsOf(report: Report, exhibits: Exhibits): Map<StepReport, Exhibit
   )
 }
 
-/** When a reader wants to see the product's logs: at each fault, at the end of its outage, at its heal, at a failure. */
+/** The times around which logs are shown: each fault, the end of its outage, its heal, and each failure. */
 function momentsOf({ faults, outages, checks }: ScenarioReport): number[] {
   return [
     ...faults.flatMap(({ phases }) => [phases.requested?.t ?? [], phases.healed?.t ?? []].flat()),
@@ -99,7 +98,7 @@ ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
 }
 
-/** This file tells of the first take: what counts may be another one's. */
+/** This file shows the first attempt, but a rerun may count instead. */
 function rerunNotice(report: Report, takes: Record<string, string>): Markup {
   const again = Object.entries(takes).filter(([id, folder]) => folder !== '.' && isIn(report, id))
   const listed = again.map(
@@ -114,7 +113,7 @@ function isIn({ scenarios }: Report, id: string): boolean {
   return scenarios.some(scenario => scenario.id === id)
 }
 
-/** Scenarios that had another twin, each with the way to its report. */
+/** The scenarios that ran in other parts of the run, with links to their reports. */
 function elsewhere(report: Report, { scenarios, outages }: Concluded, takes: Record<string, string>): Markup | false {
   const others = scenarios.filter(({ id }) => !isIn(report, id))
   if (others.length === 0) return false
@@ -157,7 +156,7 @@ function sentence(title: string): string {
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}${/[.!?]$/.test(title) ? '' : '.'}`
 }
 
-/** `concluded`: of a run in several parts, whose faults and rows are in each part's own report. */
+/** `concluded`: set for a run in several parts. Faults and requirements are then in each part's own report. */
 function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
   const outages = concluded?.outages ?? report.scenarios.flatMap(({ outages }) => outages)
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]

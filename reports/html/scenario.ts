@@ -1,5 +1,4 @@
-// One scenario in the page, in the order in which a reader asks: what was done and what clients noticed, what happened
-// when, what was judged, and every step with what was seen.
+// Renders one scenario in report.html: its faults and outages, the timeline, the checks, and every step.
 import { sayMs } from '../../harness/time/duration.ts'
 import type { Outcome } from '../../harness/history/history.ts'
 import { sayOthers, type Assertions } from '../assertions.ts'
@@ -33,11 +32,11 @@ export function scenarioSection(
     shown,
   }: {
     number: number
-    /** Then each says how it ended, and why; of one alone the page's head does. */
+    /** with several scenarios each shows its own result; otherwise the page header does */
     several: boolean
-    /** how it went in the nights before, with this one */
+    /** its nightly trend, including this run */
     nights: ScenarioNights | undefined
-    /** its place in the timeline's data; -1: nothing to draw */
+    /** its index in the timeline's data; -1 if there is nothing to draw */
     timeline: number
     shown: Map<StepReport, Exhibit[]>
   },
@@ -164,7 +163,7 @@ ${checkCell(check, limits)}
 <td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}</td></tr>`
 }
 
-/** One that did not hold is told; the others are listed for who wants to see them. */
+/** Shows the first assertion that did not pass, and collapses the others. */
 function assertionPart(assertions: Assertions, anchors: Map<string, string>): Markup {
   const { summary, first, others } = assertions
   const link = ({ step, title }: StepReport): Markup => html`<a href="#${anchors.get(step) ?? ''}">${title}</a>`
@@ -217,7 +216,7 @@ function textOf({ path, head, tail, leftOutBytes, passages }: Extract<Exhibit, {
   return html`${passages.map(passage => ('text' in passage ? passage.text : gap(count(passage.leftOutLines, 'line'))))}`
 }
 
-/** Relative and percent-encoded, so that it can name nothing but a file beside the report. */
+/** Relative and percent-encoded, so that it can only point to a file next to the report. */
 function fileLink(path: string, text: string): Markup {
   return html`<a href="./${path.split('/').map(encodeURIComponent).join('/')}">${text}</a>`
 }

@@ -1,5 +1,5 @@
-// The timeline in the page: draws every look at a door and every state, zooms and pans, and says in words what lies
-// under the cursor. Runs in the browser, and knows of the system what `timeline-data` says.
+// The browser script for the report's timeline: draws the samples and states in `timeline-data`, zooms and pans, and
+// describes what is under the cursor.
 'use strict'
 ;(() => {
   const data = JSON.parse(document.getElementById('timeline-data').textContent)
@@ -29,7 +29,7 @@
     info: column(Uint32Array, info),
   }))
 
-  /** As the style sheet has them, for light, dark and paper. */
+  /** Reads a colour from the style sheet, which has light, dark and print variants. */
   const colour = name => {
     if (!colours.has(name)) colours.set(name, styles.getPropertyValue(`--${name}`).trim())
     return colours.get(name)
@@ -38,7 +38,7 @@
   const colours = new Map()
   const hatches = new Map()
 
-  /** Patterns tell states apart on paper without colour, too: `pale` is drawn on the page's ground. */
+  /** Patterns keep states distinct in black-and-white print. `pale` is drawn on the page's background. */
   function hatch(context, name, kind) {
     const key = `${name} ${kind}`
     if (!hatches.has(key)) {
@@ -106,7 +106,7 @@
 
   const gap = 7
   const axis = 24
-  /** where there is no room beside a lane, its label stands above it */
+  /** on a narrow page, each label is above its lane */
   const labelHeight = 15
   const narrow = 640
 
@@ -121,11 +121,11 @@
       this.cursor = undefined
       this.drag = undefined
       this.pending = false
-      /** a page of many scenarios draws the timelines that are looked at */
+      /** only timelines on screen are drawn */
       this.visible = false
       this.width = 0
       this.height = 0
-      /** everything but outages, selection and cursor: drawn anew only when the view or the size changes */
+      /** caches everything except outages, selection and cursor; redrawn when the view or the size changes */
       this.lanesDrawn = document.createElement('canvas')
       this.drawnFor = ''
       this.layOut(this.canvas.clientWidth)
@@ -135,7 +135,7 @@
       this.updateReadout()
     }
 
-    /** Where each lane stands at this width. */
+    /** Positions the lanes for this width. */
     layOut(width) {
       if (width === this.width) return
       this.width = width
@@ -255,7 +255,7 @@
       this.show(this.view[0] + shift, this.view[1] + shift)
     }
 
-    /** Puts the cursor there; with `follow`, the view comes along. */
+    /** Moves the cursor. With `follow`, the view scrolls to keep it visible. */
     point(t, follow = false) {
       this.cursor = Math.min(Math.max(t, this.scenario.from), this.scenario.to)
       if (follow && (this.cursor < this.view[0] || this.cursor > this.view[1])) {
@@ -266,7 +266,7 @@
       this.redraw()
     }
 
-    /** To the next thing that happened: a fault's phase, an assertion's end, an outage's edge, a finding. */
+    /** Moves to the next or previous event: a fault's phase, the end of an assertion, an outage, or a failed check. */
     jump(direction) {
       const { faults, steps, outages, findings } = this.scenario
       const moments = [
@@ -427,8 +427,8 @@
     }
 
     /**
-     * Every sample: as dots where there is room, else one column per pixel from its fastest to its slowest, red where
-     * any failed.
+     * Draws samples as dots if there is room. Otherwise each pixel column spans its fastest to its slowest sample, and
+     * is red if any failed.
      */
     draw_strip(context, { strip, height }, y) {
       const { t, took, code } = strip
@@ -505,7 +505,7 @@
       context.font = fontOf(11)
     }
 
-    /** Text on a ground of its own, so that it can be read over anything. */
+    /** Draws text on its own background, so that it is readable over anything. */
     drawTag(context, text, x, middle, { height, ink = 'ink' }) {
       context.fillStyle = colour('paper')
       context.globalAlpha = 0.87
@@ -643,7 +643,7 @@
       context.restore()
     }
 
-    /** What lies under the cursor, in words. */
+    /** Describes what is under the cursor. */
     updateReadout() {
       const hint = 'Point at the timeline, or focus it and use the arrow keys. Press n or p for the next or previous event.'
       const facts = this.cursor === undefined ? [['', hint]] : this.facts(this.cursor)
@@ -742,7 +742,7 @@
     return end > 1 ? `${text.slice(0, end)}…` : ''
   }
 
-  /** What this timeline's colours mean, each shown as it is drawn. */
+  /** The legend's entries, each with the fill that the timeline uses. */
   function legendOf({ faults }) {
     const used = new Set(rows.flatMap(({ stretches = [] }) => stretches.flatMap(([, , style]) => style.split('+'))))
     const usual = { active: 'active', standby: 'standby', down: 'down', marked: 'marked' }
@@ -812,7 +812,7 @@
   }
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', recolour)
 
-  /** On paper: light, the whole scenario, sharp, and every fold open but those of whole logs. */
+  /** For print: light theme, the whole scenario, high resolution, and every section expanded except full logs. */
   let folded = []
   addEventListener('beforeprint', () => {
     document.documentElement.classList.add('paper')
@@ -846,7 +846,7 @@
     }),
   )
 
-  /** A link to a step that is folded away opens it. */
+  /** Expands the step that a link points to. */
   const unfold = () => {
     const target = location.hash.length > 1 ? document.getElementById(decodeURIComponent(location.hash.slice(1))) : null
     for (let fold = target?.closest('details'); fold; fold = fold.parentElement?.closest('details')) fold.open = true

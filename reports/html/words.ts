@@ -1,4 +1,4 @@
-// The report's own words and signs: an outcome is told by a word and a shape, colour only repeats it.
+// The words and icons for results. Each result has a word and a shape, so that colour is never the only cue.
 import type { Outcome } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { Tally } from '../../harness/presentation.ts'
@@ -78,13 +78,13 @@ export function sayMoment(ms: number): string {
   return `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
 }
 
-/** `2 of 703`, or that nobody knows. */
+/** `2 of 703`, or `not read back`. */
 export function sayLost({ lost, acknowledged }: Tally): string {
   if (lost === null) return acknowledged === 0 ? '–' : 'not read back'
   return `${lost.length} of ${acknowledged.toLocaleString('en')}`
 }
 
-/** What became of everything that clients tried to make. */
+/** The results of all writes that clients attempted. */
 export function tallyPart({ thing, acknowledged, refused, unknown, lost }: Tally): Markup {
   const others = [
     ...(refused > 0 ? [`${refused.toLocaleString('en')} refused`] : []),

@@ -1,5 +1,4 @@
-// While a run lasts: the steps of note, one line each; and on a terminal, below them, what the cluster's doors and nodes
-// say now.
+// Shows a run's progress: one line for each notable step and, on a terminal, the current state of endpoints and nodes.
 import { setTimeout as pause } from 'node:timers/promises'
 import { sayMs } from '../../harness/time/duration.ts'
 import { customChecksIn } from '../../harness/check.ts'
@@ -24,7 +23,7 @@ import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
 import type { Paint, Screen } from './screen.ts'
 import { remindEveryMs, sayWaiting } from './waiting.ts'
 
-/** Five times a second is what an eye follows; more would only take time from the probes. */
+/** Polling more often would not be noticeable, and would take CPU time from the probes. */
 const pollMs = 200
 
 /** What the live view knows, from the events so far. */
@@ -37,7 +36,7 @@ interface LiveState {
   since: { t: number; paused: boolean }
   /** whether the scenario has had a fault */
   faulted: boolean
-  /** assertions of one stage that held and have no line yet: they share one */
+  /** passed assertions of one stage that are not printed yet; they share one line */
   held: { first: string; more: number; stage: string; t: number } | undefined
   faults: Faults
   words: LatestStates
@@ -61,7 +60,7 @@ export function emptyState(): LiveState {
   }
 }
 
-/** Takes an event into the state, and gives the lines that are to stay: one for each step of note. */
+/** Applies an event to the state, and returns the lines to print for it. */
 export function take(state: LiveState, event: HistoryEvent, presentation: Presentation, paint: Paint): string[] {
   state.t = Math.max(state.t, event.t)
   if (['scenario', 'step', 'fault', 'pause'].includes(event.type))
@@ -82,7 +81,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     case 'fault': {
       const fault = takeFault(state.faults, event)
       const title = oneLine(fault.title)
-      // The node keeps its new version: nothing is undone.
+      // The node keeps its new version, so there is nothing to heal.
       if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
         return line(`${paint('cyan', 'finished:')} ${title} (${oneLine(event.detail ?? '')})`)
       if (event.phase === 'proven') return line(`${paint('cyan', 'injected:')} ${title}`)
@@ -181,7 +180,7 @@ function awaited({ scenario, step, faults, since, faulted }: LiveState): string 
   return open ? `the scenario to continue, with "${open.title}" in effect` : 'the cluster to recover, and for its evidence'
 }
 
-/** More doors or nodes than that are told together. */
+/** More endpoints than this share one line. */
 const mostLines = 3
 
 /** The block that is redrawn in place. */
@@ -231,7 +230,7 @@ const colourOf = {
   bad: 'red',
 } as const
 
-/** Of several witnesses the one with bad news; else the one who knows who served; else the last who spoke. */
+/** Of several observers, prefers one that reports a problem, then one that knows the primary, then the latest. */
 function weightiest(words: LatestState[]): LatestState {
   const [last] = words.toSorted((a, b) => b.t - a.t)
   return (
@@ -267,15 +266,15 @@ function clockText(ms: number): string {
 }
 
 interface Live {
-  /** Tells how one of several scenarios ended. */
+  /** Prints how one of several scenarios ended. */
   ended(scenario: ScenarioEnd): void
-  /** Reads the rest and takes the block away. */
+  /** Prints the remaining events and removes the status block. */
   stop(): Promise<void>
 }
 
 /**
- * Shows a history that is being written. It reads the file and nothing else, so a run is the same with and without it.
- * Of several scenarios each has one line, when it has ended; of one alone, each step of note.
+ * Follows a history while it is written. It only reads the file, so it cannot affect the run. With several scenarios
+ * it prints one line for each; with one scenario, a line for each notable step.
  */
 export function followLive(
   path: string,

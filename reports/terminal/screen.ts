@@ -1,4 +1,4 @@
-// Where a command speaks to people: lines that stay and, on a terminal, a few below them that are drawn anew in place.
+// Console output: permanent lines and, on a terminal, a status block below them that is redrawn in place.
 import { styleText } from 'node:util'
 import { createLogUpdate } from 'log-update'
 
@@ -13,22 +13,22 @@ export interface ScreenStream {
 export type Paint = (format: 'bold' | 'dim' | 'green' | 'red' | 'yellow' | 'cyan', text: string) => string
 
 export interface Screen {
-  /** whether a block is shown at all: there is none in a pipe or a log */
+  /** whether the status block is shown; it is not in a pipe or a log */
   live: boolean
-  /** leaves the text as it is where colours are not wanted */
+  /** returns the text unchanged if colours are disabled */
   paint: Paint
-  /** a line that stays, or several */
+  /** prints one or more permanent lines */
   say(text: string): void
   /**
-   * The same after Ctrl-C. The terminal then drops what it has not shown yet, so the cursor may stand anywhere: erasing
-   * the block from there would take lasting lines away.
+   * Like `say`, after Ctrl-C. The terminal then drops pending output, so the cursor may be anywhere, and erasing the
+   * status block could erase permanent lines.
    */
   sayInterrupted(text: string): void
-  /** what stands below them until the next call; nothing takes it away */
+  /** replaces the status block; an empty list removes it */
   show(lines: string[]): void
 }
 
-/** Says of every line to which of the runs beside each other it belongs. Nothing is drawn anew there. */
+/** Prefixes every line with the name of its run, for runs in parallel. Such a stream has no status block. */
 export function labelled(stream: ScreenStream, name: string): ScreenStream {
   return { write: text => stream.write(text.replaceAll(/^(?=.)/gm, `${name}  `)) }
 }

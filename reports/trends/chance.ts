@@ -1,37 +1,35 @@
-// Whether a difference between the runs of two builds is more than chance. If the builds were equal, each run could as well
-// have been one of the other build: a difference counts where few of all those ways to deal the runs show one as clear,
-// in whichever figure. So a hundred figures alarm no more often than one. (Westfall and Young, Resampling-Based Multiple
-// Testing, 1993: the single-step maxT test.)
+// Tests whether the runs of two builds differ significantly, with a permutation test that is corrected for the number
+// of figures compared (Westfall and Young, Resampling-Based Multiple Testing, 1993: the single-step maxT test).
 
 export interface Figure {
-  /** of each run; undefined where the run did not measure it */
+  /** one for each run; undefined if the run did not measure it */
   values: (number | undefined)[]
   /** a difference that does not matter */
   negligible: number
 }
 
-/** How often equal builds differ as clearly in any figure: with more of it after, and with less. */
+/** The adjusted one-sided p-values for an increase and for a decrease. */
 export interface Chance {
   more: number
   less: number
 }
 
-/** Equal builds are taken for unequal ones no more often than that. */
+/** The significance level. */
 export const mostChance = 1 / 50
-/** So many are needed for it. */
+/** The sample sizes that can reach that level. */
 export const runsThatTell = '4 runs of each build, or 2 of one and 9 of the other'
 
-/** More ways to deal the runs are not all tried, but so many of them. */
+/** With more permutations than this, a random sample of this size is used. */
 const mostDeals = 5000
 
-/** Whether two groups of so many runs can differ so clearly that equal ones hardly ever do. */
+/** Whether groups of these sizes can reach the significance level at all. */
 export function canTell(before: number, after: number): boolean {
   return 1 / waysToChoose(after, before + after) <= mostChance
 }
 
 /**
- * Of each figure; undefined where too few runs have it. `isAfter`: by run, whether it is one of the second build;
- * `groups`: by run, too; only runs of the same group can stand for each other.
+ * The p-values of each figure, or undefined if too few runs measured it. `isAfter` says for each run whether it is of
+ * the second build. Runs are only permuted with others that have the same number in `groups`.
  */
 export function chancesOf(figures: Figure[], isAfter: boolean[], groups: number[]): (Chance | undefined)[] {
   const after = [...isAfter.keys()].filter(run => isAfter[run])
@@ -58,8 +56,9 @@ export function chancesOf(figures: Figure[], isAfter: boolean[], groups: number[
 }
 
 /**
- * By the runs that are dealt to the second build: Student's t, with what is negligible added to the standard error, so that
- * a small difference between runs that happen to agree is no clear one (Tusher, Tibshirani and Chu, PNAS 98, 2001).
+ * The test statistic, as a function of the runs assigned to the second build: Student's t, with the negligible
+ * difference added to the standard error. This keeps a tiny difference between very consistent runs from being
+ * significant (Tusher, Tibshirani and Chu, PNAS 98, 2001).
  */
 function clarityOf({ values, negligible }: Figure): (after: number[]) => number {
   const known = values.filter(value => value !== undefined)
@@ -83,8 +82,8 @@ function clarityOf({ values, negligible }: Figure): (after: number[]) => number 
 }
 
 /**
- * All ways to deal the runs, each as those of the second build, with as many on each side as there are; where they are very
- * many, how it was and some others by chance.
+ * Every permutation, as the list of runs assigned to the second build. If there are too many, yields the actual
+ * assignment and a random sample.
  */
 function* dealsOf(isAfter: boolean[], groups: number[]): Generator<number[]> {
   const members = [...Map.groupBy(groups.keys(), run => groups[run]).values()]
@@ -106,7 +105,7 @@ function* dealsOf(isAfter: boolean[], groups: number[]): Generator<number[]> {
     )
 }
 
-/** So many of each group, in all ways. */
+/** Every way to choose the given number of runs from each group. */
 function* chosenFrom([runs, ...others]: number[][], [size = 0, ...sizes]: number[]): Generator<number[]> {
   if (!runs) yield []
   else if (size === 0) yield* chosenFrom(others, sizes)
@@ -124,7 +123,7 @@ function waysToChoose(some: number, all: number): number {
   return ways
 }
 
-/** The same each time, so that the same runs always compare alike: a linear congruential generator. */
+/** A linear congruential generator with a fixed seed, so that the same runs always give the same result. */
 function randomNumbers(): () => number {
   let state = 1
   return () => {

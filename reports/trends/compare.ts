@@ -1,11 +1,10 @@
-// Two builds side by side, and whether the second is worse: what broke or was lost with it alone, and what takes longer
-// than chance explains.
+// Compares two builds: new failures, new data loss, and times that are significantly longer.
 import { chancesOf, mostChance, type Chance, type Figure } from './chance.ts'
 import { madeIn, type RunFile, type ScenarioEnd } from '../run-file.ts'
 import { spreadOf, timesIn, type MeasuredTimes, type Spread, type Time } from './spread.ts'
 import { sayEndings, scenariosIn } from './summary.ts'
 
-/** One build: a run of it, or several. */
+/** One build, with one or more runs. */
 export interface Side {
   name: string
   runs: RunFile[]
@@ -16,7 +15,7 @@ export interface Comparison {
   reds: ComparedRed[]
   losses: ComparedLoss[]
   outages: ComparedTime[]
-  /** from the heal of a fault to a whole cluster */
+  /** recovery times, from the heal of a fault until the cluster is healthy */
   convergences: ComparedTime[]
 }
 
@@ -25,9 +24,9 @@ interface ComparedScenario {
   before: string
   after: string
   same: boolean
-  /** it passed or failed with both */
+  /** it passed or failed on both builds */
   compared: boolean
-  /** nobody knows whether it is worse: it was decided before alone, or has failed at its first try */
+  /** it cannot be compared: only the first build has a result, or it is new and did not pass */
   open: boolean
 }
 
@@ -35,27 +34,27 @@ interface ComparedScenario {
 interface ComparedRed {
   scenario: string
   check: string
-  /** in how many runs */
+  /** the number of runs in which it failed */
   before: number
   after: number
-  /** never seen before, or clearly more often */
+  /** it never failed before, or fails significantly more often */
   worse: boolean
 }
 
 interface ComparedLoss {
   thing: string
-  /** null: nobody has read it back */
+  /** null if the writes were not read back */
   before: Loss | null
   after: Loss | null
   worse: boolean
 }
 
-/** Of what clients made, in the runs that read it back. */
+/** Lost writes, in the runs that read them back. */
 export interface Loss {
   runs: number
   acknowledged: number
   lost: number
-  /** in a single run */
+  /** the fewest and the most lost in a single run */
   least: number
   most: number
 }
@@ -66,21 +65,21 @@ export interface ComparedTime {
   scenario?: string
   before: Spread | null
   after: Spread | null
-  /** of the medians; null where one side measured none */
+  /** between the medians; null if one build has no measurement */
   differenceMs: number | null
-  /** whether all of one side, error bars included, is above all of the other; null for fewer than 3 runs of a side */
+  /** whether the ranges, with error bars, do not overlap; null if a build has fewer than 3 runs */
   clear: boolean | null
-  /** by more than can be neglected, and more clearly than chance does it; null where there are too few runs to tell */
+  /** a change counts if it is both significant and more than negligible; null if there are too few runs */
   change: 'longer' | 'shorter' | 'none' | null
-  /** how often equal builds differ as clearly in any time; null where there are too few runs to tell */
+  /** the adjusted p-value; null if there are too few runs */
   chance: number | null
 }
 
-/** Fewer runs of a side do not show how far they differ among themselves. */
+/** Fewer runs of a build do not show its variance. */
 const enoughRuns = 3
-/** What takes less than that much longer is no worse. */
+/** A time that grows by less than this share is not worse. */
 const negligibleShare = 0.1
-/** Consoles are asked every 5 s whether the cluster is whole. */
+/** Health is polled every 5 s. */
 const recoveryErrorMs = 5000
 
 export function compare(before: Side, after: Side): Comparison {
@@ -113,7 +112,7 @@ export function compare(before: Side, after: Side): Comparison {
         side => values.filter((value, run) => value === 1 && isAfter[run] === side).length,
       )
       const isMore = (chances[times.length + index]?.more ?? 1) <= mostChance
-      // What fails at its first try may have failed before, too.
+      // A scenario without an earlier result may have failed before, too.
       const worse = other > 0 && isDecided(scenario, before.runs) && (one === 0 || isMore)
       return { scenario, check, before: one, after: other, worse }
     }),
@@ -123,7 +122,7 @@ export function compare(before: Side, after: Side): Comparison {
   }
 }
 
-/** What a busy host spoiled tells of the host. */
+/** Ignores times that were measured while the test host was overloaded. */
 function timesOf<T extends MeasuredTimes>(runs: RunFile[], measured: (run: RunFile) => T[]): [Time, ...Time[]][] {
   const counting = runs.map(run => {
     const spoiled = new Set(run.scenarios.flatMap(({ id, spoiled }) => (spoiled === undefined ? [] : [id])))
@@ -139,7 +138,7 @@ function figureOf(times: [Time, ...Time[]], runs: RunFile[]): Figure {
   return { values, negligible: negligibleIn(times) }
 }
 
-/** Less than probes can tell, or than anybody minds. */
+/** A difference below the measurement error, or too small to matter. */
 function negligibleIn(times: [Time, ...Time[]]): number {
   const { medianMs, errorMs } = spreadOf(times)
   return Math.max(1, errorMs, negligibleShare * medianMs)
@@ -169,12 +168,12 @@ function changeOf(differenceMs: number, negligibleMs: number, { more, less }: Ch
   return differenceMs < -negligibleMs && less <= mostChance ? 'shorter' : 'none'
 }
 
-/** Every measurement of the one, at its most, is shorter than every measurement of the other, at its least. */
+/** Whether every time of `one` is shorter than every time of `other`, including error bars. */
 function below(one: Spread, other: Spread): boolean {
   return one.maxMs + one.errorMs < other.minMs - other.errorMs
 }
 
-/** Runs that share a scenario, be it by others between them, have the same number. */
+/** Gives the same number to runs that share a scenario, directly or through other runs. */
 function groupsOf(runs: RunFile[]): number[] {
   let groups = runs.map((_, run) => run)
   for (const id of scenariosIn(runs)) {
@@ -185,7 +184,7 @@ function groupsOf(runs: RunFile[]): number[] {
   return groups
 }
 
-/** Every check that failed, with a 1 for each run in which it did, and a 0 for each that decided its scenario without. */
+/** Every check that failed, with 1 for each run in which it failed, and 0 for each conclusive run without that. */
 function redsIn(runs: RunFile[]): { scenario: string; check: string; figure: Figure }[] {
   const seen = new Map(
     runs
@@ -211,7 +210,7 @@ function redsIn(runs: RunFile[]): { scenario: string; check: string; figure: Fig
   }))
 }
 
-/** Early versions did not write down which checks failed: it may have been any. */
+/** Early versions did not record which checks failed, so it may have been any. */
 const unnamed = 'a check'
 
 function brokenIn({ verdict, failures = [] }: ScenarioEnd): string[] {

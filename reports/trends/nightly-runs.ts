@@ -1,5 +1,4 @@
-// One scenario over many nights: how it ended in each, how long clients were without service, and how long until the cluster
-// was whole.
+// Collects the trend of one scenario over nightly runs: its results, outages and recovery times.
 import { buildOf, type Ending, type RunFile } from '../run-file.ts'
 import { median, timesIn, type MeasuredTimes } from './spread.ts'
 
@@ -12,10 +11,10 @@ export interface ScenarioNights {
 export interface Night {
   startedAt: string
   build: string
-  /** the gravest of its runs */
+  /** the worst result of its runs */
   ending: Ending
   runs: number
-  /** how many of them ended so */
+  /** how many of them had that result */
   ended: number
 }
 
@@ -23,13 +22,13 @@ export interface MeasuredNights {
   /** `outage after power-off` */
   title: string
   limitMs: number | undefined
-  /** of each night; undefined where nothing was measured */
+  /** one for each night; undefined if nothing was measured */
   spreads: ({ leastMs: number; medianMs: number; mostMs: number } | undefined)[]
 }
 
-/** Runs of the same build belong to one night while no more than that lies between the first and the last. */
+/** Runs of the same build that start within this time of the first belong to one night. */
 const nightMs = 12 * 60 * 60_000
-/** Of so many faults each is shown by itself; of more, the longest time of each run. */
+/** Up to this many faults get a chart each. With more, one chart shows the longest time of each run. */
 const mostFaults = 3
 
 const byGravity: Ending[] = ['unhealed', 'fail', 'interrupted', 'inconclusive', 'unfit', 'pass', 'skipped']
@@ -63,7 +62,7 @@ export function nightsOf(id: string, runs: RunFile[]): ScenarioNights {
 
 type RunsOfNight = [RunFile, ...RunFile[]]
 
-/** In the order of time; a run that is there twice counts once. */
+/** Groups the runs by night, in order of time. Duplicates count once. */
 function together(runs: RunFile[]): RunsOfNight[] {
   const each = new Map(runs.map(run => [`${run.startedAt} ${run.seed}`, run]))
   const nights: RunsOfNight[] = []
@@ -106,7 +105,7 @@ function measuredOf(
     spreads: nights.map((_, night) => {
       const own = times.filter(({ run }) => runs[run]?.night === night)
       const sorted = own.map(({ ms }) => ms).toSorted((a, b) => a - b)
-      // Of a single run it is not known how far others would differ, but how exact it is.
+      // A single run has no spread, so show its measurement error instead.
       const errorMs = own.length === 1 ? (own[0]?.errorMs ?? 0) : 0
       return sorted.length === 0
         ? undefined

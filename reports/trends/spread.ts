@@ -1,16 +1,15 @@
-// How far what was measured differs from run to run: how long clients were without service, and how long until the
-// cluster was whole.
+// Computes the spread of outages and recovery times across runs.
 import type { RunFile } from '../run-file.ts'
 
 export interface Spread {
-  /** the fault, and in which scenario or on which node */
+  /** the fault, with its scenario or node */
   title: string
   runs: number
   minMs: number
   medianMs: number
   p95Ms: number
   maxMs: number
-  /** the largest error bar of them */
+  /** the largest measurement error */
   errorMs: number
 }
 
@@ -23,11 +22,11 @@ export interface MeasuredTimes {
   errorMs?: number
 }
 
-/** What one run measured of an event that all runs have. */
+/** One run's measurement of an event that every run has. */
 export interface Time {
   title: string
   scenario: string | undefined
-  /** its place among the runs */
+  /** the index of the run */
   run: number
   ms: number
   errorMs: number
@@ -49,8 +48,8 @@ export function spreads<T extends MeasuredTimes>(runs: T[][], nameOf: (measured:
 }
 
 /**
- * By title. What was measured in a scenario comes in the order of its faults: the n-th of each name is the same event in
- * every run, whichever server it hit.
+ * Groups the times by title. Faults come in the same order in every run, so the n-th one of each name is the same
+ * event, whichever node it hit.
  */
 export function timesIn<T extends MeasuredTimes>(
   runs: T[][],

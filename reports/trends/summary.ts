@@ -1,14 +1,11 @@
-// What N runs of the same scenarios say together.
+// Summarizes repeated runs of the same scenarios.
 import type { Tally } from '../../harness/presentation.ts'
 import { words } from '../terminal/end-text.ts'
 import { madeIn, type RunFile } from '../run-file.ts'
 import { precise, triedIn } from '../say.ts'
 import { faultIn, median, quantile, spreads, spreadsOf, type Spread } from './spread.ts'
 
-/**
- * Of several runs of the same scenarios: how often each ended how, how long clients were without service (as each place saw it),
- * how long until the cluster was whole, and what became of what clients made.
- */
+/** Tables of the results, the outages (also by observer), the recovery times and the client writes. */
 export function repeatSummary(runs: RunFile[]): string {
   return [
     `${runs.length} runs`,
@@ -47,7 +44,7 @@ function spreadTable(title: string, spreads: Spread[]): string[] {
   ]
 }
 
-/** Of one thing that clients made, a tally for each run. */
+/** `all`: one tally for each run, of the same kind of record. */
 function madeTable(all: Tally[]): string[] {
   if (all.every(tally => triedIn(tally) === 0)) return []
   const row = (name: string, numbers: number[]): string[] => {
@@ -93,10 +90,7 @@ export function scenariosIn(runs: RunFile[]): string[] {
   return [...new Set(runs.flatMap(run => run.scenarios.map(({ id }) => id)))]
 }
 
-/**
- * How many runs of a scenario passed, and how the others ended: *unstable* where they differ. One that somebody broke
- * off says nothing of that.
- */
+/** How many runs of a scenario passed, and how the others ended. Mixed results are flaky, ignoring interruptions. */
 function endings(id: string, runs: RunFile[]): [passed: string, others: string] {
   const of = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id).map(({ verdict }) => verdict))
   const passed = of.filter(verdict => verdict === 'pass').length
@@ -121,7 +115,7 @@ export function sayEndings(id: string, runs: RunFile[]): string {
         .join(', ')
 }
 
-/** In columns: the first so many flush left, the others flush right. */
+/** Aligns the first `left` columns to the left, and the others to the right. */
 export function textTable(rows: string[][], { left = 1 } = {}): string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map(row => (row[column] ?? '').length)))
   return rows.map(row =>

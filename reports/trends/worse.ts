@@ -1,4 +1,4 @@
-// Whether the second of two builds is worse, in words: first that, and why; then all that was compared.
+// Formats the comparison of two builds: first whether the second is worse and why, then all the figures.
 import { runsThatTell } from './chance.ts'
 import { oneLine } from '../redact.ts'
 import type { ComparedTime, Comparison, Loss, Side } from './compare.ts'
@@ -9,7 +9,7 @@ import { textTable } from './summary.ts'
 
 interface BuildVerdict {
   verdict: 'worse' | 'not worse' | 'unknown'
-  /** what is worse, or what keeps anybody from telling */
+  /** what is worse, or why the comparison is inconclusive */
   why: string[]
 }
 

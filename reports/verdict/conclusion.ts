@@ -1,4 +1,4 @@
-// One verdict for a run that has several parts: reruns, lanes or shards. A rerun never replaces a wrong result.
+// One verdict for a run that has several parts: reruns, workers or shards. A rerun never replaces a wrong result.
 import { join } from 'node:path'
 import type { Ending } from '../../harness/history/history.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'

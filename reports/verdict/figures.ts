@@ -32,7 +32,7 @@ export function figuresOf(views: ScenarioView[], { measure }: Pick<Glossary, 'me
   }
 }
 
-/** How long Haywire waits if nobody set a limit is not a limit. */
+/** If no limit is set, the history records a default timeout in its place, which must not be shown as a limit. */
 export function hasNoLimit({ begin }: ScenarioView, name: string): boolean {
   return begin?.boundSources?.[name]?.startsWith(nobodyStates) ?? false
 }
@@ -70,7 +70,7 @@ export function limitOf(
 }
 
 /**
- * `reads 3.80 s, writes 16.00 s`: the longest sighting of each kind. Empty if they agree within their error bars, as
+ * `reads 3.80 s, writes 16.00 s`: the longest observation of each kind. Empty if they agree within their error bars, as
  * the outage itself then says it all.
  */
 export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'errorMs'>[]): string {

@@ -27,7 +27,7 @@ export function openRun(folder: string, glossary: Glossary, judging: Judging = {
   return { history, run: { ...(stored ?? headOf(history)), ...verdictOf(record, glossary, judging) } }
 }
 
-/** A run with its reruns, lanes and shards: each part, and their common verdict. */
+/** A run with its reruns, workers and shards: each part, and their common verdict. */
 export function openConcluded(
   folder: string,
   glossary: Glossary,
@@ -37,7 +37,7 @@ export function openConcluded(
   const [first, others] = [open('.'), alone ? [] : partsIn(folder).map(open)]
   const stored = existsSync(join(folder, 'conclusion.json')) ? readRun(folder, 'conclusion.json') : undefined
   if (!stored && others.length === 0) return { parts: [first], run: first.run }
-  // Only the conclusion knows of scenarios for which no cluster came up.
+  // Scenarios whose cluster never came up are recorded only in conclusion.json.
   const absent = (stored?.scenarios ?? []).filter(
     ({ id }) =>
       ![first, ...others].some(

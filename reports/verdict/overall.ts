@@ -74,7 +74,7 @@ export const exitCodeOf: Record<Ending, ExitCode> = {
   interrupted: exitCodes.interrupted,
 }
 
-/** The one with the gravest exit code; of equals, the first. */
+/** The ending with the most serious exit code; of equal ones, the first. */
 export function gravestEnding(endings: Ending[]): Ending {
   const code = gravest(endings.map(ending => exitCodeOf[ending]))
   return endings.find(ending => exitCodeOf[ending] === code) ?? 'inconclusive'

@@ -34,7 +34,7 @@ export function worstOfEach(verdicts: CheckVerdict[]): CheckVerdict[] {
   })
 }
 
-/** Histories of da75a98 and before say in `why` alone that nothing was decided, and in just these words. */
+/** Histories of da75a98 and before have no `undecided` field. They say so only in `why`, in exactly these words. */
 function inOldWords(
   { verdict, why }: CheckVerdict,
   error: string | undefined,

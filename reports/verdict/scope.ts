@@ -32,7 +32,7 @@ export interface RunScope extends Scope {
 /** A whole check, or one assertion of a check that was otherwise judged. */
 export type NotChecked = { scenario?: string; why: string } & ({ check: string; title?: string } | { assertion: string })
 
-/** Whether `--strict` refuses a run, and an acceptance report has reservations about it. */
+/** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */
 export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial<RunScope>): boolean {
   return notChecked.length + noLimit.length + skipped.length > 0
 }
@@ -84,7 +84,7 @@ export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(vie
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
 }
 
-/** Of one scenario. It has no view if it never began. */
+/** The scope of one scenario. It has no view if it never started. */
 export function scopeOf(
   view: ScenarioView | undefined,
   verdicts: CheckVerdict[],

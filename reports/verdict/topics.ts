@@ -1,4 +1,4 @@
-// Short plain names for what each check is about, for summaries and the cover of the acceptance report.
+// Groups related checks into topics and ranks them, so that a one-line summary names the most important ones.
 
 /** By a pattern for the check's id, the most important first. */
 const topics: [id: RegExp, topic: string][] = [

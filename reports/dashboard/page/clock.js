@@ -1,22 +1,22 @@
 // @ts-check
-// The moment that the page shows: now, while a run lasts; else a moment of its past, at any speed.
+// The time that the page shows: the present during a run, or any earlier time, played at any speed.
 
-/** What has just happened is on its way for that long, in ms. */
+/** The live view lags by this many ms, so that the latest events have arrived. */
 const lagMs = 400
 
 export class Clock {
-  /** whether it keeps up with the run */
+  /** whether it follows the run live */
   live = false
   playing = false
   speed = 1
   #t = 0
   #at = performance.now()
-  /** of the run, while it lasts: its time when this page's clock began */
+  /** the run's time when this page's clock started */
   #offset = 0
   lasts = false
   endT = 0
 
-  /** What the server says. @param {{ t: number, lasts: boolean }} state */
+  /** Takes the time from the server. @param {{ t: number, lasts: boolean }} state */
   hear({ t, lasts }) {
     const offset = t - performance.now()
     this.#offset = Math.abs(offset - this.#offset) > 2000 ? offset : Math.max(offset, this.#offset)
@@ -43,7 +43,7 @@ export class Clock {
     return Math.max(0, this.#t)
   }
 
-  /** To the end, and on with the run while it lasts. */
+  /** Jumps to the end, and follows the run if it is still going. */
   keepUp() {
     this.seek(this.nowT)
     this.live = this.lasts

@@ -1,12 +1,12 @@
 // @ts-check
-// The drawing: clients on top, the doors where they come in with their pulse, the nodes, and the network between them.
+// Draws the cluster: clients at the top, then the endpoints with their pulse, the nodes, and the network between them.
 import { element, redraw, svg, unbroken } from './dom.js'
 import { say } from './words.js'
 
 /** @import { ThingChange } from '../change.ts' */
 /** @import { Moment } from './tape.js' */
 
-/** The pulse shows the last so many ms. */
+/** The time span of the pulse, in ms. */
 const pulseMs = 20_000
 const badFirst = ['bad', 'down', 'warning', 'active', 'standby', 'good']
 
@@ -14,11 +14,11 @@ const badFirst = ['bad', 'down', 'warning', 'active', 'standby', 'good']
 export function drawCluster(place, moment) {
   const doors = moment.about('door').map(door => doorNow(moment, door))
   const moving = doors.filter(({ node }) => node === undefined)
-  // Who holds the service serves nobody as long as no door answers.
+  // The primary is not serving while no endpoint responds.
   const answers = moving.length === 0 || moving.some(({ silent }) => !silent)
   const nodes = (moment.run?.nodes ?? []).map(node => ({ ...nodeNow(moment, node), answers }))
   const own = nodes.map(({ name }) => doors.find(({ node }) => node === name))
-  // Where the service is stands in the drawing already.
+  // The drawing already shows which node is primary.
   const facts = moment
     .about('cluster')
     .filter(({ words }) => words.every(({ holder }) => holder === undefined))
@@ -106,7 +106,7 @@ function doorNow(moment, door) {
 /** @param {number} index @param {number} count */
 const middle = (index, count) => (count === 0 || index < 0 ? 50 : ((index + 0.5) / count) * 100)
 
-/** What a fault made of its node, for people. */
+/** The phrase for each effect of a fault on its node. */
 const effectWords = /** @type {const} */ ({
   off: 'no-power',
   frozen: 'frozen',
@@ -120,7 +120,7 @@ const effectWords = /** @type {const} */ ({
   unharmed: 'at-work',
 })
 
-/** With these a node can do something, and its own word says what. */
+/** With these effects a node still runs, so its own reported state is shown. */
 const ableStill = ['hurt', 'unharmed', 'cut-apart', 'restarted']
 
 /** @param {ReturnType<typeof nodeNow> & { answers: boolean }} node */
@@ -158,7 +158,10 @@ function doorCard({ name, silent, stalled, excused, text }) {
   return card
 }
 
-/** A line ends in the middle where nobody knows who serves. @param {{ from: number, to: number | undefined, cut: boolean }[]} lines */
+/**
+ * A line ends halfway if the primary is unknown.
+ * @param {{ from: number, to: number | undefined, cut: boolean }[]} lines
+ */
 function links(lines) {
   return svg(
     'svg',
@@ -191,7 +194,10 @@ function network(nodes) {
   return element('div.network', /** @type {any} */ (drawing), ...marks)
 }
 
-/** A beat for each second in which the door answered, and a flat line where it did not. @param {SVGElement} trace @param {Moment} moment */
+/**
+ * Draws a beat for each second in which the endpoint responded, and a flat line otherwise.
+ * @param {SVGElement} trace @param {Moment} moment
+ */
 function beat(trace, moment) {
   const pulse = moment.pulses.get(trace.dataset.door ?? '') ?? []
   const nowT = moment.nowT

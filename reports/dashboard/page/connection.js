@@ -1,6 +1,5 @@
 // @ts-check
-// The way to the board's server. The secret of the address is taken out of sight at once: a projector shows the address
-// bar to everybody.
+// Connects to the dashboard's server. The token is removed from the address bar at once, since a projector shows that.
 
 const kept = 'haywire-board'
 const secret = location.hash.slice(1) || sessionStorage.getItem(kept) || ''
@@ -12,7 +11,7 @@ const headers = { Authorization: `Bearer ${secret}` }
 /** @param {string} path */
 export async function get(path) {
   const ask = () => fetch(path, { headers })
-  // A network that changes takes one answer away, and not the next.
+  // Retry once: a network change aborts the requests in flight.
   const response = await ask().catch(ask)
   if (!response.ok) throw new Error(await response.text())
   return response
@@ -29,7 +28,7 @@ export async function post(path, body) {
 }
 
 /**
- * Follows the server's events, and goes on after the last one that came when the connection was lost.
+ * Follows the server's events. After a lost connection, it resumes from the last event received.
  * @param {(event: string, data: any) => void} take
  * @param {(state: 'connected' | 'lost' | 'refused', why?: string) => void} tell
  */

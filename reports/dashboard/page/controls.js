@@ -1,5 +1,5 @@
 // @ts-check
-// What people may do by buttons and keys: look at another moment, at any speed; and, who leads the demo, go on or stop.
+// The buttons and keys: seeking and playback speed, and for the presenter, continuing and stopping the run.
 import { post } from './connection.js'
 import { byId, element, redraw, write } from './dom.js'
 import { askToStop, showHelp, writeRemark } from './dialogs.js'
@@ -51,7 +51,7 @@ export function listenToPeople(page) {
     g: goOn,
     '?': showHelp,
   }
-  /** What a presenter's remote control sends. @type {Record<string, string>} */
+  /** The keys that a presentation remote sends. @type {Record<string, string>} */
   const clicker = { PageDown: 'n', PageUp: 'p' }
   document.addEventListener('keydown', event => {
     const target = /** @type {HTMLElement} */ (event.target)
@@ -72,7 +72,7 @@ function setTheme(theme) {
   localStorage.setItem('haywire-theme', theme)
 }
 
-/** Where something begins that one wants to see. @param {Tape} tape */
+/** The times to jump to: the start of each scenario, fault and heal. @param {Tape} tape */
 function moments({ all }) {
   return all.flatMap(change =>
     (change.of === 'scenario' && change.phase === 'begin') ||
@@ -105,7 +105,7 @@ export function drawControls({ clock, tape, presents }) {
   redraw(byId('bands'), [tape.all.length, scale], () => bands(tape, nowT))
 }
 
-/** Scenarios, faults and times without service, under the slider. @param {Tape} tape @param {number} nowT */
+/** Marks scenarios, faults and outages under the slider. @param {Tape} tape @param {number} nowT */
 function bands({ all }, nowT) {
   /** @type {HTMLElement[]} */
   const drawn = []

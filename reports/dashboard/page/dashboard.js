@@ -1,5 +1,5 @@
 // @ts-check
-// The board's page: draws the run as it is at the moment that its clock shows.
+// The dashboard's page: draws the run as it was at the time that its clock shows.
 import { Clock } from './clock.js'
 import { drawCluster } from './cluster.js'
 import { follow } from './connection.js'
@@ -13,7 +13,7 @@ import { drawStory } from './story.js'
 import { Tape } from './tape.js'
 import { say, sayClock, sayDate, speak } from './words.js'
 
-/** An eye sees no more, and old machines have other things to do, in ms. */
+/** Smooth enough to watch, and light enough for old machines, in ms. */
 const drawEveryMs = 80
 
 const clusterKinds = /** @type {const} */ ({ twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' })
@@ -41,7 +41,7 @@ void follow(
     }
   },
   (state, why) => {
-    // Nobody knows what happens now.
+    // Without a connection the current state is unknown, so stop the clock.
     if (state === 'lost' && page.clock.lasts) page.clock.hear({ t: page.clock.nowT, lasts: false })
     write(
       byId('link'),
@@ -50,7 +50,7 @@ void follow(
   },
 )
 
-/** A run that is over begins with what it is about. @param {boolean} lasts */
+/** A finished run opens at the title of its first scenario. @param {boolean} lasts */
 function begin(lasts) {
   begun = true
   if (lasts) page.clock.keepUp()

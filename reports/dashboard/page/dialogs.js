@@ -1,5 +1,5 @@
 // @ts-check
-// The page's one window: evidence in full, a remark for the record, the keys, and the question before a run is stopped.
+// The page's dialog: full evidence, the comment form, the keyboard shortcuts, and the confirmation to stop a run.
 import { post } from './connection.js'
 import { byId, element, write } from './dom.js'
 import { say } from './words.js'
@@ -51,7 +51,10 @@ function complaint() {
   return wrong
 }
 
-/** The window stays open with what went wrong. @param {Promise<void>} sent @param {HTMLDialogElement} window @param {Element} wrong */
+/**
+ * On an error, the dialog stays open and shows it.
+ * @param {Promise<void>} sent @param {HTMLDialogElement} window @param {Element} wrong
+ */
 function closeAfter(sent, window, wrong) {
   sent.then(
     () => window.close(),
@@ -59,7 +62,7 @@ function closeAfter(sent, window, wrong) {
   )
 }
 
-/** @param {number} t the moment that its author looks at */
+/** @param {number} t the time that the author is viewing */
 export function writeRemark(t) {
   const who = field('input', say('your-name'), { maxLength: 80, value: sessionStorage.getItem('haywire-name') ?? '' })
   const text = field('textarea', say('what-you-saw-or-what'), { maxLength: 1000, rows: 4 })
@@ -88,7 +91,7 @@ export function writeRemark(t) {
       const remark = {
         t,
         who: who.input.value,
-        // A reservation needs words of its own: the server refuses an empty one.
+        // An open issue needs a description, and the server refuses an empty one.
         text: text.input.value || (severity.value === '' ? say('seen') : ''),
         severity: severity.value || undefined,
       }

@@ -1,5 +1,5 @@
 // @ts-check
-// Short ways to draw. What a node printed is text and nothing else: nothing here takes markup.
+// DOM helpers. None of them takes markup, so output from a node is always shown as text.
 
 /** @template {HTMLElement} [E=HTMLElement] @param {string} id */
 export function byId(id) {
@@ -21,7 +21,10 @@ export function element(kind, ...children) {
 /** Lines break between words, and not inside a node's name. @param {string} text */
 export const unbroken = text => text.replaceAll('-', '-\u2060')
 
-/** Touches the page only where something changed: screen readers and processors are thankful. @param {Element} place @param {string} text */
+/**
+ * Changes the page only if the text differs, which spares screen readers and the CPU.
+ * @param {Element} place @param {string} text
+ */
 export function write(place, text) {
   if (place.textContent !== text) place.textContent = text
 }
@@ -29,7 +32,10 @@ export function write(place, text) {
 /** @type {WeakMap<Element, string>} */
 const drawn = new WeakMap()
 
-/** Draws a place anew where what it is drawn from is another, and says whether it was. @param {Element} place @param {unknown} from @param {() => (Node | string)[]} draw */
+/**
+ * Redraws an element if its data has changed, and returns whether it did.
+ * @param {Element} place @param {unknown} from @param {() => (Node | string)[]} draw
+ */
 export function redraw(place, from, draw) {
   const key = JSON.stringify(from)
   if (drawn.get(place) === key) return false

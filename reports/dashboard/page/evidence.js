@@ -1,5 +1,5 @@
 // @ts-check
-// The last console output and the last screenshot of the product, as they were at the moment that is shown.
+// Draws the product's latest console output and screenshot at the time shown.
 import { get } from './connection.js'
 import { open } from './dialogs.js'
 import { byId, element, write } from './dom.js'
@@ -19,9 +19,9 @@ export async function drawEvidence(kind, evidence) {
   if (!evidence) return
   const response = await get(`run/evidence?path=${encodeURIComponent(evidence.path)}`).catch(() => undefined)
   const content = kind === 'text' ? await response?.text() : await response?.blob()
-  // By now another may be wanted.
+  // Other evidence may have been requested in the meantime.
   if (shown[kind] !== evidence.path) return
-  // What cannot be had must not stand there as what came before it.
+  // If loading fails, do not leave the previous evidence in its place.
   place.hidden = content === undefined
   const { title } = evidence
   write(/** @type {Element} */ (place.querySelector('h2')), title)

@@ -1,13 +1,13 @@
 // @ts-check
-// Figures beside the drawing: the time without service as it grows, and what clients made.
+// Draws the figures beside the cluster: the outage timer, and the counts of client writes.
 import { byId, element, fillBar, redraw, write } from './dom.js'
 import { say, sayCount, sayMs } from './words.js'
 
 /** @import { Moment } from './tape.js' */
 
 /**
- * The time without service that is going on, or the last one; of a scenario that is over, the longest. Not every silence counts: a cluster
- * without its majority promises no service.
+ * The current outage, or else the last one; after the scenario, the longest. Not every interruption counts: a cluster
+ * without quorum is not expected to serve.
  * @param {Moment} moment
  * @returns {{ state: string, ms: number, countedFrom?: string, limitMs?: number }}
  */

@@ -1,6 +1,5 @@
 // @ts-check
-// What happened so far, and when: each fault with the time without service that it cost, what was not as expected, and
-// what people want on record.
+// Draws the event list: each fault with its outage, the steps that did not pass, and viewers' comments.
 import { element, fillBar, redraw, unbroken } from './dom.js'
 import { say, sayClock, sayMs } from './words.js'
 

@@ -1,5 +1,5 @@
 // @ts-check
-// When a scenario has ended: what the cluster promised, and whether it kept it. What was broken stands first.
+// Draws the result of each check after a scenario has ended, failures first.
 import { byId, element, redraw } from './dom.js'
 import { endings } from './story.js'
 import { say } from './words.js'
@@ -27,7 +27,7 @@ export function drawResult({ scenario, verdicts, end }) {
   if (isNew) fit(place)
 }
 
-/** As large as there is room for all of it, down to what can still be read. @param {HTMLElement} place */
+/** Picks the largest font size at which everything fits, down to a readable minimum. @param {HTMLElement} place */
 function fit(place) {
   for (let percent = 115; percent >= 80; percent -= 5) {
     place.style.fontSize = `${percent / 100}rem`

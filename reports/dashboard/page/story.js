@@ -1,11 +1,11 @@
 // @ts-check
-// What is happening, as a sentence: for those in the room who do not know the product.
+// Describes the current step in one sentence, for viewers who do not know the product.
 import { byId, element, redraw, write } from './dom.js'
 import { say, sayClock, sayMs } from './words.js'
 
 /** @import { Moment } from './tape.js' */
 
-/** The arc of every scenario: the word on the page, and the question that it answers. */
+/** The stages of every scenario, each with its label and its heading. */
 const arc = /** @type {const} */ ({
   steady: ['before', 'cluster-healthy-before-we-begin'],
   fault: ['fault', 'now-we-break-something'],
@@ -45,7 +45,7 @@ export function drawStory(moment) {
   speakSoon([question, sentence, mood === '' ? '' : detail].filter(Boolean).join(' '))
 }
 
-/** What passes more quickly is not worth interrupting anybody who listens, in ms. */
+/** Screen readers announce only a sentence that stays for this many ms. */
 const spokenAfterMs = 1500
 let heard = ''
 let speaking = 0
@@ -72,7 +72,7 @@ function tell(moment, question) {
   if (step.phase === 'begin')
     return {
       question,
-      // What ought to be true is not yet so while it is looked for.
+      // The title of an assertion must not read as a fact before it has passed.
       sentence: step.check === undefined ? step.title : say('checking', { step: step.title }),
       detail: [
         sayMore(steps.size - 1),
@@ -114,7 +114,7 @@ function sayMore(count) {
   return count > 0 ? say('more-at-same-time', { count }) : ''
 }
 
-/** More than that nobody reads from his seat. */
+/** More would not be readable on a projector. */
 const mostPromises = 2
 
 /** @param {import('./tape.js').Pause} pause @param {Moment} moment @returns {Telling} */
@@ -134,7 +134,7 @@ function tellPause({ at, title = '', undoes = '', promised = [], t, limitMs }, {
   }
 }
 
-/** How it ended, for those who have to decide by it. */
+/** The phrase for each result. */
 export const endings = /** @type {const} */ ({
   pass: 'passed',
   fail: 'failed',
@@ -151,7 +151,10 @@ const decisions = /** @type {const} */ ({
   refused: { word: 'decision-refused', mood: 'fail' },
 })
 
-/** The acceptance report's verdict, and what it means for going live. @param {import('../change.ts').EndChange} end @param {Moment} moment */
+/**
+ * The acceptance report's decision, and what it means for going live.
+ * @param {import('../change.ts').EndChange} end @param {Moment} moment
+ */
 export function sayGoLive(end, { run }) {
   return say('label-and-value', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.cluster === 'twin')) })
 }
@@ -194,7 +197,7 @@ function sayCounts({ passed, failed, undecided, notChecked }) {
     .join(' · ')
 }
 
-/** By the checks alone. @param {Moment} moment @returns {Pick<Telling, 'sentence' | 'detail' | 'mood'>} */
+/** By the checks only. @param {Moment} moment @returns {Pick<Telling, 'sentence' | 'detail' | 'mood'>} */
 function tellEnd({ verdicts, scenario }) {
   if (verdicts.length === 0) return { sentence: say('record-being-judged'), detail: scenario?.title }
   const count = (/** @type {string} */ outcome) => verdicts.filter(({ verdict }) => verdict === outcome).length

@@ -1,6 +1,5 @@
 // @ts-check
-// A run as it came over the wire, and what is known of it at any moment: the same for one that is watched live, from its
-// beginning or in the middle, and for one that is shown again.
+// Stores the changes of a run and computes its state at any time, the same way for a live run and for a replay.
 
 /** @import { Change, EndChange, EvidenceChange, FaultChange, MadeChange, OutageChange, RunChange, ScenarioChange, StepChange, ThingChange, VerdictChange } from '../change.ts' */
 
@@ -10,20 +9,20 @@
 /** @typedef {{ of: 'blow', t: number, faults: FaultChange[] }} Blow faults that begin together */
 
 export class Moment {
-  /** of the last change */
+  /** the time of the last change */
   t = 0
   nowT = 0
   /** @type {RunChange | undefined} */
   run
   /** @type {ScenarioChange | undefined} */
   scenario
-  /** what was begun or ended last
+  /** the step or fault that changed last
    * @type {(StepChange & { t: number }) | (FaultChange & { t: number }) | undefined} */
   last
-  /** what is being looked at: some scenarios ask several nodes at once
+  /** the steps in progress; some scenarios query several nodes at once
    * @type {Map<string, StepChange & { t: number }>} */
   steps = new Map()
-  /** what is worth a line: faults, what was not as expected, what people said
+  /** the event list: faults, steps that did not pass, and comments
    * @type {(Blow | Remark | StepChange & { t: number })[]} */
   notes = []
   /** since when no write has been acknowledged, while that lasts
@@ -36,12 +35,12 @@ export class Moment {
   /** by the fault's id
    * @type {Map<string, Outage>} */
   outages = new Map()
-  /** whether a silence that goes on is an outage; nobody knows at first */
+  /** whether the current interruption counts as an outage; assumed until the server says otherwise */
   silenceCounts = true
-  /** doors, nodes, and what is said of the cluster as a whole
+  /** the state of endpoints, nodes and the cluster
    * @type {Map<string, ThingChange>} */
   things = new Map()
-  /** when each door fell silent and answered again
+  /** when each endpoint stopped and resumed responding
    * @type {Map<string, { t: number, silent: boolean }[]>} */
   pulses = new Map()
   /** @type {Map<string, MadeChange>} */
@@ -152,7 +151,7 @@ export class Moment {
       .toSorted((a, b) => a.name.localeCompare(b.name))
   }
 
-  /** Whether a fault keeps that node from everybody: its own door is silent then, and that is no outage of the cluster.
+  /** Whether a fault makes that node unreachable. Its own endpoint is then expected to be down, which is no outage.
    * @param {string | undefined} node */
   isAway(node) {
     return [...this.faults.values()].some(
@@ -163,12 +162,12 @@ export class Moment {
     )
   }
 
-  /** Doors that ought to answer and do not. */
+  /** The endpoints that should respond but do not. */
   get silentDoors() {
     return this.about('door').filter(({ silentT, node }) => silentT !== undefined && !this.isAway(node))
   }
 
-  /** The node that serves, where the service is in one place. */
+  /** The primary, if the cluster has one. */
   get holder() {
     const words = [...this.about('door'), ...this.about('cluster')].flatMap(thing => thing.words)
     return words.find(word => word.holder !== undefined)?.holder
@@ -176,7 +175,7 @@ export class Moment {
 }
 
 export class Tape {
-  /** in the order of their time
+  /** in order of time
    * @type {Change[]} */
   #changes = []
   #next = 0
@@ -192,12 +191,15 @@ export class Tape {
       let place = this.#changes.length
       while (place > 0 && /** @type {Change} */ (this.#changes[place - 1]).t > change.t) place -= 1
       this.#changes.splice(place, 0, change)
-      // What is told late belongs into what was drawn already.
+      // A late change belongs before the current position, so replay from the start.
       if (place < this.#next) this.#rewind()
     }
   }
 
-  /** An outage is measured again and again while it lasts: the last word counts, whatever its date. @param {OutageChange & { t: number }} outage */
+  /**
+   * An ongoing outage is measured repeatedly, and each measurement replaces the previous one.
+   * @param {OutageChange & { t: number }} outage
+   */
   #forget(outage) {
     const before = this.#outages.get(outage.id)
     this.#outages.set(outage.id, outage)
@@ -207,7 +209,7 @@ export class Tape {
     if (place < this.#next) this.#rewind()
   }
 
-  /** What is known at that time. @param {number} t */
+  /** The state at that time. @param {number} t */
   at(t) {
     if (t < this.#moment.t) this.#rewind()
     for (let change = this.#changes[this.#next]; change && change.t <= t; change = this.#changes[this.#next]) {

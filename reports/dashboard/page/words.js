@@ -1,5 +1,5 @@
 // @ts-check
-// The page's own words come from the server, in the language of the board. What the run tells comes in it already.
+// Formats the page's own phrases, which the server sends in the dashboard's language, and its times and counts.
 
 import { IntlMessageFormat } from 'intl-messageformat'
 
@@ -20,7 +20,7 @@ export function speak(sent) {
   )
 }
 
-/** Until the server has sent the phrases, the key has to do. @type {Say} */
+/** Falls back to the key until the server has sent the phrases. @type {Say} */
 export const say = (phrase, values) => String(formats.get(phrase)?.format(values) ?? phrase.replaceAll('-', ' '))
 
 /** A limit is a round number; a measured time keeps its digits. @param {number} ms @param {number} [digits] */
@@ -38,7 +38,7 @@ export function sayCount(count) {
   return count.toLocaleString(language)
 }
 
-/** As report and book have it. @param {string} utc */
+/** The same format as in the reports. @param {string} utc */
 export function sayDate(utc) {
   return `${utc.slice(0, 10)} ${utc.slice(11, 16)} UTC`
 }

@@ -29,8 +29,8 @@ test('a result', () => {
   expect(JSON.parse(readFileSync(join(path, 'allure-results', result), 'utf8'))).toMatchInlineSnapshot(`
     {
       "attachments": [],
-      "description": "- 1 check undecided
-    - Rows proven: none",
+      "description": "- 1 check inconclusive
+    - Requirements verified: none",
       "fullName": "ssm/power-loss",
       "historyId": "582d71a6-2a41-4922-6d1e-c2a9d6c20eca",
       "labels": [
@@ -101,7 +101,7 @@ test('a result', () => {
       "start": 1795184708001,
       "status": "failed",
       "statusDetails": {
-        "message": "one-active-at-a-time: no flight record",
+        "message": "One active at a time (one-active-at-a-time): no flight record",
       },
       "steps": [
         {
@@ -153,7 +153,7 @@ test('a result', () => {
                   "value": "gui-as-documented",
                 },
                 {
-                  "name": "rows",
+                  "name": "requirements",
                   "value": "SSM-55",
                 },
               ],
@@ -180,10 +180,10 @@ test('a result', () => {
           "steps": [
             {
               "attachments": [],
-              "name": "one-active-at-a-time",
+              "name": "One active at a time (one-active-at-a-time)",
               "parameters": [
                 {
-                  "name": "promise",
+                  "name": "statement",
                   "value": "At most one server is active.",
                 },
                 {

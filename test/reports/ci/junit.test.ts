@@ -24,7 +24,7 @@ test('a broken promise and an undecided one, with a hostile text', () => {
         <properties>
           <property name="scenario" value="ssm/power-loss"/>
           <property name="verdict" value="fail"/>
-          <property name="scope" value="1 check failed, 1 undecided, 1 passed"/>
+          <property name="scope" value="1 check failed, 1 inconclusive, 1 passed"/>
           <property name="target" value="lab"/>
           <property name="seed" value="7"/>
           <property name="again" value="npx haywire run ssm/power-loss --target lab"/>
@@ -32,11 +32,11 @@ test('a broken promise and an undecided one, with a hostile text', () => {
         </properties>
         <testcase name="one-active-at-a-time" classname="ssm.power-loss.checks" time="0.000"/>
         <testcase name="gui-as-documented" classname="ssm.power-loss.checks" time="0.000">
-          <failure type="broken" message="b never served">b never served
+          <failure type="broken" message="Gui as documented: b never served">b never served
     not for 30 s</failure>
         </testcase>
         <testcase name="load-high-enough" classname="ssm.power-loss.checks" time="0.000">
-          <error type="inconclusive" message="nobody wrote">nobody wrote</error>
+          <error type="inconclusive" message="Load high enough: nobody wrote">nobody wrote</error>
         </testcase>
         <testcase name="2 b serves" classname="ssm.power-loss.steps" time="1.500">
           <failure type="broken" message="not within 30s:">check: gui-as-documented

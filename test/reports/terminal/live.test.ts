@@ -31,9 +31,9 @@ test('one line for each step of note, whatever a node says', () => {
   ]
   expect(told(events).join('\n')).toMatchInlineSnapshot(`
     "    0.0 s  power loss hands over
-        0.1 s  in effect: a loses power
+        0.1 s  injected: a loses power
         1.5 s  ✗ b serves: not within 30s
-        7.0 s  undone: a loses power"
+        7.0 s  healed: a loses power"
   `)
 })
 
@@ -68,8 +68,8 @@ test('assertions that held share a line for each stage, and a door that was sile
       ended,
     ]).join('\n'),
   ).toMatchInlineSnapshot(`
-    "    2.0 s  ✓ the console, and 1 more as expected
-        4.6 s  VIP answers again after 2.5 s
+    "    2.0 s  ✓ the console, and 1 more passed
+        4.6 s  VIP responds again after 2.5 s
         5.0 s  ✓ b serves"
   `)
 })
@@ -92,7 +92,7 @@ test('an open port serves nobody yet: a door answers again when each of its prot
       sample(9000, 'https', web(200)),
       ended,
     ]).join('\n'),
-  ).toMatchInlineSnapshot(`"    9.0 s  VIP answers again after 8.0 s"`)
+  ).toMatchInlineSnapshot(`"    9.0 s  VIP responds again after 8.0 s"`)
 })
 
 const block = (presentation: Presentation, events: HistoryEvent[], t: number): string => {
@@ -118,7 +118,7 @@ test('the block: step, open faults with age and deadline, what doors and nodes s
     "
     power loss hands over  0:03
      observe     b serves 750 ms
-     fault       a loses power: proven 1.8 s old, undone by itself in 58 s
+     fault       a loses power: injected (started 1.8 s ago, heals automatically in 58 s)
      VIP         no answer for 1.3 s
      nodes       a no database, b standby
      cluster     page Normal
@@ -151,8 +151,8 @@ test('a system without one address for all: many doors share a line, and none is
   expect(block(peers, events, 200)).toMatchInlineSnapshot(`
     "
       0:00
-     step        waiting for a healthy cluster, so that a scenario can begin
-     doors       p1 answers, p2 answers, p3 timeout, p4 answers"
+     step        waiting for a healthy cluster before the scenario starts
+     endpoints   p1 answers, p2 answers, p3 timeout, p4 answers"
   `)
 })
 
@@ -192,7 +192,7 @@ test('of several scenarios each has one line, when it has ended', async () => {
   await live.stop()
   expect(lines.join('')).toMatchInlineSnapshot(`
     "✓ a holds
-    ✗ b holds: one-at-a-time: two … for 3 s
+    ✗ b holds: One at a time (one-at-a-time): two … for 3 s
     ? s/c: this host was 2 s late; allowed are 500 ms
     – s/d: the target has no nft
     "

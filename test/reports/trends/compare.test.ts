@@ -18,7 +18,7 @@ test('one run each: what differs, and by how much', () => {
   }
   expect(textOf(before, after)).toMatchInlineSnapshot(`
     "WORSE  r2 is worse than r1
-      failed: ssm/power-loss: a check, in 1 run, before in none
+      failed: ssm/power-loss: a check, in 1 run (before: none)
 
       before  r1  1 run on lab, haywire 0.1.0
       after   r2  1 run on lab, haywire 0.2.0
@@ -26,12 +26,12 @@ test('one run each: what differs, and by how much', () => {
       scenario        before  after
       ssm/power-loss  passed  failed  differs
 
-      failed, in how many runs  before  after
-      ssm/power-loss: a check        0      1  worse
+      runs in which a check failed  before  after
+      ssm/power-loss: a check            0      1  worse
 
-      without service                            before           after  difference
-      ssm/power-loss: power-off          4.30 s ± 14 ms  5.10 s ± 14 ms     +800 ms  too few runs
-      ssm/power-loss: power-off, time 2  2.00 s ± 14 ms  2.02 s ± 14 ms      +20 ms  too few runs"
+      outage                                before           after  difference
+      ssm/power-loss: power-off     4.30 s ± 14 ms  5.10 s ± 14 ms     +800 ms  too few runs
+      ssm/power-loss: power-off #2  2.00 s ± 14 ms  2.02 s ± 14 ms      +20 ms  too few runs"
   `)
   expect(compare(before, after).outages[0]).toMatchObject({
     title: 'ssm/power-loss: power-off',
@@ -47,16 +47,16 @@ test('several runs: medians, and no difference where the ranges overlap', () => 
     { name: 'new', runs: [...runs(4410, 5000), run('inconclusive', { outages: [outage(5200)] })] },
   ]
   expect(textOf(quick, slow)).toMatchInlineSnapshot(`
-    "NOT KNOWN  whether new is worse: nothing new broke or was lost, but
-      too few runs to compare the times of ssm/power-loss: it takes 4 runs of each, or 2 of the one and 9 of the other
+    "INCONCLUSIVE  new: no new failures and no new data loss, but
+      too few runs to compare the times of ssm/power-loss: that needs 4 runs of each build, or 2 of one and 9 of the other
 
       before  old  3 runs on lab, haywire 0.1.0
       after   new  3 runs on lab, haywire 0.1.0
 
       scenario        before         after
-      ssm/power-loss  3 of 3 passed  2 of 3 passed, unstable: 1 inconclusive  differs
+      ssm/power-loss  3 of 3 passed  2 of 3 passed, flaky: 1 inconclusive  differs
 
-      without service                               before                      after  difference
+      outage                                        before                      after  difference
       ssm/power-loss: power-off  4.20 s (4.00 s to 4.40 s)  5.00 s (4.41 s to 5.20 s)     +800 ms  too few runs"
   `)
 })

@@ -1,0 +1,10 @@
+// Distinguishes a simulated product from real software in containers and from real machines.
+import type { RunEvent } from '../harness/history/history.ts'
+
+export type ClusterKind = 'twin' | 'containers' | 'real'
+
+/** `twin` is set for every cluster that Haywire starts, but a cluster folder runs real software, not a simulation. */
+export function clusterKindOf({ twin, system }: Pick<RunEvent['target'], 'twin' | 'system'>): ClusterKind {
+  if (!twin) return 'real'
+  return system === 'described' ? 'containers' : 'twin'
+}

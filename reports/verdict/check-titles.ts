@@ -1,0 +1,21 @@
+// Pairs the id of a check with its short name, such as "No split brain".
+import { checkTitle, type Check } from '../../harness/check.ts'
+
+export type TitledCheck = Pick<Check, 'name' | 'title'>
+
+/** A check that is not among `checks` gets its id as words. */
+export function titleIn(checks: readonly TitledCheck[], name: string): string {
+  return checkTitle(checks.find(check => check.name === name) ?? { name })
+}
+
+export function withTitles<T extends { check: string }>(
+  items: readonly T[],
+  checks: readonly TitledCheck[],
+): (T & { title: string })[] {
+  return items.map(item => ({ ...item, title: titleIn(checks, item.check) }))
+}
+
+/** `No split brain (one-active-at-a-time)` */
+export function sayCheck({ check, title }: { check: string; title?: string }): string {
+  return title === undefined ? check : `${title} (${check})`
+}
