@@ -3,7 +3,14 @@ import { severities, type Severity } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
 import type { ScenarioReport } from '../model.ts'
 import { inShort } from '../say.ts'
-import { combinedScope, countedScope, notCheckedName, notCheckedTitle, sayNoLimit, type Scope } from '../verdict/scope.ts'
+import {
+  combinedScope,
+  countedScope,
+  notCheckedName,
+  notCheckedTitle,
+  sayNoLimit,
+  type Scope,
+} from '../verdict/scope.ts'
 import { byImportance } from '../verdict/topics.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
@@ -220,7 +227,11 @@ function endedOtherwise({ concluded, label }: AcceptanceRun): DecisionReason[] {
     (verdict === 'fail' && failed.length > 0) ||
     (verdict === 'inconclusive' && damage.length > 0)
   return [
-    ...failed.map((check): DecisionReason => ({ kind: 'broken', about: label, why: `${check.title ?? check.check}: ${inShort(check)}` })),
+    ...failed.map((check): DecisionReason => ({
+      kind: 'broken',
+      about: label,
+      why: `${check.title ?? check.check}: ${inShort(check)}`,
+    })),
     ...(isExplained ? [] : [{ kind: kindOf[verdict], about: label, why: reasons[0]?.why ?? '' }]),
   ]
 }

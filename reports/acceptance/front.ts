@@ -30,7 +30,8 @@ export function decisionWords(report: AcceptanceReport, { t }: ReportWording): s
   const { decision, twin } = report.verdict
   const { word, onTwin } = decisions[decision]
   if (twin === 'none') return t(word)
-  if (!hasTwin(report)) return t(twin === 'all' ? 'decision-in-containers' : 'in-part-in-containers', { decision: t(word) })
+  if (!hasTwin(report))
+    return t(twin === 'all' ? 'decision-in-containers' : 'in-part-in-containers', { decision: t(word) })
   return twin === 'all' ? t(onTwin, { product: productOf(report) }) : t('in-part-on-twins', { decision: t(word) })
 }
 

@@ -94,8 +94,7 @@ export function sayChecks(titles: string[], { t, translate }: ReportWording): st
 }
 
 /** Why a scenario did not pass, in brief. */
-export function sayShortfall(
-  { causes = [], checks, reason }: Shortfall, words: ReportWording): string {
+export function sayShortfall({ causes = [], checks, reason }: Shortfall, words: ReportWording): string {
   const { t, translateReason } = words
   return [
     ...causes.map(cause => `${cut(translateReason(cause))}.`),

@@ -54,7 +54,9 @@ export function readSealed(folder: string): Sealed {
   const read = sealedSchema.safeParse(JSON.parse(readFileSync(path, 'utf8')))
   if (read.success) return read.data
   const [issue] = read.error.issues
-  throw new SyntaxError(`${path} is not the record of an acceptance report: ${issue?.path.join('.')}: ${issue?.message}`)
+  throw new SyntaxError(
+    `${path} is not the record of an acceptance report: ${issue?.path.join('.')}: ${issue?.message}`,
+  )
 }
 
 /** What the user knows from a trusted source. */
@@ -135,7 +137,9 @@ function notCovered(folder: string, { pdf, record }: Sealed, { key, file }: Expe
   const others = readdirSync(folder).filter(name => !covered.includes(name))
   return [
     ...(pdf !== null && !key
-      ? ['the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key']
+      ? [
+          'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
+        ]
       : []),
     ...(others.length > 0 ? [`other files in the folder are not part of the report: ${sayFirst(others)}`] : []),
   ]

@@ -26,7 +26,9 @@ export function entriesOf(
   const outcome = worst(['pass', ...report.runChecks.map(({ verdict }) => verdict)])
   const ending = explained ? (outcome === 'unknown' ? 'inconclusive' : outcome) : report.ending
   const reasons = explained
-    ? report.runChecks.filter(({ verdict }) => verdict !== 'pass').map(({ name, title, why }) => ({ check: name, title, why }))
+    ? report.runChecks
+        .filter(({ verdict }) => verdict !== 'pass')
+        .map(({ name, title, why }) => ({ check: name, title, why }))
     : report.reasons
   const scenario: ScenarioReport = {
     id: `${report.target.system}/whole-run`,
@@ -54,7 +56,10 @@ export function entriesOf(
 /** What a scenario left out, as the tests that JUnit and Allure show as skipped. */
 export function skippedIn({ unseen, scope }: ScenarioReport): { name: string; why: string }[] {
   return [
-    ...unseen.map(({ name, title, why }) => ({ name: name || title, why: `not checked: ${name && `${title}: `}${why}` })),
+    ...unseen.map(({ name, title, why }) => ({
+      name: name || title,
+      why: `not checked: ${name && `${title}: `}${why}`,
+    })),
     ...(scope.noLimit.length > 0 ? [{ name: 'outage limit', why: `not checked: ${sayNoLimit(scope)}` }] : []),
   ]
 }

@@ -23,7 +23,12 @@ export function inWords(change: Change, { translate, translateReason }: Translat
     case 'outage':
       return { ...change, countedFrom: perhaps(change.countedFrom) }
     case 'verdict':
-      return { ...change, title: translate(change.title), statement: translate(change.statement), why: translateReason(change.why) }
+      return {
+        ...change,
+        title: translate(change.title),
+        statement: translate(change.statement),
+        why: translateReason(change.why),
+      }
     case 'pause':
       return { ...change, title: change.title && translate(change.title), promised: change.promised?.map(translate) }
     case 'end':

@@ -110,7 +110,8 @@ export async function serveDashboard({
   app.use('/run/*', async (c, next) => {
     const given = /^Bearer (.+)$/.exec(c.req.header('Authorization') ?? '')?.[1] ?? ''
     const role = (['presenter', 'viewer'] as const).find(role => same(given, secrets[role]))
-    if (role === undefined) return c.text('the access token is missing or wrong: open the full address that Haywire printed', 401)
+    if (role === undefined)
+      return c.text('the access token is missing or wrong: open the full address that Haywire printed', 401)
     c.set('role', role)
     return next()
   })
@@ -171,7 +172,7 @@ export async function serveDashboard({
     },
   )
   app.post('/run/:control{go-on|stop}', c => {
-    if (c.get('role') !== 'presenter' || !controls) return c.text("only the presenter can do that", 403)
+    if (c.get('role') !== 'presenter' || !controls) return c.text('only the presenter can do that', 403)
     if (c.req.param('control') === 'stop') controls.stop()
     else controls.goOn?.()
     return c.body(null, 204)

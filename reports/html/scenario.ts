@@ -146,7 +146,10 @@ ${rows}
 </tbody></table></div>`
 }
 
-const undecidedWords = { 'ended early': 'Until then: ', 'late host': 'Not counted, because the test host was overloaded: ' }
+const undecidedWords = {
+  'ended early': 'Until then: ',
+  'late host': 'Not counted, because the test host was overloaded: ',
+}
 
 function checkCell(
   { name, title, statement }: Pick<CheckReport, 'name' | 'title' | 'statement'>,

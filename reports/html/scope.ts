@@ -9,7 +9,8 @@ export function scopeSection(scope: RunScope): Markup | false {
     part(
       'Not checked',
       [...Map.groupBy(notChecked, ({ why }) => why)].map(
-        ([why, items]) => `${[...new Set(items.map(item => ('check' in item ? sayCheck(item) : item.assertion)))].join(', ')}: ${why}`,
+        ([why, items]) =>
+          `${[...new Set(items.map(item => ('check' in item ? sayCheck(item) : item.assertion)))].join(', ')}: ${why}`,
       ),
     ),
     part(

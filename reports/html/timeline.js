@@ -645,7 +645,8 @@
 
     /** Describes what is under the cursor. */
     updateReadout() {
-      const hint = 'Point at the timeline, or focus it and use the arrow keys. Press n or p for the next or previous event.'
+      const hint =
+        'Point at the timeline, or focus it and use the arrow keys. Press n or p for the next or previous event.'
       const facts = this.cursor === undefined ? [['', hint]] : this.facts(this.cursor)
       this.readout.replaceChildren(
         ...facts.map(([name, text]) => {

@@ -160,7 +160,9 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
         ]
       : []),
     ...caveats.map(caveat => `note: ${caveat}`),
-    ...(tolerances.length > 0 ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`] : []),
+    ...(tolerances.length > 0
+      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`]
+      : []),
   ].map(oneLine)
 }
 

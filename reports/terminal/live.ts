@@ -177,7 +177,9 @@ function awaited({ scenario, step, faults, since, faulted }: LiveState): string 
   if (!scenario) return 'a healthy cluster before the scenario starts'
   if (!faulted) return 'the probes and clients to start'
   const [open] = faults.values()
-  return open ? `the scenario to continue, with "${open.title}" in effect` : 'the cluster to recover, and for its evidence'
+  return open
+    ? `the scenario to continue, with "${open.title}" in effect`
+    : 'the cluster to recover, and for its evidence'
 }
 
 /** More endpoints than this share one line. */
@@ -283,7 +285,8 @@ export function followLive(
     presentation,
     several,
     now,
-  }: { screen: Screen; 
+  }: {
+    screen: Screen
     presentation: Presentation & { checks?: readonly TitledCheck[] }
     several: boolean
     /** the run's clock, in ms */

@@ -50,9 +50,7 @@ export function nightsOf(id: string, runs: RunFile[]): ScenarioNights {
       }
     }),
     measured: [
-      ...measuredOf(nights, 'outage after', ({ outages }) =>
-        outages.filter(({ scenario }) => scenario === id),
-      ),
+      ...measuredOf(nights, 'outage after', ({ outages }) => outages.filter(({ scenario }) => scenario === id)),
       ...measuredOf(nights, 'recovery time after', ({ convergences = [] }) =>
         convergences.filter(({ scenario }) => scenario === id),
       ),

@@ -60,7 +60,9 @@ export function sayReasons(reasons: Reason[]): string {
 /** The checks that did not pass. */
 export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title'>)[]): Failure[] {
   return verdicts.flatMap(({ check, title, verdict, why, short, undecided }) =>
-    verdict === 'pass' ? [] : [{ check, ...(title && { title }), verdict, why, ...(short && { short }), ...(undecided && { undecided }) }],
+    verdict === 'pass'
+      ? []
+      : [{ check, ...(title && { title }), verdict, why, ...(short && { short }), ...(undecided && { undecided }) }],
   )
 }
 

@@ -30,7 +30,10 @@ export interface RunScope extends Scope {
 }
 
 /** A whole check, or one assertion of a check that was otherwise judged. */
-export type NotChecked = { scenario?: string; why: string } & ({ check: string; title?: string } | { assertion: string })
+export type NotChecked = { scenario?: string; why: string } & (
+  | { check: string; title?: string }
+  | { assertion: string }
+)
 
 /** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */
 export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial<RunScope>): boolean {
@@ -103,10 +106,7 @@ export function scopeOf(
     noLimit: outages
       .filter(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
       .map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
-    caveats: [
-      ...glossary.caveats(view),
-      ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : []),
-    ],
+    caveats: [...glossary.caveats(view), ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : [])],
   }
 }
 
@@ -176,7 +176,10 @@ function notCheckedIn(
     ...without.map(check => ({ check, why: 'left out with --without' })),
   ].filter(({ check }) => !judged.has(check))
   return [
-    ...withTitles(unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index), checks),
+    ...withTitles(
+      unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index),
+      checks,
+    ),
     ...steps
       .filter(({ check = '' }) => judged.has(check))
       .map(step => ({ assertion: assertionTitle(step), why: step.unwatched })),

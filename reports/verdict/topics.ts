@@ -45,7 +45,7 @@ const topics: [id: RegExp, topic: string][] = [
 
 /** Sorts checks by their ids, the most important first. */
 export function byImportance(one: string, other: string): number {
-  const rankOf = (name: string): number => (topics.findIndex(([id]) => id.test(name)) + 1 || topics.length + 1)
+  const rankOf = (name: string): number => topics.findIndex(([id]) => id.test(name)) + 1 || topics.length + 1
   return rankOf(one) - rankOf(other)
 }
 

@@ -63,7 +63,9 @@ export function verdictOf(record: RunRecord, glossary: Glossary, { strict, rejud
   return {
     ...overall({
       scenarios,
-      runChecks: frameless ? [] : withTitles(worstOfEach(verdicts.filter(({ scenario }) => scenario === undefined)), allChecks),
+      runChecks: frameless
+        ? []
+        : withTitles(worstOfEach(verdicts.filter(({ scenario }) => scenario === undefined)), allChecks),
       damage,
       askedByName: plan?.askedByName ?? false,
       strict: strict === true || plan?.strict === true,

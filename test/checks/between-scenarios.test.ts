@@ -98,6 +98,6 @@ test('the result names the nodes that were primary in none of its scenarios', ()
   const scopeOf = (history: HistoryEvent[]) => verdictOf({ history }, glossary()).scope
   expect(scopeOf(run({ n1: seconds => seconds < 40, n2: seconds => seconds > 42 })).neverPrimary).toBeUndefined()
   expect(scopeOf(run({ n1, n2: () => false })).caveats).toContain(
-    'never primary in this run, so not shown to be able to take over: n2',
+    'these nodes were never primary, so failover to them was not tested: n2',
   )
 })

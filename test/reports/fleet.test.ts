@@ -47,7 +47,7 @@ test('text: labs, then jobs; those that passed or wait are counted, of the other
       d      free
 
     tonight: 6 jobs: 2 pass, 1 fail, 1 exit code 2, 1 running, 1 waiting
-      fail          three  by rack-2, begun 2 times, runs/three, <script>
+      fail          three  by rack-2, started 2 times, runs/three, <script>
       exit code 2   four  
       running       five  on a, since NOON
     "

@@ -81,7 +81,7 @@ test('hostile text everywhere: no element but our own, and a policy that lets on
   expect(page).not.toMatch(/ style="| on[a-z]+="/)
 })
 
-test('a transcript of megabytes is cut, says so, and leads to the whole', () => {
+test('a transcript of megabytes is cut, says so, and links to the full file', () => {
   const path = folder()
   writeFileSync(join(path, 'evidence', 'long log.txt'), `begin ${'x'.repeat(5_000_000)} end`)
   const exhibit = new Exhibits(path).read({ title: 'log', path: 'evidence/long log.txt', contentType: 'text/plain' })
@@ -97,10 +97,10 @@ test('a transcript of megabytes is cut, says so, and leads to the whole', () => 
   ]
   const page = htmlReport(report(events, 'pass'), events, new Exhibits(path))
   expect(page.length).toBeLessThan(120_000)
-  expect(page).toContain('5.0 MB left out here; the whole transcript: <a href="./evidence/long%20log.txt">')
+  expect(page).toContain('5.0 MB omitted; full transcript: <a href="./evidence/long%20log.txt">')
 })
 
-test('what was planted, taken out or left out on purpose is said, as text', () => {
+test('planted defects, disabled checks and scenarios that were not run are listed, as text', () => {
   const path = folder()
   const events = [...begin, ...steps('fail'), ended]
   const page = htmlReport(
@@ -115,15 +115,15 @@ test('what was planted, taken out or left out on purpose is said, as text', () =
     events,
     new Exhibits(path),
   )
-  expect(page).toContain(
-    '<b>Planted on purpose: <span class="mono">gives-up-too-late</span>.</b> It keeps &lt;/script&gt;',
-  )
-  expect(page).toContain('<b>Taken out on purpose:</b> <span class="mono">views-agree</span>.')
+  expect(page).toContain('<b>Planted defect: <span class="mono">gives-up-too-late</span>.</b> It keeps &lt;/script&gt;')
+  expect(page).toContain('<b>Checks disabled with --without:</b> <span class="mono">views-agree</span>.')
   expect(page).toContain('<li>ssm/blips, ssm/products: which --short leaves out</li>')
-  expect(htmlReport(report(events, 'fail'), events, new Exhibits(path))).not.toMatch(/on purpose|Left out/)
+  expect(htmlReport(report(events, 'fail'), events, new Exhibits(path))).not.toMatch(
+    /Planted defect|Checks disabled|<dt>Not run/,
+  )
 })
 
-test('a report whose run was taken again says where the other parts are', () => {
+test('the report of a run with reruns links to the other parts', () => {
   const path = folder()
   const events = [...begin, ...steps('pass'), ended]
   const made = (takes?: Record<string, string>): string =>
@@ -141,7 +141,7 @@ test('a report whose run was taken again says where the other parts are', () => 
   expect(page).toMatch(/<small>ssm\/two<[^]*?>1.20 s ± 20 ms</)
   expect(page).not.toMatch(/<a [^>]*><span class="mono">ssm\/power-loss/)
   expect(made({ 'ssm/power-loss': 'retakes/1' })).toContain(
-    'what counts: <a href="retakes/1/report.html"><span class="mono">ssm/power-loss<',
+    'count instead: <a href="retakes/1/report.html"><span class="mono">ssm/power-loss<',
   )
   expect(made()).not.toContain('all parts')
 })
@@ -225,7 +225,7 @@ test('a quarter of an hour makes a page that can be mailed', () => {
   expect(page.length).toBeLessThan(10_000_000)
 })
 
-test('each thing that a wait saw has a line of its own where it is judged', () => {
+test('each observation of a wait has its own line in the table of checks', () => {
   const why = 'observed not within 30s: the VIP\n  0 ms – 9 s: nobody serves\n  9 s – 30 s: a serves'
   const history = [...begin, ended, verdict('gui-as-documented', 'fail', why)]
   const page = htmlReport(reportOf(history, judged(history, run('fail')), glossary), history, new Exhibits(folder()))

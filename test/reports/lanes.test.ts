@@ -1,5 +1,4 @@
-// A timeline's rows are in the words of the system, whichever it is: here one whose service is a virtual machine that
-// moves between three nodes, and one in which every peer serves.
+// Timeline rows use each system's own words: here for a VM that moves between nodes, and for peers that all serve.
 import { expect, test } from 'vitest'
 import type { HistoryEvent, SampleEvent } from '../../harness/history/history.ts'
 import { presentEndpoint, type Lane } from '../../harness/presentation.ts'
@@ -68,7 +67,7 @@ test('a machine that moves between nodes', () => {
   expect(primariesIn(rows)).toEqual({ name: 'management VM', nodes: ['n1', 'n2'] })
 })
 
-test('every peer is a door, and nobody holds anything', () => {
+test('every peer is an endpoint, and there is no primary', () => {
   const rows = rowsOf(
     ['p2', 'p1'].map(node => sample(0, 'peer-tcp', { node, from: 'harness', value: { connected: true } })),
     { present: sample => presentEndpoint(sample, { peer: 'peer' }) },

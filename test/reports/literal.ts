@@ -30,7 +30,14 @@ export const glossary: Glossary = {
   systems: {
     ssm: {
       ...presentation,
-      checks: [{ name: 'one-active-at-a-time', statement: 'At most one server is active.', bounds: [] }],
+      checks: [
+        {
+          name: 'one-active-at-a-time',
+          title: 'No split brain',
+          statement: 'At most one server is active.',
+          bounds: [],
+        },
+      ],
     },
   },
   measure: view => ({

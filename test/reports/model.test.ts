@@ -1,4 +1,4 @@
-// Reports are worked out once, and nothing is called proven, counted or read back that was not.
+// The data behind all reports never claims that something was verified, counted or read back if it was not.
 import { expect, test } from 'vitest'
 import type { HistoryEvent, OpEvent } from '../../harness/history/history.ts'
 import { precise, sayOutage } from '../../reports/say.ts'
@@ -14,7 +14,7 @@ const op = (t: number, id: number, f: string, phase: OpEvent['phase'], more: Par
   ...more,
 })
 
-test('a row is proven only by an assertion that ran', () => {
+test('a requirement is verified only by an assertion that ran', () => {
   const [scenario] = report([...begin, ...steps('pass'), ended], 'pass').scenarios
   expect(scenario?.rows.map(({ id, outcome, provenBy }) => ({ id, outcome, provenBy }))).toEqual([
     { id: 'SSM-55', outcome: 'pass', provenBy: ['ssm/power-loss#2'] },
@@ -123,10 +123,12 @@ test('the real cause comes first, an early end is said once, and the host comes 
   const early = report(events, 'inconclusive').scenarios[0]
   expect(early?.reasons).toEqual([
     { why: 'no fault was injected' },
-    { why: '1 check undecided because the scenario ended early: b serves: no page' },
-    { check: 'views-agree', why: 'no look at b; allowed are 30 s' },
+    { why: '1 check inconclusive because the scenario ended early: b serves: no page' },
+    { check: 'views-agree', title: 'Views agree', verdict: 'unknown', why: 'no look at b; allowed are 30 s' },
     {
       check: 'gui-as-documented',
+      title: 'Gui as documented',
+      verdict: 'unknown',
       why: 'the host was late by 2 s (probeDelay: a tenth); so this shows nothing: b serves: no page',
     },
   ])
@@ -135,7 +137,7 @@ test('the real cause comes first, an early end is said once, and the host comes 
     { told: 'b serves: no page', undecided: 'late host' },
     { told: 'no look at b; allowed are 30 s', undecided: undefined },
   ])
-  // What the judge excuses is no failure of the row, either.
+  // An assertion that failed on an overloaded host does not fail its requirement either.
   expect(early?.rows[0]).toMatchObject({ id: 'SSM-55', outcome: 'unknown' })
 })
 
@@ -151,8 +153,8 @@ test('why a run failed is said by its failed checks first', () => {
       'fail',
     ).reasons,
   ).toEqual([
-    { check: 'one-active-at-a-time', why: 'two for 3 s' },
-    { check: 'views-agree', why: 'no page' },
+    { check: 'one-active-at-a-time', title: 'No split brain', verdict: 'fail', why: 'two for 3 s' },
+    { check: 'views-agree', title: 'Views agree', verdict: 'unknown', why: 'no page' },
   ])
 })
 
@@ -166,13 +168,13 @@ test('of several scenarios each is one line, with what a wait saw last', () => {
   const scenarios = ['ssm/power-loss', 'ssm/cut'].map(id => ({ id, verdict: 'fail' as const, covers: [], why: 'cut' }))
   expect(report(events, 'fail', { scenarios }).reasons).toEqual([
     {
-      why: `power loss hands over: gui-as-documented: ${short}`,
+      why: `power loss hands over: Gui as documented: ${short}`,
     },
     { why: 'ssm/cut: cut' },
   ])
 })
 
-test('scenarios that never began are there in their own word', () => {
+test('scenarios that never started are listed with their own result', () => {
   const { scenarios } = report([...begin, ended, verdict('views-agree', 'pass', 'they do')], 'pass', {
     scenarios: [
       { id: 'ssm/power-loss', verdict: 'pass', covers: [] },
@@ -185,12 +187,12 @@ test('scenarios that never began are there in their own word', () => {
   ])
 })
 
-test('measures are said with the precision they have', () => {
+test('times are formatted with the precision that they have', () => {
   expect([precise(412.4), precise(4312), precise(61_000), sayOutage(412, 14), sayOutage(0, 10)]).toEqual([
     '412 ms',
     '4.31 s',
     '61.0 s',
     '412 ms ± 14 ms',
-    'none seen (± 10 ms)',
+    'none observed (± 10 ms)',
   ])
 })

@@ -148,7 +148,7 @@ test('a run-wide check that fails fails the run, although its scenario passed', 
   const folder = recordRun({ more: [splitBrain] })
   expect(runJson(folder)).toMatchObject({ verdict: 'fail', exitCode: 1, scenarios: [{ verdict: 'pass' }] })
   expect(await outputsOf(folder)).toEqual(expected('fail', 1))
-  expect(consoleOf(folder)).toContain('\n  between: two\n')
+  expect(consoleOf(folder)).toContain('\n  ✗ Between\n    between: two\n')
 })
 
 test('every output has the same outage', async () => {
@@ -172,10 +172,10 @@ describe('a pass that leaves something out', () => {
     for (const file of ['report.html', 'junit.xml']) expect(read(folder, file)).toContain(scope)
     expect(consoleOf(folder)).toContain(`PASSED: ${scope}\n`)
     expect(runJson(folder)).toMatchObject({ verdict: 'pass', scope: { passed: 1, notChecked: [{ check: dataLoss }] } })
-    expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 undecided, 1 not checked.')
+    expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 inconclusive, 1 not checked.')
     expect((await dashboardOf(folder)).end).toMatchObject({
       checks: { passed: 1, notChecked: 1 },
-      reasons: ['Not checked: data loss', 'Not compared with a limit: no limit set for the 4 s outage'],
+      reasons: ['Not checked: “No data loss”.', 'Measured without a limit: no limit set for the 4 s outage'],
     })
     const skipped = [dataLoss, 'outage limit']
     const cases = [...read(folder, 'junit.xml').matchAll(/<testcase name="([^"]+)".*\n *<skipped/g)]

@@ -1,5 +1,4 @@
-// Made-up runs with realistic rates, for looking at reports and for their tests: a failover and the failback, good, bad
-// or inconclusive.
+// Synthetic runs with realistic sample rates for testing reports: a failover and failback, with each kind of result.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { deflateSync, crc32 } from 'node:zlib'

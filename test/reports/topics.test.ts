@@ -1,4 +1,4 @@
-// Summaries and the cover of the acceptance report name what was not checked in plain words, never by an id.
+// One-line summaries name what was not checked in plain words, never by an id.
 import { expect, test } from 'vitest'
 import { systems } from '../../harness/systems/index.ts'
 import { topicsOf } from '../../reports/verdict/topics.ts'

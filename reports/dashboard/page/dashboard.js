@@ -16,7 +16,11 @@ import { say, sayClock, sayDate, speak } from './words.js'
 /** Smooth enough to watch, and light enough for old machines, in ms. */
 const drawEveryMs = 80
 
-const clusterKinds = /** @type {const} */ ({ twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' })
+const clusterKinds = /** @type {const} */ ({
+  twin: 'twin-in-containers',
+  containers: 'in-containers',
+  real: 'real-cluster',
+})
 
 const page = { clock: new Clock(), tape: new Tape(), presents: false }
 let drawing = 0

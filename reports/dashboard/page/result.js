@@ -47,10 +47,7 @@ function promises(verdicts) {
     list(of('pass').map(one => checkLine(one))),
     ...(open.length === 0
       ? []
-      : [
-          element('h2', say('not-decided-as-scenario-ended-early')),
-          list(open.map(one => checkLine(one))),
-        ]),
+      : [element('h2', say('not-decided-as-scenario-ended-early')), list(open.map(one => checkLine(one)))]),
   ]
 }
 

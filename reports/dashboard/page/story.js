@@ -156,7 +156,10 @@ const decisions = /** @type {const} */ ({
  * @param {import('../change.ts').EndChange} end @param {Moment} moment
  */
 export function sayGoLive(end, { run }) {
-  return say('label-and-value', { what: say(decisions[end.decision].word), more: say(meaningOf(end, run?.cluster === 'twin')) })
+  return say('label-and-value', {
+    what: say(decisions[end.decision].word),
+    more: say(meaningOf(end, run?.cluster === 'twin')),
+  })
 }
 
 /** @param {import('../change.ts').EndChange} end @param {boolean} twin */

@@ -87,7 +87,7 @@ test('one is unknown and none fails: exit 4', async () => {
     .toMatchInlineSnapshot(`
       {
         "code": 4,
-        "message": "INCONCLUSIVE: 1 check undecided, 1 passed
+        "message": "INCONCLUSIVE: 1 check inconclusive, 1 passed
         every-fault-proven-and-healed: cut on primary-node, requested at 2 s: it was never proven; cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
         "verdicts": [
           {

@@ -1,4 +1,4 @@
-// Those who sign a book read no patterns.
+// The acceptance report shows regular expressions as readable text.
 import { expect, test } from 'vitest'
 import { expectedWords, withoutPatterns } from '../../../reports/acceptance/pattern-words.ts'
 
@@ -23,7 +23,7 @@ test('what was expected may be a pattern as a whole, without slashes', () => {
   expect(expectedWords('none', '')).toBe('none')
 })
 
-test('a path is no pattern', () => {
+test('a path is not a pattern', () => {
   const text = 'mounted at /var/lib/images/ and /tmp, https://10.0.0.1/a/ answered'
   expect(withoutPatterns(text, '')).toBe(text)
 })

@@ -1,4 +1,4 @@
-// The acceptance book accepts only what was proven, says so on its first page, and keeps text of nodes and people text.
+// The acceptance report accepts only what passed, says so on its first page, and escapes text from nodes and people.
 import { globSync, mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -15,6 +15,7 @@ import {
 import { detailsSchema, exampleDetails, type Details } from '../../../reports/acceptance/details.ts'
 import { phrases, severityPhrase } from '../../../reports/acceptance/phrases.ts'
 import type { Glossary } from '../../../reports/glossary.ts'
+import { catalogueOf } from '../../../reports/language/language.ts'
 import type { Ending, RunFile } from '../../../reports/run-file.ts'
 import { begin, ended, fault, glossary, run, steps, temporaryFolder, verdict } from '../literal.ts'
 
@@ -35,16 +36,23 @@ function made(
   {
     day = 20,
     twin = false,
+    system = 'ssm',
     events = [],
     scenario: planned = {},
     ...more
-  }: { day?: number; twin?: boolean; events?: HistoryEvent[]; scenario?: object } & Partial<RunFile> = {},
+  }: {
+    day?: number
+    twin?: boolean
+    system?: string
+    events?: HistoryEvent[]
+    scenario?: object
+  } & Partial<RunFile> = {},
 ): string {
   const startedAt = `2026-11-${day}T14:25:08.000Z`
   const outcome = outcomes[ending] ?? 'unknown'
   const [first, scenario] = begin as [HistoryEvent & { type: 'run' }, HistoryEvent]
   const history: HistoryEvent[] = [
-    { ...first, clock: { ...first.clock, utc: startedAt }, target: { ...first.target, twin } },
+    { ...first, clock: { ...first.clock, utc: startedAt }, target: { ...first.target, twin, system } },
     { ...scenario, ...planned },
     ...steps(outcome),
     fault(2, 'requested', 'power off a'),
@@ -93,7 +101,7 @@ describe('the verdict', () => {
     expect(await decided([folder])).toEqual(['refused', 'not proven: R1', 'not tested: power loss hands over'])
   })
 
-  test('a planted defect and a check taken out accept nothing', async () => {
+  test('a run with a planted defect or a disabled check is refused', async () => {
     const folder = temporaryFolder()
     const planted = made(join(folder, 'a'), 'pass', { planted: [{ name: 'stale', what: 'promotes old data' }] })
     expect(await decided([planted])).toEqual(['refused', 'planted: stale'])
@@ -110,7 +118,7 @@ describe('the verdict', () => {
     ])
   })
 
-  test('of several runs the worst counts, unless a later one is said to count in its place', async () => {
+  test('of several runs the worst counts, unless a retest replaces it', async () => {
     const folder = temporaryFolder()
     const runs = [made(join(folder, 'a'), 'fail'), made(join(folder, 'b'), 'pass', { day: 21 })]
     expect(await decided(runs)).toEqual(['refused', 'broken: power loss hands over'])
@@ -124,11 +132,11 @@ describe('the verdict', () => {
       'broken: power loss hands over',
     ])
     await expect(decided(runs, { retests: [{ run: 'c', replaces: 'a', reason: '' }] })).rejects.toThrow(
-      'retests: there is no run c in this book; there are: a, b',
+      'retests: this report has no run c; its runs are: a, b',
     )
   })
 
-  test('a take that only the host had spoiled is in the book, and does not count', async () => {
+  test('an attempt on an overloaded test host is listed, and does not count', async () => {
     const scenarios = run('inconclusive').scenarios.map(scenario => ({ ...scenario, spoiled: 'the host was late' }))
     const folder = made(join(temporaryFolder(), 'a'), 'inconclusive', { scenarios })
     made(join(folder, 'retakes', '2'), 'pass', { day: 21 })
@@ -146,7 +154,7 @@ describe('the verdict', () => {
     ])
   })
 
-  test('reservations are those of the run and of the details; a blocking one refuses until it is closed', async () => {
+  test('open issues come from the run and from the details; a blocking one refuses until it is closed', async () => {
     const folder = temporaryFolder()
     const minor = made(join(folder, 'a'), 'pass', { events: [remark('seen'), remark('The page is slow', 'minor')] })
     const blocking = made(join(folder, 'b'), 'pass', { events: [remark('No alarm', 'blocking')] })
@@ -207,7 +215,7 @@ test('requirements are counted against all of the document, which is named', asy
   const { html } = renderAcceptanceReport(report, about)
   expect(html).toContain(`<dd>1 of ${all}<small>${all - 1} not tested</small>`)
   expect(html).toContain(
-    'Requirements are those of: Cisco, “SSM On-Prem 8.x High Availability Cluster” (article 217212).',
+    'The requirements come from: Cisco, “SSM On-Prem 8.x High Availability Cluster” (article 217212).',
   )
   expect(html).toContain('A: account synchronization')
 })
@@ -236,18 +244,37 @@ test('simultaneous faults share one outage', async () => {
   }
   const folder = made(join(temporaryFolder(), 'a'), 'pass', { events })
   const { html } = renderAcceptanceReport(await acceptanceReportOf(new Map([['a', folder]]), asked(), shared), asked())
-  expect(html).toMatch(/2\. power off b[^]*?<td>see 1, begun at the same time<\/td>/)
+  expect(html).toMatch(/2\. power off b[^]*?<td>see fault 1, injected at the same time<\/td>/)
 })
 
-test('a book of a twin says so in its verdict, and that it is no acceptance of the cluster', async () => {
+test('a report on a twin says so in its decision, and that it does not accept the real cluster', async () => {
   const folder = temporaryFolder()
   const page = async (folders: [string, string][]): Promise<string> =>
     renderAcceptanceReport(await acceptanceReportOf(new Map(folders), asked(), glossary), asked()).html
   const [twin, real] = [made(join(folder, 'a'), 'pass', { twin: true }), made(join(folder, 'b'), 'pass', { day: 21 })]
   expect(await page([['a', twin]])).toMatch(
-    /<h2>Accepted on a twin of SSM On-Prem<[^]*This is no acceptance of the customer/,
+    /<h2>Accepted on a twin of SSM On-Prem<[^]*This is not an acceptance of the customer/,
   )
-  expect(await page([['b', real]])).not.toMatch(/twin of|no acceptance/)
+  expect(await page([['b', real]])).not.toMatch(/twin of|not an acceptance/)
+})
+
+test('real software in containers is not called a twin', async () => {
+  const folder = made(join(temporaryFolder(), 'a'), 'pass', { twin: true, system: 'described' })
+  const report = await acceptanceReportOf(new Map([['a', folder]]), asked(), glossary)
+  const { html, decision } = renderAcceptanceReport(report, asked())
+  expect(decision).toBe('Accepted (tested in containers)')
+  expect(html).toContain('The tests ran in containers.')
+  expect(html).not.toMatch(/twin/i)
+})
+
+test.each([
+  ['en', 'Failed check: “No split brain”.'],
+  ['it', `Controllo non superato: «${catalogueOf('it').get('check-title.one-active-at-a-time')}».`],
+] as const)('a failed check is named by its short name, in the language %s', async (language, reason) => {
+  const options = { ...asked(), language }
+  const folders = new Map([['a', made(join(temporaryFolder(), 'a'), 'fail')]])
+  const { reasons } = renderAcceptanceReport(await acceptanceReportOf(folders, options, glossary), options)
+  expect(reasons[0]?.slice(0, reason.length)).toBe(reason)
 })
 
 test('what nodes and people write stays text, also in the rule for every page', async () => {
@@ -275,7 +302,7 @@ test('the example has every key, and is valid', () => {
   expect(Object.keys(readDetails(path)).toSorted()).toEqual(Object.keys(detailsSchema.shape).toSorted())
 })
 
-test('the words to translate are those that the book has', () => {
+test('every phrase is used', () => {
   const folder = join(import.meta.dirname, '../../../reports/acceptance')
   const sources = globSync('*.ts', { cwd: folder })
     .filter(file => file !== 'phrases.ts')

@@ -1,4 +1,4 @@
-// A book and its evidence are found to be those that were made, or it is said which file is not.
+// Verifying an acceptance report confirms that it and its evidence are unchanged, or names the file that changed.
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -44,7 +44,7 @@ const edit = (path: string, change: (text: string) => string): void =>
 const problems = async (report: string, runs: string, expected = {}): Promise<string[]> =>
   (await verifyAcceptanceReport(report, [runs], expected)).problems.map(({ path, what }) => `${path} ${what}`)
 
-test('as it was made, also where Allure reports were made again', async () => {
+test('an unchanged report verifies, also after its Allure reports were regenerated', async () => {
   const { runs, book, seal } = await made()
   mkdirSync(join(runs, 'r1', 'allure-results'))
   writeFileSync(join(runs, 'r1', 'allure-results', 'x.json'), '{}')
@@ -58,7 +58,7 @@ test('as it was made, also where Allure reports were made again', async () => {
     laterRemarks: [],
     files: 3,
     notCovered: [
-      'the seal does not cover the PDF: it was only compared with book.json. Read book.html, or give --public-key',
+      'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
     ],
   })
 })
@@ -72,7 +72,7 @@ test('the file that is named is the one that is checked', async () => {
     'book-final.pdf is neither the PDF nor the HTML of this book',
   ])
   expect((await verifyAcceptanceReport(book, [runs], { key: publicKey })).notCovered).toEqual([
-    'other files in the folder are not part of the book: book-final.pdf',
+    'other files in the folder are not part of the report: book-final.pdf',
   ])
   renameSync(join(book, 'book.pdf'), file)
   expect(await verifyAcceptanceReport(book, [runs], { key: publicKey, file })).toMatchObject({
@@ -81,7 +81,7 @@ test('the file that is named is the one that is checked', async () => {
   })
 })
 
-test('a remark that somebody has made since changes nothing of the book; any other line does', async () => {
+test('a later comment does not invalidate the report; any other added line does', async () => {
   const { runs, book, seal } = await made()
   const history = join(runs, 'r1', 'history.jsonl')
   const remark: HistoryEvent = { t: 3, type: 'remark', who: 'A. Rossi', text: 'The fan is loud', severity: 'minor' }
@@ -115,7 +115,7 @@ test('evidence that differs, is missing, was added, or is a link', async () => {
   ])
 })
 
-test('a changed word in the book, another PDF, and a seal that was taken off', async () => {
+test('a changed word in the report, another PDF, and a removed digest', async () => {
   const { runs, book } = await made()
   writeFileSync(join(book, 'book.pdf'), 'other')
   edit(join(book, 'book.html'), html => html.replace('Accepted', 'accepted'))
@@ -125,7 +125,7 @@ test('a changed word in the book, another PDF, and a seal that was taken off', a
   expect(await problems(other.book, other.runs)).toEqual(['book.html differs'])
 })
 
-test('a book that was made anew has another seal than the signed paper, and not the signature', async () => {
+test('a regenerated report has a different digest than the signed paper, and no valid signature', async () => {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519')
   const first = await made(privateKey)
   expect(await problems(first.book, first.runs, { key: publicKey, seal: first.seal })).toEqual([])
@@ -141,7 +141,7 @@ test('a book that was made anew has another seal than the signed paper, and not 
   ])
 })
 
-test('a signature of another record is none', async () => {
+test('the signature of another record is invalid', async () => {
   const { privateKey } = generateKeyPairSync('ed25519')
   const { runs, book } = await made(privateKey)
   edit(join(book, 'book.json'), text => {
@@ -154,10 +154,12 @@ test('a signature of another record is none', async () => {
 test.each(['../r1', '/etc', 'r1/../../etc', 'r1//a', ''])('a path that leads elsewhere is refused: %j', async path => {
   const { runs, book } = await made()
   edit(join(book, 'book.json'), text => text.replace('"path": "r1"', `"path": ${JSON.stringify(path)}`))
-  await expect(verifyAcceptanceReport(book, [runs])).rejects.toThrow(/book\.json is no book's: record\.runs\.0\.path/)
+  await expect(verifyAcceptanceReport(book, [runs])).rejects.toThrow(
+    /book\.json is not the record of an acceptance report: record\.runs\.0\.path/,
+  )
 })
 
-test('a run whose folder is not there, or only a link to elsewhere, is not looked at', async () => {
+test('a run whose folder is not there, or only a link to elsewhere, is not verified', async () => {
   const { runs, book } = await made()
   renameSync(join(runs, 'r1'), join(runs, 'moved'))
   symlinkSync(join(runs, 'moved'), join(runs, 'r1'))

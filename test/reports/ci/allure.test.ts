@@ -1,4 +1,4 @@
-// Allure gets every scenario with its steps, evidence, rows and checks; without Java the run still ends well.
+// Allure gets every scenario with its steps, evidence, requirements and checks. Missing Java fails nothing.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
@@ -211,7 +211,7 @@ test('a result', () => {
   `)
 })
 
-test('made again, the results are the same files: nothing is counted twice', () => {
+test('regenerated results have the same file names: nothing is counted twice', () => {
   const path = temporaryFolder()
   const made = synthetic('fail', { hostile: true })
   writeSynthetic(path, made)
@@ -227,7 +227,8 @@ test('without Java there is a clear message, and nothing fails', async () => {
   expect(await generateAllureReport(temporaryFolder())).toEqual({
     generated: false,
     message:
-      'no Allure report: it needs Java 8 or newer, and /nowhere/bin/java does not run here. The results are in allure-results/; haywire report makes the report once Java is there.',
+      'no Allure report: it needs Java 8 or newer, and /nowhere/bin/java does not run. ' +
+      'The results are in allure-results/. Install Java, then run `haywire report`.',
   })
   vi.unstubAllEnvs()
 })

@@ -1,5 +1,4 @@
-// What CI servers are told: broken is a failure, not known is an error, and nothing that did not pass looks as if it
-// had.
+// In junit.xml a failed check is a failure and an inconclusive one is an error. Neither ever looks like a pass.
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -8,7 +7,7 @@ import { junitXml } from '../../../reports/ci/junit.ts'
 import type { Ending } from '../../../reports/run-file.ts'
 import { begin, ended, glossary, report, run, steps, temporaryFolder, verdict } from '../literal.ts'
 
-test('a broken promise and an undecided one, with a hostile text', () => {
+test('a failed check and an inconclusive one, with a hostile text', () => {
   const events = [
     ...begin,
     ...steps('fail', 'not within 30s:\n  \u001B[31m<b>]]>&"\u0000\uFFFE'),
@@ -92,7 +91,7 @@ test('a scenario that was skipped, and one that ended without a word', () => {
   `)
 })
 
-test('of what was taken again CI servers see one file, with the take that counts', async () => {
+test('after a rerun, CI servers see one file, with the attempt that counts', async () => {
   const folder = temporaryFolder()
   const end = (id: string, verdict: Ending) => ({ id, title: id, verdict, covers: [], why: verdict })
   const write = (take: string, ending: 'pass' | 'inconclusive', outcome: 'pass' | 'unknown') => {

@@ -1,5 +1,4 @@
-// Everybody in the room can follow a run on a page: what it is drawn from, who is let in, and that nobody who watches
-// does anything to the run.
+// The dashboard's server: the changes that it sends, who may connect, and that viewers cannot affect the run.
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
@@ -26,7 +25,7 @@ const sample = (t: number, error?: string): HistoryEvent => ({
   ...(error === undefined ? { value: { connected: true } } : { error }),
 })
 
-test('a thousand looks that say the same are one change, and a silence is dated by its first', () => {
+test('a thousand equal samples are one change, and an interruption is dated by its first failed sample', () => {
   const story = new ChangeBuilder(system => systems[system], measured)
   const samples = Array.from({ length: 1000 }, (_, index) => sample(10 + index))
   const changes = story.take([...begin, ...samples, sample(2000, 'timeout'), sample(2050, 'timeout'), sample(5000)])
@@ -45,7 +44,7 @@ test('a thousand looks that say the same are one change, and a silence is dated 
 })
 const answers = { style: 'good', text: 'answers' }
 
-test('what nobody speaks of any more is no longer known', () => {
+test('a state expires if it is no longer sampled', () => {
   const story = new ChangeBuilder(system => systems[system], measured)
   const changes = story.take([...begin, sample(10), fault(20_000, 'requested', 'a loses power')])
   expect(changes.at(-1)).toEqual({ t: 15_010, of: 'thing', about: 'door', name: 'VIP', words: [] })
@@ -92,7 +91,7 @@ async function changesFor(address: string, until: (change: Change) => boolean, f
   return changes
 }
 
-test('one who comes late gets the same, without secrets and without what a terminal would obey', async () => {
+test('a late viewer gets the same changes, without secrets or escape sequences', async () => {
   const { board: dashboard } = await served({ secrets: ['hunter22'] })
   const isEnd = ({ of }: Change): boolean => of === 'end'
   const first = await changesFor(dashboard.viewers, isEnd)
@@ -141,7 +140,7 @@ test('only those with the address are let in, and only the presenter may change 
   expect(page.headers.get('referrer-policy')).toBe('no-referrer')
 })
 
-test.each([true, false])('a remark becomes a line of the history, while the run lasts: %s', async lasts => {
+test.each([true, false])('a comment is added to the history; the run is still going: %s', async lasts => {
   const { board: dashboard, runDir, at } = await served({ lasts })
   const leave = async (remark: unknown): Promise<[number, string]> => {
     const response = await fetch(`${at}/run/remarks`, {
@@ -152,10 +151,10 @@ test.each([true, false])('a remark becomes a line of the history, while the run 
     return [response.status, await response.text()]
   }
   await changesFor(dashboard.viewers, ({ of }) => of === 'step')
-  expect(await leave({ who: ' ', text: 'seen' })).toEqual([400, 'a remark needs a name'])
+  expect(await leave({ who: ' ', text: 'seen' })).toEqual([400, 'enter your name'])
   expect(await leave({ who: 'Anna', text: 'x', severity: 'grave' })).toEqual([
     400,
-    'a reservation is one of blocking, before go-live, minor',
+    'the severity must be one of: blocking, before go-live, minor',
   ])
   expect((await leave({ who: 'Anna', text: 'x'.repeat(5000) }))[0]).toBe(413)
   expect(await leave({ who: 'Anna', text: 'The <b>fan</b> is loud\u0007', severity: 'minor', t: 3 })).toEqual([204, ''])
@@ -169,7 +168,7 @@ test.each([true, false])('a remark becomes a line of the history, while the run 
   await changesFor(dashboard.viewers, ({ of }) => of === 'remark')
 })
 
-test('what is written is seen at once, also by one who lost the connection', async () => {
+test('new events arrive at once, also after a lost connection', async () => {
   const { board: dashboard, runDir } = await served({ lasts: true })
   await changesFor(dashboard.viewers, ({ of }) => of === 'step')
   appendFileSync(join(runDir, 'history.jsonl'), historyLine(verdict('one-active-at-a-time', 'pass', 'never two')))
@@ -177,7 +176,7 @@ test('what is written is seen at once, also by one who lost the connection', asy
   expect(later).toMatchObject([{ of: 'verdict', statement: 'At most one server is active.', verdict: 'pass' }])
 })
 
-test('a viewer who reads nothing holds nothing up', async () => {
+test('a stuck viewer blocks nothing', async () => {
   const { board: dashboard, at } = await served()
   const deaf = connect(Number(new URL(at).port), '127.0.0.1')
   deaf.pause()
@@ -191,7 +190,7 @@ test('a viewer who reads nothing holds nothing up', async () => {
   deaf.destroy()
 })
 
-test('a page shows the same of any moment, whether it came early, late or in the middle', () => {
+test('a page shows the same state for any time, whenever it connected', () => {
   const told: Change[] = [
     { t: 0, of: 'scenario', phase: 'begin', title: 'power loss' },
     { t: 100, of: 'fault', id: 'f', node: 'a', phase: 'requested', title: 'a loses power', effect: 'off' },
@@ -213,7 +212,7 @@ test('a page shows the same of any moment, whether it came early, late or in the
   }
 })
 
-test('faults that begin together are told together, since nobody knows which of them cost the service', () => {
+test('simultaneous faults share one entry, because the outage cannot be attributed to either', () => {
   const begun = (t: number, id: string): HistoryEvent => ({ ...fault(t, 'requested'), id }) as HistoryEvent
   const tape = new Tape()
   tape.add(
@@ -227,7 +226,7 @@ test('faults that begin together are told together, since nobody knows which of 
   expect(tape.at(9000).notes).toMatchObject([{ t: 100, faults: [{ id: 'a' }, { id: 'b' }] }, { faults: [{ id: 'c' }] }])
 })
 
-test('every phrase that is there to be translated is said', () => {
+test('every phrase is used', () => {
   const folder = join(import.meta.dirname, '../../../reports/dashboard/page')
   const page = ['dashboard', 'cluster', 'controls', 'dialogs', 'evidence', 'figures', 'notes', 'result', 'story']
     .map(name => readFileSync(join(folder, `${name}.js`), 'utf8'))

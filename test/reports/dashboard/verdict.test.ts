@@ -17,11 +17,11 @@ speak({ words: phrases.english, language: 'en' })
 
 function recorded(
   ending: RunFile['verdict'],
-  { twin = false, ...more }: { twin?: boolean } & Partial<RunFile>,
+  { twin = false, system = 'ssm', ...more }: { twin?: boolean; system?: string } & Partial<RunFile>,
 ): string {
   const folder = temporaryFolder()
   const events = [
-    ...begin.map(event => (event.type === 'run' ? { ...event, target: { ...event.target, twin } } : event)),
+    ...begin.map(event => (event.type === 'run' ? { ...event, target: { ...event.target, twin, system } } : event)),
     ended,
     verdict('one-active-at-a-time', ending === 'pass' || ending === 'fail' ? ending : 'unknown', 'as seen'),
   ]
@@ -31,18 +31,25 @@ function recorded(
 }
 
 test.each<[RunFile['verdict'], Parameters<typeof recorded>[1], Severity | undefined, string]>([
-  ['pass', {}, undefined, '✓ Accepted: nothing shown here speaks against going live'],
+  ['pass', {}, undefined, '✓ Accepted: these tests found no obstacle to going live'],
   ['fail', {}, undefined, '✗ Refused: not ready to go live'],
-  ['inconclusive', {}, undefined, '✗ Refused: whether it may go live is still open'],
-  ['pass', { without: ['views-agree'] }, undefined, '✗ Refused: whether it may go live is still open'],
+  ['inconclusive', {}, undefined, '✗ Refused: not enough evidence to go live'],
+  ['pass', { without: ['views-agree'] }, undefined, '✗ Refused: not enough evidence to go live'],
   ['pass', {}, 'before go-live', 'Accepted with reservations: review them before going live'],
-  ['pass', { twin: true }, undefined, '✓ Accepted: on a twin; the real cluster has yet to show it'],
-  ['pass', { twin: true }, 'minor', 'Accepted with reservations: on a twin; the real cluster has yet to show it'],
+  ['pass', { twin: true }, undefined, '✓ Accepted: on a twin; the real cluster has not been tested'],
+  ['pass', { twin: true }, 'minor', 'Accepted with reservations: on a twin; the real cluster has not been tested'],
+  ['pass', { twin: true, system: 'described' }, undefined, '✓ Accepted: these tests found no obstacle to going live'],
   ['pass', { twin: true }, 'blocking', '✗ Refused: not ready to go live'],
-])('%s, %o, then a reservation that is %s: %s', async (ending, more, severity, headline) => {
+])('%s, %o, then an open issue that is %s: %s', async (ending, more, severity, headline) => {
   const remarks = severity ? [{ type: 'remark', who: 'Ann', text: 'slow', severity } as const] : []
   const moment = (await replayed(recorded(ending, more), glossary, remarks)).at(Infinity)
   expect(moment.end && sayGoLive(moment.end, moment)).toBe(headline)
+})
+
+test('a verdict has the short name of its check, and the header says what kind of cluster it is', async () => {
+  const { verdicts, run } = (await replayed(recorded('fail', { twin: true }), glossary)).at(Infinity)
+  expect(verdicts).toMatchObject([{ check: 'one-active-at-a-time', title: 'No split brain' }])
+  expect(run?.cluster).toBe('twin')
 })
 
 test.each([
@@ -58,7 +65,7 @@ test.each([
   ])
 })
 
-test('clients that write seldom, or have stopped after a refusal, are no stall', () => {
+test('clients that rarely write, or that stopped after a refusal, do not count as a stall', () => {
   expect(played(t => (t % 3000 === 0 ? acknowledged(t) : [])).all.filter(({ of }) => of === 'stall')).toEqual([])
   const stopped = played(t => (t < 3000 ? acknowledged(t) : t === 3000 ? [write(t, 'invoke'), write(t, 'fail')] : []))
   expect(stopped.all.filter(({ of }) => of === 'stall')).toEqual([])

@@ -24,7 +24,7 @@ const cutShort = (check: string): HistoryEvent => verdict(check, 'unknown', 'end
 const overloaded = 'the host was overloaded'
 
 /** The lines between the scenario's title and the path of the report. */
-function told(
+function printed(
   events: HistoryEvent[],
   end: Pick<ScenarioEnd, 'verdict' | 'why' | 'spoiled'>,
   known = glossary,
@@ -34,7 +34,7 @@ function told(
   return [headline, ...lines.filter(line => line.startsWith(' ')).map(line => line.slice(2))]
 }
 
-const outage = 'without service: 4.31 s ± 14 ms after power-off on a (limit 30 s)'
+const outage = 'outage: 4.31 s ± 14 ms after power-off on a (limit 30 s)'
 
 test('a fault that never took effect comes before the overloaded host', () => {
   const events = [
@@ -43,16 +43,16 @@ test('a fault that never took effect comes before the overloaded host', () => {
     endedBy('PID 1 cannot be killed'),
     cutShort('views-agree'),
   ]
-  expect(told(events, { verdict: 'inconclusive', spoiled: overloaded })).toEqual([
-    'INCONCLUSIVE: 1 check undecided',
+  expect(printed(events, { verdict: 'inconclusive', spoiled: overloaded })).toEqual([
+    'INCONCLUSIVE: 1 check inconclusive',
     'the fault "kill etcd" never took effect',
-    '1 check undecided because the scenario ended early: PID 1 cannot be killed',
+    '1 check inconclusive because the scenario ended early: PID 1 cannot be killed',
     overloaded,
     outage,
   ])
 })
 
-test('a node that stays silent after its fault was undone comes before the overloaded host', () => {
+test('a node that stays silent after its fault was healed comes before the overloaded host', () => {
   const samples = [10, 20, 30, 40].flatMap((seconds): HistoryEvent[] => [
     {
       t: seconds * 1000,
@@ -70,9 +70,9 @@ test('a node that stays silent after its fault was undone comes before the overl
     },
   ])
   const events = [...begin, ...healed, ...samples, endedBy('not healthy within 30s', 45_000), cutShort('views-agree')]
-  expect(told(events, { verdict: 'inconclusive', spoiled: overloaded }).slice(1, -1)).toEqual([
+  expect(printed(events, { verdict: 'inconclusive', spoiled: overloaded }).slice(1, -1)).toEqual([
     'a has not answered since 20 s and may be off or fenced: timeout',
-    '1 check undecided because the scenario ended early: not healthy within 30s',
+    '1 check inconclusive because the scenario ended early: not healthy within 30s',
     overloaded,
   ])
 })
@@ -80,16 +80,16 @@ test('a node that stays silent after its fault was undone comes before the overl
 test('failed checks are shown beside an incomplete heal, and stay text', () => {
   const failed = ['a', 'b', 'c', 'd', 'e'].map(check => verdict(check, 'fail', 'two\n\u001B[2Jfor 3 s'))
   const why = 'what the workload made is left\n  by hand: delete hw-*'
-  expect(told([...begin, ...healed, ended, ...failed], { verdict: 'unhealed', why })).toEqual([
+  expect(printed([...begin, ...healed, ended, ...failed], { verdict: 'unhealed', why })).toEqual([
     'NOT HEALED: 5 checks failed',
-    ...['a', 'b', 'c', 'd'].map(check => `${check}: two … for 3 s`),
+    ...['a', 'b', 'c', 'd'].flatMap(check => [`✗ ${check.toUpperCase()}`, `  ${check}: two … for 3 s`]),
     'and 1 more check, in the report',
     ...why.split('\n'),
     outage,
   ])
 })
 
-test('a failure says how many checks it left undecided, and why', () => {
+test('a failure says how many checks it left inconclusive, and why', () => {
   const others = Array.from({ length: 12 }, (_, index) => cutShort(`check-${index}`))
   const events = [
     ...begin,
@@ -98,10 +98,11 @@ test('a failure says how many checks it left undecided, and why', () => {
     verdict('service-is-held', 'fail', 'nobody'),
     ...others,
   ]
-  expect(told(events, { verdict: 'fail' })).toEqual([
-    'FAILED: 1 check failed, 12 undecided',
-    'service-is-held: nobody',
-    '12 checks undecided because the scenario ended early: nobody took over',
+  expect(printed(events, { verdict: 'fail' })).toEqual([
+    'FAILED: 1 check failed, 12 inconclusive',
+    '✗ Service is held',
+    '  service-is-held: nobody',
+    '12 checks inconclusive because the scenario ended early: nobody took over',
     outage,
   ])
 })
@@ -122,10 +123,10 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
     measure: view => ({ outages: glossary.measure(view).outages?.map(one => ({ ...one, ms: 540_000 })) }),
     caveats: caveatsOf,
   }
-  expect(told(events, { verdict: 'pass' }, long)).toEqual([
+  expect(printed(events, { verdict: 'pass' }, long)).toEqual([
     'PASSED: 1 check passed, 3 not checked (data loss, recovery, the page); no limit set for the 540 s outage',
-    'without service: 540.0 s ± 14 ms after power-off on a',
-    'not checked: cluster-converges, no-acknowledged-record-lost (no command)',
+    'outage: 540.0 s ± 14 ms after power-off on a',
+    'not checked: Cluster converges, No acknowledged record lost (no command)',
     'not checked: the page (no page)',
     'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
     'note: durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive',
@@ -143,9 +144,12 @@ test('tolerances that were applied are in run.json, on the console and in the re
   const events = [...begin, ended, verdict('no-gap', 'pass', 'none', { tolerances: ['lost-packet'] })]
   const result = judged(events, run('pass'), known)
   expect(result.scope.tolerances).toEqual([{ ...tolerance, check: 'no-gap' }])
-  expect(told(events, { verdict: 'pass' }, known)).toEqual(['PASSED: 1 check passed', 'tolerated: lost-packet'])
+  expect(printed(events, { verdict: 'pass' }, known)).toEqual([
+    'PASSED: 1 check passed',
+    'tolerances applied: lost-packet',
+  ])
   expect(htmlReport(reportOf(events, result, known), events, new Exhibits(temporaryFolder()))).toContain(
-    'lost-packet</span>: in no-gap, not counted: one request without an answer. Networks lose packets.',
+    'lost-packet</span>: applied in no-gap. Allows: one request without an answer. Networks lose packets.',
   )
 })
 
@@ -171,11 +175,11 @@ test('simultaneous faults share one line, with reads, writes and kept connection
   }
   const limits = { outageMs: 10_000, writeStallMs: 20_000 }
   const events = [runEvent, { ...scenarioBegin, bounds: limits }, ended, verdict('views-agree', 'pass', '')]
-  expect(told(events, { verdict: 'pass' }, measuring(16_000)).slice(1)).toEqual([
-    'without service: 16.00 s ± 50 ms after isolate on a and 2 simultaneous faults (limit 20 s)',
+  expect(printed(events, { verdict: 'pass' }, measuring(16_000)).slice(1)).toEqual([
+    'outage: 16.00 s ± 50 ms after isolate on a and 2 simultaneous faults (limit 20 s)',
     '  reads 3.80 s, writes 16.00 s, kept connections 16.00 s',
   ])
-  expect(told(events, { verdict: 'pass' }, measuring(3850))).toHaveLength(2)
+  expect(printed(events, { verdict: 'pass' }, measuring(3850))).toHaveLength(2)
 })
 
 test('of several scenarios, each that did not pass has its reasons', () => {
@@ -187,10 +191,11 @@ test('of several scenarios, each that did not pass has its reasons', () => {
     'FAILED: 1 check failed; 1 scenario skipped',
     '  0 of 2 scenarios passed',
     '  FAILED  power loss hands over',
-    '    one-active-at-a-time: two for 3 s',
+    '    ✗ No split brain',
+    '      one-active-at-a-time: two for 3 s',
     '  SKIPPED  ssm/cut',
     '    the target has no nft',
     'run     RUN',
-    'again   npx haywire run ssm/power-loss --target lab',
+    'rerun   npx haywire run ssm/power-loss --target lab',
   ])
 })

@@ -1,4 +1,4 @@
-// While a run lasts, everybody can follow it, on a terminal and in a log, and no text from a node can act there.
+// The live view shows a run's progress on a terminal and in a log, and strips escape sequences from nodes' output.
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
@@ -17,7 +17,7 @@ function told(events: HistoryEvent[]): string[] {
   return events.flatMap(event => take(state, event, ssm, unpainted))
 }
 
-test('one line for each step of note, whatever a node says', () => {
+test('one line for each notable step, whatever a node prints', () => {
   const events = [
     ...begin,
     fault(2, 'requested', 'a loses power'),
@@ -37,7 +37,7 @@ test('one line for each step of note, whatever a node says', () => {
   `)
 })
 
-test('assertions that held share a line for each stage, and a door that was silent is news when it answers', () => {
+test('passed assertions share a line for each stage, and an endpoint that responds again gets a line', () => {
   const step = (t: number, stage: string, title: string): HistoryEvent => ({
     t,
     type: 'step',
@@ -74,7 +74,7 @@ test('assertions that held share a line for each stage, and a door that was sile
   `)
 })
 
-test('an open port serves nobody yet: a door answers again when each of its protocols does', () => {
+test('an open port is not enough: an endpoint is back when each of its protocols responds', () => {
   const sample = (t: number, protocol: string, said: object): HistoryEvent => ({
     t,
     type: 'sample',
@@ -101,7 +101,7 @@ const block = (presentation: Presentation, events: HistoryEvent[], t: number): s
   return blockOf(state, t, unpainted).join('\n')
 }
 
-test('the block: step, open faults with age and deadline, what doors and nodes say, what clients made', () => {
+test('the status block: step, open faults with age and deadline, endpoints, nodes and client writes', () => {
   const events: HistoryEvent[] = [
     ...begin,
     { ...(fault(2000, 'requested', 'a loses power') as object), limitMs: 60_000 } as HistoryEvent,
@@ -128,7 +128,7 @@ test('the block: step, open faults with age and deadline, what doors and nodes s
   expect(block(ssm, events, 30_000)).not.toMatch(/VIP|nodes|page/)
 })
 
-test('a system without one address for all: many doors share a line, and none is called by a word of another system', () => {
+test('a system without a shared address: many endpoints share a line, in the words of that system', () => {
   const peers: Presentation = {
     present: ({ node = '', error }: SampleEvent) => ({
       about: 'door',

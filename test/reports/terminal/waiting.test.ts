@@ -24,7 +24,7 @@ test('a run that is silent for 20 s says what it waits for, also among several s
     return printed.promise
   }
   expect(await after(...begin.slice(0, 1))).toBe(
-    '20.0 s  waiting for a healthy cluster, so that a scenario can begin (20 s)',
+    '20.0 s  waiting for a healthy cluster before the scenario starts (20 s)',
   )
   expect(await after(...begin.slice(1), fault(21_000, 'requested', 'power off a'))).toBe(
     '40.0 s  waiting for "power off a" to take effect (19 s)',

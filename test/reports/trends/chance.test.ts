@@ -5,7 +5,7 @@ import { canTell, chancesOf, mostChance, type Figure } from '../../../reports/tr
 const sides = (before: number, after: number) => [...Array(before).fill(false), ...Array(after).fill(true)]
 const one = (length: number) => Array(length).fill(0)
 
-test('so many runs are needed that chance alone hardly ever parts them', () => {
+test('small samples cannot reach significance', () => {
   const enough = [
     [4, 4],
     [3, 4],
@@ -17,7 +17,7 @@ test('so many runs are needed that chance alone hardly ever parts them', () => {
   expect(enough.map(([before, after]) => canTell(before, after))).toEqual([true, false, true, false, true, false])
 })
 
-test('of all ways to deal the runs the one that was is the clearest', () => {
+test('the p-value is smallest if the actual assignment is the most extreme permutation', () => {
   const slower = { values: [40, 42, 41, 43, 60, 61, 62, 63], negligible: 1 }
   const same = { values: [40, 42, 41, 43, 41, 42, 40, 43], negligible: 1 }
   const chances = chancesOf([slower, same], sides(4, 4), one(8))
@@ -25,7 +25,7 @@ test('of all ways to deal the runs the one that was is the clearest', () => {
   expect(chances[1]?.more).toBeGreaterThan(0.3)
 })
 
-test('runs of other scenarios cannot stand for these, and what too few runs have is not told', () => {
+test('runs of other scenarios are not permuted with these, and a figure with too few runs has no p-value', () => {
   const values = [1, 1, 1, 1, undefined, undefined, 9, 9, 9, 9, undefined, undefined]
   const rare = values.map(value => (value === undefined ? 5 : undefined))
   const groups = values.map(value => (value === undefined ? 1 : 0))
@@ -52,7 +52,7 @@ test('noise: equal builds of 5 runs, with one figure and with 30', () => {
   expect(alarms(30, 300) / 300).toBeLessThan(1.5 * mostChance)
 })
 
-test('very many ways: the same answer each time', () => {
+test('sampled permutations give the same answer each time', () => {
   const random = randomNumbers(2)
   const values = Array.from({ length: 40 }, (_, run) => (run < 20 ? 40 : 50) + 10 * random())
   const chances = () => chancesOf([{ values, negligible: 1 }], sides(20, 20), one(40))

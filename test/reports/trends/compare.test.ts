@@ -75,7 +75,7 @@ test('all of one side above all of the other, error bars included', () => {
   })
 })
 
-test('what only one side has is said', () => {
+test('what only one build has is listed', () => {
   const other: Side = {
     name: 'r3',
     runs: [run('pass', { outages: [], scenarios: [{ id: 'ssm/cut', verdict: 'pass', covers: [] }] })],
@@ -87,7 +87,7 @@ test('what only one side has is said', () => {
     ],
     outages: [
       { title: 'ssm/power-loss: power-off', after: null, differenceMs: null, clear: null },
-      { title: 'ssm/power-loss: power-off, time 2', after: null },
+      { title: 'ssm/power-loss: power-off #2', after: null },
     ],
   })
 })
@@ -101,7 +101,7 @@ test('a build that is slower by more than chance is worse; one that is as it was
   const old = repeated('old', [4000, 4300, 4100, 4200, 4050])
   expect(judge(old, repeated('new', [5000, 5300, 4900, 5200, 5100]))).toEqual({
     verdict: 'worse',
-    why: ['longer: ssm/power-loss: power-off: without service for 5.10 s, before 4.10 s'],
+    why: ['longer: ssm/power-loss: power-off: outage 5.10 s (before: 4.10 s)'],
   })
   expect(judge(old, repeated('new', [4250, 4010, 4100, 4320, 4150]))).toEqual({ verdict: 'not worse', why: [] })
   // Each is longer, but by so little that nobody minds.
@@ -109,7 +109,7 @@ test('a build that is slower by more than chance is worse; one that is as it was
   expect(judge(old, repeated('new', [3000, 3300, 3100, 3200, 3050])).verdict).toBe('not worse')
 })
 
-test('what the host has spoiled makes no build slower', () => {
+test('times from an overloaded host do not make a build slower', () => {
   const spoiled = {
     scenarios: [{ id: scenario, verdict: 'inconclusive' as const, covers: [], spoiled: 'this host was 2 s late' }],
   }
@@ -118,8 +118,8 @@ test('what the host has spoiled makes no build slower', () => {
   expect(judge(old, slow)).toEqual({
     verdict: 'unknown',
     why: [
-      'no scenario passed or failed with both',
-      'ssm/power-loss: 0 of 5 passed, 5 inconclusive, before 5 of 5 passed',
+      'no scenario passed or failed on both builds',
+      'ssm/power-loss: 0 of 5 passed, 5 inconclusive (before: 5 of 5 passed)',
     ],
   })
 })
@@ -142,29 +142,29 @@ test('a loss, or a check that never failed before, is worse at once', () => {
     judge(old, repeated('new', [4000], { made: [{ ...tally, lost: ['hw-1'] }], ...failed('views-agree') })),
   ).toEqual({
     verdict: 'worse',
-    why: ['lost: 1 account that had been acknowledged, before none'],
+    why: ['lost: 1 acknowledged account (before: none)'],
   })
   expect(judge(old, repeated('new', [4000], { ...good, ...failed('views-agree', 'no-vip-lost') })).why).toEqual([
-    'failed: ssm/power-loss: no-vip-lost, in 1 run, before in none',
+    'failed: ssm/power-loss: no-vip-lost, in 1 run (before: none)',
   ])
   expect(
     judge(old, repeated('new', [4000], { made: [{ ...tally, lost: null }], ...failed('views-agree') })).why,
   ).toEqual([
-    'nobody has read back whether accounts were lost',
-    'too few runs to compare the times of ssm/power-loss: it takes 4 runs of each, or 2 of the one and 9 of the other',
+    'the accounts were not read back, so data loss was not checked',
+    'too few runs to compare the times of ssm/power-loss: that needs 4 runs of each build, or 2 of one and 9 of the other',
   ])
 })
 
-test('what the former build was never tried with cannot be told', () => {
+test('a scenario that never ran on the former build is inconclusive', () => {
   const after: Side = { name: 'r2', runs: [run('fail')] }
   const untried: Side = { name: 'r1', runs: [run('pass', { scenarios: [] })] }
   expect(judge(untried, after)).toMatchObject({
     verdict: 'unknown',
-    why: expect.arrayContaining([expect.stringContaining('ssm/power-loss: failed, before')]),
+    why: expect.arrayContaining([expect.stringContaining('ssm/power-loss: failed (before')]),
   })
 })
 
-test('what fails now and then fails always: that is worse, too', () => {
+test('a flaky failure that becomes constant is worse, too', () => {
   const six = (name: string, reds: number): Side => ({
     name,
     runs: Array.from({ length: 6 }, (_, index) => run(index < reds ? 'fail' : 'pass', { outages: [] })),

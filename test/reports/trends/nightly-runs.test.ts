@@ -34,7 +34,7 @@ test('runs around midnight are one night, another build is another one, and a ru
     ],
     measured: [
       {
-        title: 'without service after power-off',
+        title: 'outage after power-off',
         limitMs: 30_000,
         spreads: [
           { leastMs: 4000, medianMs: 4200, mostMs: 5000 },
@@ -47,7 +47,7 @@ test('runs around midnight are one night, another build is another one, and a ru
   expect(nightsOf('ssm/cut', runs)).toEqual({ nights: [], measured: [] })
 })
 
-test('the picture tells endings by shapes, and all of it in words', () => {
+test('the chart shows results as shapes, and describes itself in words', () => {
   const nights = nightsOf(id, [
     at('2026-11-20T01:00:00.000Z', 4000),
     at('2026-11-21T01:00:00.000Z', 4500, 'fail'),
@@ -64,13 +64,13 @@ test('the picture tells endings by shapes, and all of it in words', () => {
     ['inconclusive', 'unknown'],
   ])
   expect(/aria-label="([^"]*)"/.exec(picture)?.[1]).toBe(
-    '3 nights: 1 passed, 1 failed, 1 inconclusive. Without service after power-off: 5.00 s in the last, at most 5.01 s, 30 s allowed. The table below has each night.',
+    '3 nights: 1 passed, 1 failed, 1 inconclusive. Outage after power-off: 5.00 s in the last night, at most 5.01 s, limit 30 s. The table below has each night.',
   )
-  expect(picture).toContain('30 s allowed, far above')
+  expect(picture).toContain('limit 30 s (off the scale)')
   expect(picture).not.toContain('<b>"')
   expect(picture.match(/<tr class/g)).toHaveLength(3)
 })
 
-test('a single night is no history', () => {
+test('a single night has no trend', () => {
   expect(nightsPart(nightsOf(id, [at('2026-11-20T01:00:00.000Z', 4000)]))).toBe(false)
 })

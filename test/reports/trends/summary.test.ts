@@ -4,7 +4,7 @@ import { spreadsOf } from '../../../reports/trends/spread.ts'
 import { repeatSummary } from '../../../reports/trends/summary.ts'
 import { run } from '../literal.ts'
 
-test('repeats: outages as each place saw them, how long until the cluster was whole, and what became of the accounts', () => {
+test('repeats: outages by observer, recovery times, and client writes', () => {
   const runs = [1000, 3000, 2000].map((ms, index) =>
     run('pass', {
       outages: [],
@@ -25,23 +25,23 @@ test('repeats: outages as each place saw them, how long until the cluster was wh
     "3 runs
       ssm/power-loss  3 of 3 passed
 
-      without service, by place              runs     min  median     p95     max
+      outage, by observer                    runs     min  median     p95     max
       ha-stop on a, by vip-tcp from harness     3  1.00 s  2.00 s  3.00 s  3.00 s
 
-      whole again after     runs     min  median     p95     max
-      ha-stop on a             3  100 ms  100 ms  100 ms  100 ms
-      ha-stop on a, time 2     2  200 ms  200 ms  200 ms  200 ms
-      ha-stop on a, time 3     3  300 ms  300 ms  300 ms  300 ms
+      recovery time    runs     min  median     p95     max
+      ha-stop on a        3  100 ms  100 ms  100 ms  100 ms
+      ha-stop on a #2     2  200 ms  200 ms  200 ms  200 ms
+      ha-stop on a #3     3  300 ms  300 ms  300 ms  300 ms
 
-      accounts, in each run  min  median  max                 in all
-      acknowledged            10      20   30                     60
-      refused                  0       1    2                      3
-      unknown                  1       1    1                      3
-      lost                                     0, not read back in 1"
+      accounts per run  min  median  max                  total
+      acknowledged       10      20   30                     60
+      refused             0       1    2                      3
+      unknown             1       1    1                      3
+      lost                                0, not read back in 1"
   `)
 })
 
-test('a run that somebody broke off makes no scenario unstable', () => {
+test('an interrupted run does not make a scenario flaky', () => {
   expect(repeatSummary([run('pass'), run('pass'), run('interrupted')])).toContain(
     'ssm/power-loss  2 of 3 passed  1 interrupted\n',
   )
@@ -69,11 +69,11 @@ test('repeats: how often each ended how, and the spread of each outage', () => {
   })
   expect(repeatSummary(runs)).toMatchInlineSnapshot(`
     "5 runs
-      ssm/power-loss  4 of 5 passed  unstable: 1 failed
+      ssm/power-loss  4 of 5 passed  flaky: 1 failed
 
-      without service       runs     min  median     p95     max
-      ha-stop on a             5  3.90 s  4.20 s  5.00 s  5.00 s
-      ha-stop on b             5  1.95 s  2.10 s  2.50 s  2.50 s
-      ha-stop on a, time 2     5  1.00 s  1.00 s  1.00 s  1.00 s"
+      outage           runs     min  median     p95     max
+      ha-stop on a        5  3.90 s  4.20 s  5.00 s  5.00 s
+      ha-stop on b        5  1.95 s  2.10 s  2.50 s  2.50 s
+      ha-stop on a #2     5  1.00 s  1.00 s  1.00 s  1.00 s"
   `)
 })

@@ -1,4 +1,4 @@
-// A rerun replaces only what an overloaded host spoiled, and merged runs are judged by their histories.
+// A rerun replaces only an attempt on an overloaded host, and merged runs are judged by their histories.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
