@@ -1,4 +1,4 @@
-// What a target can do; what it cannot is skipped with its reason.
+// Decides which scenarios and checks a target supports, and says what is missing for the others.
 import { machineOf, powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall } from '../../harness/faults/cut/ports.ts'
 import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
@@ -12,63 +12,64 @@ import type { Target } from '../../harness/target.ts'
 const general: Record<string, Capability> = {
   'root-shell': {
     has: target => target.nodes.every(node => node.root !== undefined),
-    called: message('reason.root-shell-on-its-nodes', 'root shell on its nodes'),
+    called: message('reason.root-shell-on-its-nodes', 'root shell (add `root` to each node)'),
   },
-  nft: { has: target => target.capabilities.nft },
+  nft: { has: target => target.capabilities.nft, called: 'nftables (add `capabilities.nft`)' },
   firewall: {
     has: target => hasFirewall(target) || target.network !== undefined,
-    called: 'way to cut networks (nft or iptables and a root shell on its nodes, or commands for their ports)',
+    called: 'way to partition the network (add `capabilities.nft` or `.iptables` with a root shell, or `network`)',
   },
   'packet-filter': {
     has: hasFirewall,
-    called: 'way to cut a node off from one peer alone (nft or iptables and a root shell on its nodes)',
+    called: 'packet filter (add `capabilities.nft` or `.iptables` with a root shell)',
   },
   'impaired-links': {
     has: target =>
       target.nodes.every(node => node.root !== undefined) &&
       (target.netem === true || (target.capabilities.nft && hasPython(target))),
-    called: 'way to make its links slow (a root shell on its nodes with netem, or with nft and Python)',
+    called: 'way to add latency or packet loss (needs a root shell with netem, or with nft and Python)',
   },
   freezer: {
     has: target => powerCan(target.power, 'freezer'),
-    called: ({ unswitched }) => (unswitched ? unnamed(unswitched) : 'way to freeze a machine'),
+    called: ({ unswitched }) =>
+      unswitched ? unnamed(unswitched) : 'way to freeze a node (add a `freezer` to `power`)',
   },
-  clocks: { has: target => target.clocks !== undefined, called: 'way to set the clock of its services' },
-  'network-cards': { has: canTakeCards, called: 'way to take a network card out of a machine, as a twin has' },
-  python: { has: hasPython, called: 'Python 2.7 or newer on each of its nodes' },
-  quotas: { has: ({ quotas }) => quotas !== false, called: 'systemd on its nodes that limits what services take' },
+  clocks: { has: target => target.clocks !== undefined, called: 'way to shift clocks (add `clocks`)' },
+  'network-cards': { has: canTakeCards, called: 'removable network cards (twins only)' },
+  python: { has: hasPython, called: 'Python 2.7 or newer on every node' },
+  quotas: { has: ({ quotas }) => quotas !== false, called: 'systemd resource limits on its nodes' },
   'own-memory': {
     has: ({ twin, ownMemory = !twin }) => ownMemory,
-    called: 'memory of its own on each of its nodes',
+    called: 'separate memory for each node',
   },
   recorder: {
     has: target => target.capabilities.recorder && hasPython(target),
     called: message(
       'reason.flight-recorder-leave-for-one',
-      'flight recorder (leave for one, and Python 2.7 or newer on each of its nodes)',
+      'flight recorder (add `capabilities.recorder`; needs Python 2.7 or newer)',
     ),
   },
   sql: {
     has: target => target.capabilities.sql,
-    called: message('reason.way-to-read-its-databases', 'way to read its databases by SQL'),
+    called: message('reason.way-to-read-its-databases', 'SQL access (add `capabilities.sql`)'),
   },
   power: {
     has: target => target.power !== undefined,
-    called: ({ unswitched }) => (unswitched ? unnamed(unswitched) : 'power'),
+    called: ({ unswitched }) => (unswitched ? unnamed(unswitched) : 'power control (add `power`)'),
   },
   reinstall: {
     has: target => powerCan(target.power, 'reinstall'),
-    called: 'way to install a server anew, as a twin has',
+    called: 'way to reinstall a node (twins only)',
   },
-  workload: { has: target => target.workload !== undefined },
+  workload: { has: target => target.workload !== undefined, called: 'workload (add `workload`)' },
   'full-load': {
     has: target => target.workload !== undefined && target.twin,
-    called: 'leave to load it as much as it will bear, as a twin gives',
+    called: 'permission for a full load test (twins with a `workload` only)',
   },
-  client: { has: target => target.client !== undefined },
+  client: { has: target => target.client !== undefined, called: 'client machine (add `client`)' },
   'database-disk': {
     has: target => target.databaseDisk !== undefined,
-    called: "disk of the database's own that may be filled and broken, as a twin has where the host has loop devices",
+    called: 'separate database disk (add `databaseDisk`; a twin needs loop devices on the host)',
   },
 }
 
@@ -80,14 +81,14 @@ function unnamed(nodes: string[]): string {
   return `entry for ${nodes.join(' and ')} in its \`power\``
 }
 
-/** A scenario may switch whichever node holds the service: `power` that does not name all of them is of no use. */
+/** Drops a `power` that does not cover every node, because any node may be the primary that a scenario powers off. */
 export function withFullPowerControl(target: Target): Target {
   const { power, ...rest } = target
   const unswitched = power ? target.nodes.map(({ name }) => name).filter(name => !machineOf(power, name)) : []
   return unswitched.length === 0 ? target : { ...rest, unswitched }
 }
 
-/** Why the scenario cannot be run there; undefined when it can. */
+/** Why the scenario cannot run on the target, or undefined if it can. */
 export function lackingFor(target: Target, { needs }: { needs: readonly string[] }): string | undefined {
   const { capabilities } = systemOf(target)
   const known = { ...general, ...capabilities }
@@ -104,7 +105,7 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
     return why === undefined
       ? []
       : [
-          message('reason.cannot-be-read-there', '{reading} cannot be read there: {why}', {
+          message('reason.cannot-be-read-there', '{reading} cannot be read on this target: {why}', {
             reading: nested(read.get(need) ?? need),
             why: nested(why),
           }),
@@ -126,13 +127,13 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
   return reasons.length === 0 ? undefined : reasons.join('; ')
 }
 
-/** What the system's checks need, and that target has not. */
+/** The capabilities that the system's checks need and the target lacks. */
 export function lackedBy(target: Target): string[] {
   const needed = new Set(systemOf(target).checks.flatMap(({ needs = [] }) => needs))
   return [...needed].filter(need => lackingFor(target, { needs: [need] }) !== undefined)
 }
 
-/** The promises that nobody can judge there, by name, with why; the scenario is run for the others. */
+/** The scenario's checks that cannot be judged on this target, each with the reason. The others still apply. */
 export function unseenOn(
   target: Target,
   {
@@ -147,7 +148,7 @@ export function unseenOn(
     checkNames.flatMap(check => {
       const lacking =
         changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
-          ? 'what a new version has changed cannot be told from what a fault has left'
+          ? 'changes made by the upgrade cannot be distinguished from state that a fault leaked'
           : lackingFor(target, { needs: checks.find(({ name }) => name === check)?.needs ?? [] })
       const why = waived[check] ?? lacking
       return why === undefined ? [] : [[check, why] as const]
@@ -155,17 +156,17 @@ export function unseenOn(
   )
 }
 
-/** Whether the scenario upgrades nodes there that keep the new version. */
+/** Whether the scenario upgrades the target's nodes irreversibly. */
 export function upgradesForGood({ upgrade }: Target, { needs }: Pick<Scenario, 'needs'>): boolean {
   return needs.includes('upgrade') && upgrade !== undefined && 'forGood' in upgrade
 }
 
-/** Whether the scenario needs it, or makes use of it. */
+/** Whether the scenario requires the capability, or uses it if available. */
 export function asksFor({ needs, uses = [] }: Pick<Scenario, 'needs' | 'uses'>, capability: Need): boolean {
   return needs.includes(capability) || uses.includes(capability)
 }
 
-/** What a twin is to have for them: it has nothing that no scenario asks for. */
+/** The capabilities to build into a twin. It gets only those that one of these scenarios asks for. */
 export function askedOfTwin(scenarios: Pick<Scenario, 'needs' | 'uses'>[]): string[] {
   return [...new Set(scenarios.flatMap(({ needs, uses = [] }) => [...needs, ...uses]))]
 }

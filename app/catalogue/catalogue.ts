@@ -12,7 +12,7 @@ import { limitName } from '../../harness/limit-names.ts'
 import { idOf, isForAny, perSystem, type Exported } from './per-system.ts'
 
 export interface CatalogueEntry extends Scenario {
-  /** relative to the project's root; absolute where it is the user's own */
+  /** relative to the project's root; absolute for a user's scenario */
   file: string
 }
 
@@ -21,7 +21,7 @@ export function loadableName({ id, file }: CatalogueEntry): string {
   return isAbsolute(file) ? file : id
 }
 
-/** Scenarios that were chosen before, in that order. No other one is loaded: all of them take a quarter of a second. */
+/** Loads only these scenarios, in this order. Loading all of them would take a quarter of a second. */
 export async function loadNamed(names: string[], system: string): Promise<CatalogueEntry[]> {
   const loaded = names.map(async name => {
     if (!isAbsolute(name)) return loadScenario(`scenarios/${name}${codeEnding}`)
@@ -47,8 +47,8 @@ async function loadScenario(file: string): Promise<CatalogueEntry[]> {
 }
 
 /**
- * The scenarios asked for by id or file; when nothing is asked for, all of the target's system but those that
- * need an option, and those for any cluster where it has its own, which look closer.
+ * The scenarios named by id or file. The default is all scenarios of the target's system, except those that need an
+ * option. Generic scenarios are left out if the system has its own, which are more thorough.
  */
 export async function chooseScenarios(asked: string[], system: string): Promise<CatalogueEntry[]> {
   const all = await catalogue()
@@ -59,7 +59,7 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
     if (ofSystem.length === 0)
       throw new ExitError(
         exitCodes.usage,
-        `there are no scenarios for ${system}; there are some for: ${systemsOf(all).join(', ')}`,
+        `there are no scenarios for ${system}; systems with scenarios: ${systemsOf(all).join(', ')}`,
       )
     return destroyingLast(ofSystem)
   }
@@ -69,7 +69,7 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
     if (own.length === 0 && foreign)
       throw new ExitError(
         exitCodes.usage,
-        `${foreign.id} is a scenario for ${foreign.system}, but the target is of ${system}`,
+        `${foreign.id} is a scenario for ${foreign.system}, but the target's system is ${system}`,
       )
     return own
   })
@@ -77,8 +77,8 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
 }
 
 /**
- * The system that has all of these scenarios, as a short name may be one of several: a preferred one, or the first; else
- * all that have any.
+ * The system that has all of these scenarios (a short name may exist in several): a preferred one, or else the first.
+ * If none has all, the systems that have any.
  */
 export async function systemsCalled(asked: string[], preferred: string[] = []): Promise<string[]> {
   const all = await catalogue()
@@ -88,8 +88,8 @@ export async function systemsCalled(asked: string[], preferred: string[] = []): 
 }
 
 /**
- * By id, file, or the id's last part, or `any` for all that any cluster has; or a file of the user's own. Throws ExitError 2
- * where there is none.
+ * Finds scenarios by id, by the last part of the id, or by file, which may be a user's. `any` selects all generic
+ * scenarios. Throws ExitError 2 if nothing matches.
  */
 async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEntry[]> {
   if (name === 'any') return all.filter(isForAny)
@@ -97,7 +97,7 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
   const found = all.filter(
     scenario => [scenario.id, scenario.file, scenario.id.split('/')[1]].includes(name) || scenario.file === file,
   )
-  // By a short name, a system's own scenario comes before the one for any cluster.
+  // For a short name, a system's own scenario takes precedence over the generic one.
   const closer = found.filter(scenario => !isForAny(scenario)).map(({ system }) => system)
   if (found.length > 0) return found.filter(scenario => !isForAny(scenario) || !closer.includes(scenario.system))
   const { ownScenario } = await import('./own-scenario.ts')
@@ -105,18 +105,15 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
   if (own) return own
   throw new ExitError(
     exitCodes.usage,
-    `unknown scenario ${JSON.stringify(name)}; there are:\n${[...new Set(all.map(({ id }) => `  ${id}`))].join('\n')}`,
+    `unknown scenario ${JSON.stringify(name)}; available scenarios:\n${[...new Set(all.map(({ id }) => `  ${id}`))].join('\n')}`,
   )
 }
 
-/**
- * Throws ExitError 2 for a name that no scenario of that system has a bound by: it would silently be the scenarios'
- * own.
- */
+/** Throws ExitError 2 if the target sets a limit that no scenario uses. A typo would otherwise be ignored. */
 export async function requireKnownLimits(names: string[], system: string): Promise<void> {
   const known = [
     ...new Set([
-      // Of every scenario: how busy this host may be, and how long a recovered cluster is watched.
+      // Valid for every scenario: how busy this host may be, and how long a recovered cluster is watched.
       'hostCrowdedMs',
       'recoveryWatchMs',
       ...(await catalogue())
@@ -134,8 +131,8 @@ export async function requireKnownLimits(names: string[], system: string): Promi
 }
 
 /**
- * What takes the cluster apart comes after what does not; after what leaves none nothing can be run. An upgrade
- * comes after other faults: nodes may keep their new version.
+ * Destructive scenarios run last, and irreversible ones last of all. Upgrades follow the other faults, because nodes
+ * may keep the new version.
  */
 function destroyingLast(scenarios: CatalogueEntry[]): CatalogueEntry[] {
   const rank = ({ destroys }: CatalogueEntry): number => [undefined, 'for a while', 'for good'].indexOf(destroys)

@@ -1,23 +1,22 @@
-// Which scenarios a run is made of, and in which order: what a cluster does not survive, and what hands it back, comes
-// last and only where it was asked for.
+// Chooses and orders the scenarios of a run. Destructive ones and the hand-back run last, and only on request.
 import { catalogue, chooseScenarios, type CatalogueEntry } from './catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
 export interface ScenarioSelection {
   handBack?: boolean
   destroy?: boolean
-  /** only those that every change is tested with */
+  /** only the smoke tests */
   short?: boolean
-  /** the twin is wanted afterwards */
+  /** the twin is kept after the run */
   keep?: boolean
   repeat?: number
-  /** for the queue of a fleet, where other jobs need the cluster */
+  /** the run is queued for a fleet, whose other jobs need the cluster */
   queued?: boolean
 }
 
 /**
- * `real` is the name of a real cluster; a twin has none, and is there to be broken. Throws ExitError 2 for what was
- * asked for by name and cannot be.
+ * `real` is the name of a real cluster, and undefined for a twin, which may be destroyed. Throws ExitError 2 if a
+ * scenario that was named cannot run.
  */
 export async function chooseFor(
   names: string[],
@@ -27,7 +26,7 @@ export async function chooseFor(
   if (handBack && destroy)
     throw new ExitError(
       exitCodes.usage,
-      '--destroy may leave no cluster that --hand-back could hand back: use one of them',
+      '--destroy cannot be combined with --hand-back: no cluster may be left to hand back',
     )
   const all = (await chooseScenarios(names, system)).filter(({ smoke }) => smoke || !short || names.length > 0)
   if (all.length === 0)
@@ -39,21 +38,19 @@ export async function chooseFor(
   if (closing)
     throw new ExitError(
       exitCodes.usage,
-      `${closing.id} ends a run and is none by itself: add ${closing.onlyWith ?? ''} to the run of other scenarios`,
+      `${closing.id} cannot run by itself: add ${closing.onlyWith ?? ''} to a run of other scenarios`,
     )
-  // Like no name at all, `any` asks for what can be run.
+  // Like an empty list, `any` means whatever can run.
   const named = names.filter(name => name !== 'any')
   const destroying =
     named.length > 0 ? (await chooseScenarios(named, system)).findLast(({ destroys }) => destroys) : undefined
   if (destroying?.destroys === 'for good' && handBack)
-    throw new ExitError(
-      exitCodes.usage,
-      `${destroying.id} leaves no cluster that could be handed back: run it without --hand-back`,
-    )
+    throw new ExitError(exitCodes.usage, `${destroying.id} leaves no cluster to hand back: run it without --hand-back`)
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
-      `${destroying.id} takes the cluster apart: to run it on ${real}, ${queued ? 'book that, and use `haywire run --destroy`' : 'say so with --destroy'}`,
+      `${destroying.id} destroys the cluster: to run it on ${real}, ` +
+        (queued ? 'reserve that cluster and use `haywire run --destroy`' : 'add --destroy'),
     )
   const chosen = all.filter(
     ({ destroys }) =>
@@ -72,13 +69,10 @@ export async function chooseFor(
 async function handingBack(system: string): Promise<CatalogueEntry> {
   const found = (await catalogue()).find(scenario => scenario.system === system && scenario.onlyWith === '--hand-back')
   if (found) return found
-  throw new ExitError(
-    exitCodes.usage,
-    `there is no scenario that hands a cluster of ${system} back: run it without --hand-back`,
-  )
+  throw new ExitError(exitCodes.usage, `${system} has no hand-back scenario: run without --hand-back`)
 }
 
-/** Of the system's scenarios those that were not chosen, with why. */
+/** The system's scenarios that were not chosen, each with the reason. */
 export async function leftOut(
   chosen: CatalogueEntry[],
   system: string,
@@ -87,6 +81,6 @@ export async function leftOut(
   const others = (await chooseScenarios([], system)).filter(({ id }) => !chosen.some(scenario => scenario.id === id))
   return others.map(({ id, smoke }) => ({
     id,
-    why: short && !smoke ? 'which --short leaves out' : 'which takes the cluster apart',
+    why: short && !smoke ? 'which --short leaves out' : 'which destroys the cluster',
   }))
 }

@@ -1,5 +1,5 @@
-// The acceptance matrix of a system: what its documents promise, row by row. A row counts as proven only by an assertion
-// that ran in that run.
+// The acceptance matrix of a system: the requirements from its vendor's documents. A requirement counts as proven only
+// if an assertion for it ran in this run.
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'

@@ -1,4 +1,4 @@
-// A planted defect: a folder with defect.json and apply.sh, from anywhere.
+// Loads a planted defect: a folder with defect.json and apply.sh.
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { z } from 'zod'
@@ -18,11 +18,11 @@ const schema = z.strictObject({
   nodes: z.union([z.literal('all'), z.array(z.string().min(1)).min(1)]),
   /** one sentence */
   what: z.string().min(1),
-  /** the checks that ought to see it */
+  /** the checks that should detect it */
   breaks: z.array(z.string()).optional(),
-  /** ids of the scenarios that provoke it, where not all that promise what it breaks do */
+  /** ids of the scenarios that trigger it, if not every scenario with those checks does */
   scenarios: z.array(z.string()).optional(),
-  /** whether `test-checks` leaves it out unless asked for all: its check is broken sooner by another */
+  /** `test-checks` skips it by default, because another defect tests the same check faster */
   long: z.literal(true).optional(),
   when: z.enum(['before-start', 'formed']).default('before-start'),
 })
@@ -32,14 +32,14 @@ export interface Defect extends z.infer<typeof schema> {
   dir: string
 }
 
-/** As `--defect` takes it, in any folder and on any machine where the defect comes with Haywire. */
+/** The name to pass to `--defect`. For a bundled defect it works in any folder and on any machine. */
 export function shownFolder({ dir }: Defect): string {
   const own = relative(projectRoot, dir)
   return own.startsWith('..') ? dir : own
 }
 
 export function readDefect(folder: string): Defect {
-  // `containers/ssm/defects/…`, as the documents name those that come with Haywire, is meant in any folder.
+  // The docs name bundled defects as `containers/ssm/defects/…`, which must work from any folder.
   const dir = [resolve(folder), join(projectRoot, folder)].find(dir => existsSync(join(dir, 'defect.json')))
   if (dir === undefined)
     throw new ExitError(exitCodes.usage, `${folder} is not a planted defect: it has no defect.json`)
@@ -71,7 +71,7 @@ export function checkDefects(defects: Defect[], { system, nodes }: Pick<Target, 
     if (defect.system !== system)
       throw new ExitError(
         exitCodes.usage,
-        `${basename(defect.dir)} is a defect for ${defect.system}, but the target is of ${system}`,
+        `${basename(defect.dir)} is a defect for ${defect.system}, but the target's system is ${system}`,
       )
     const stranger = defect.nodes === 'all' ? undefined : defect.nodes.find(node => !names.includes(node))
     if (stranger)
@@ -83,8 +83,8 @@ export function checkDefects(defects: Defect[], { system, nodes }: Pick<Target, 
 }
 
 /**
- * Refuses a defect that names a check which does not exist, or a scenario: a typo there would be a missed defect.
- * `chosen`: ids of the scenarios to be run, of which some may be the user's own.
+ * Refuses a defect that names an unknown check or scenario, since a typo would count as a missed defect. `chosen` are
+ * the ids of the scenarios to run, which may include the user's own.
  */
 export async function checkNames(defects: Defect[], chosen: readonly string[] = []): Promise<void> {
   if (defects.length === 0) return
@@ -105,7 +105,7 @@ export async function checkNames(defects: Defect[], chosen: readonly string[] = 
       if (scenarios.includes(name) || chosen.includes(name)) continue
       const own = scenarios.filter(id => id.startsWith(`${system}/`))
       const near = nearName(name, own) ?? nearName(`${system}/${name}`, own)
-      // What resembles none may be a scenario of the user's own, which lies anywhere.
+      // A name that resembles no known one may be a user's scenario in another folder.
       if (near !== undefined || !name.startsWith(`${system}/`)) refuse('scenario', name, near, own)
     }
   }

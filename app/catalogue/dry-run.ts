@@ -1,4 +1,4 @@
-// A scenario's body, told and not done: what it would do to a target, and how much of it at once.
+// Runs a scenario's body without touching the cluster, to learn what it would do and to how many nodes at once.
 import { Cluster } from '../../harness/cluster.ts'
 import { hazardOf } from '../../harness/faults/hazards.ts'
 import { RehearsedLeases, RehearsedStory, type DryRunEvent } from '../../harness/steps/dry-run.ts'
@@ -11,13 +11,13 @@ export class ClusterUsedInDryRun extends Error {
   override name = 'ClusterUsedInDryRun'
 }
 
-/** Resolves with the nodes that it breaks at the same time, where those are most. */
+/** Resolves with the largest set of nodes that the scenario breaks at the same time. */
 export async function dryRun(
   target: Target,
   scenario: Scenario,
   tell: (event: DryRunEvent) => void = () => undefined,
 ): Promise<readonly string[]> {
-  // Whatever a rehearsal would reach for is a mistake in the scenario: it must be told, not done.
+  // A dry run must not reach the cluster, so any access is a mistake in the scenario.
   const unreachable = new Proxy(
     {},
     {
@@ -34,7 +34,7 @@ export async function dryRun(
   return leases.mostAtOnce
 }
 
-/** Why the scenario is not run there: the target lacks something, may not lose so much, or would be harmed. */
+/** Why the scenario is skipped: the target lacks a capability, forbids that blast radius, or would be damaged. */
 export async function refusedBy(target: Target, scenario: Scenario): Promise<string | undefined> {
   return (
     lackingFor(target, scenario) ??
@@ -53,9 +53,9 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
 
 async function tooMuchOf(target: Target, scenario: Scenario): Promise<string | undefined> {
   const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius\` in its file)`
-  if (scenario.destroys) return `${allowed}, and this takes the cluster apart`
+  if (scenario.destroys) return `${allowed}, and this scenario destroys the cluster`
   const broken = await dryRun(target, scenario)
   return broken.length > 1 || broken.length === target.nodes.length
-    ? `${allowed}, and this breaks ${broken.join(' and ')}${broken.length > 1 ? ' at once' : ', which is all there is'}`
+    ? `${allowed}, and this scenario breaks ${broken.join(' and ')}${broken.length > 1 ? ' at once' : ', the only node'}`
     : undefined
 }

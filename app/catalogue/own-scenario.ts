@@ -11,7 +11,7 @@ import './import-hook.ts'
 import { mistakesInOptions, mistakesOn, unknownAmong } from './mistakes.ts'
 import { idOf, isDefinition, isPlainForAny, perSystem, type Exported } from './per-system.ts'
 
-/** Undefined where there is no such file; throws ExitError 2 where it holds no scenario. */
+/** Undefined if there is no such file. Throws ExitError 2 if the file has no valid scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
   const file = resolve(path)
   if (!/\.[jt]s$/.test(file) || !existsSync(file)) return undefined
@@ -26,7 +26,7 @@ export async function ownScenario(path: string): Promise<(Scenario & { file: str
   return scenarios.map(each => ({ ...each, file }))
 }
 
-/** Throws ExitError 2 if one of the user's own among these scenarios has a mistake that shows on this target. */
+/** Throws ExitError 2 if a user's scenario among these has a mistake that shows on this target. */
 export async function requireSound(target: Target, scenarios: (Scenario & { file: string })[]): Promise<void> {
   for (const scenario of scenarios.filter(({ file }) => isAbsolute(file))) {
     const mistakes = await mistakesOn(target, scenario)

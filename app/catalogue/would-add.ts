@@ -1,4 +1,4 @@
-// Which scenarios can run on a target, and what each thing that it lacks would add.
+// Which scenarios can run on a target, and which more each missing key would enable.
 import { powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall, hasRoot } from '../../harness/faults/cut/ports.ts'
 import { systemOf } from '../../harness/systems/index.ts'
@@ -12,12 +12,12 @@ export interface RunnableScenarios {
   /** ids */
   runs: string[]
   skipped: { id: string; why: string }[]
-  /** names of checks that somebody can judge there, in those that run */
+  /** ids of the checks that can be judged in the scenarios that run */
   promises: string[]
 }
 
 export interface Addition {
-  /** what an owner would have to give; several where none of them adds anything by itself */
+  /** what the user would have to add; several things if they only help together */
   things: string[]
   scenarios: string[]
   promises: string[]
@@ -40,8 +40,8 @@ export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Prom
 }
 
 /**
- * The most useful first; each counts on those before it. What only a twin has is not among them, nor leave to use what
- * the nodes have not: `programs` are those that root found on each of them, where somebody has looked.
+ * What to add to the target, most useful first; each addition assumes the earlier ones. Features that only twins have
+ * are left out. `programs`, if known, are those installed on every node: a missing one is not suggested.
  */
 export async function additionsTo(
   target: Target,
@@ -61,12 +61,12 @@ export async function additionsTo(
 interface State {
   target: Target
   reach: RunnableScenarios
-  /** names of remedies: machines that come later may lack them anew */
+  /** names of the remedies applied so far: nodes that a later remedy adds may lack them again */
   added: string[]
 }
 
 interface Thing extends Remedy {
-  /** which each node has to have for it */
+  /** the program that it needs on every node */
   program?: string
   lacks(target: Target): boolean
 }
@@ -74,22 +74,22 @@ interface Thing extends Remedy {
 const commands = { driver: 'commands', status: '', on: '', off: '' }
 const general: Thing[] = [
   {
-    name: 'a root shell',
+    name: 'a root shell (`root` on each node)',
     lacks: target => !hasRoot(target),
     apply: target => ({
       ...target,
       nodes: target.nodes.map(node => ({ ...node, root: node.root ?? node.ssh })),
-      // Every Linux has it; nft can cut network cards only on newer ones.
+      // Every Linux has iptables; nft can filter on a network card only with newer kernels.
       capabilities: { ...target.capabilities, iptables: true, recorder: true },
     }),
   },
   {
-    name: 'leave to create things (`workload`)',
+    name: 'permission to write test data (`workload`)',
     lacks: ({ workload }) => workload === undefined,
     apply: target => ({ ...target, workload: { prefix: 'hw', perSecond: 1, cleanUp: 'remove' } }),
   },
   {
-    name: 'a way to switch machines (`power`)',
+    name: 'power control (`power`)',
     lacks: ({ power, unswitched }) => power === undefined && unswitched === undefined,
     apply: target => ({ ...target, power: commands }),
   },
@@ -99,7 +99,7 @@ const general: Thing[] = [
     apply: ({ unswitched: _, ...target }) => ({ ...target, power: commands }),
   },
   {
-    name: 'a way to freeze machines (a `freezer` in `power`)',
+    name: 'a way to freeze nodes (a `freezer` in `power`)',
     lacks: ({ power }) => power !== undefined && !powerCan(power, 'freezer'),
     apply: target => ({
       ...target,
@@ -107,29 +107,29 @@ const general: Thing[] = [
     }),
   },
   {
-    name: 'leave for a flight recorder (`capabilities.recorder`)',
+    name: 'permission to run a flight recorder (`capabilities.recorder`)',
     lacks: target => hasRoot(target) && !target.capabilities.recorder,
     apply: target => ({ ...target, capabilities: { ...target.capabilities, recorder: true } }),
   },
   {
-    name: 'leave to cut networks with nft (`capabilities.nft`, from Linux 5.16 on)',
+    name: 'permission to partition the network with nft (`capabilities.nft`, from Linux 5.16 on)',
     program: 'nft',
     lacks: target => hasRoot(target) && !target.capabilities.nft,
     apply: target => ({ ...target, capabilities: { ...target.capabilities, nft: true } }),
   },
   {
-    name: 'leave to cut networks with iptables (`capabilities.iptables`)',
+    name: 'permission to partition the network with iptables (`capabilities.iptables`)',
     program: 'iptables',
     lacks: target => hasRoot(target) && !hasFirewall(target),
     apply: target => ({ ...target, capabilities: { ...target.capabilities, iptables: true } }),
   },
   {
-    name: 'leave to ask the databases (`capabilities.sql`)',
+    name: 'permission to query the databases (`capabilities.sql`)',
     lacks: target => hasRoot(target) && !target.capabilities.sql,
     apply: target => ({ ...target, capabilities: { ...target.capabilities, sql: true } }),
   },
   {
-    name: 'commands for the ports that nodes are plugged into (`network`)',
+    name: 'commands that disable the switch ports of nodes (`network`)',
     lacks: target => !hasFirewall(target) && target.network === undefined,
     apply: target => ({ ...target, network: { driver: 'commands', status: '', cut: '', mend: '' } }),
   },
@@ -139,7 +139,7 @@ const general: Thing[] = [
     apply: ({ python: _, ...target }) => target,
   },
   {
-    name: 'commands that set the clocks of services off (`clocks`)',
+    name: 'commands that shift the clocks of services (`clocks`)',
     lacks: target => hasRoot(target) && target.clocks === undefined,
     apply: target => ({ ...target, clocks: {} }),
   },
@@ -149,18 +149,18 @@ const general: Thing[] = [
     apply: target => ({ ...target, client: { ssh: target.nodes[0]?.ssh as SshAccess, address: '' } }),
   },
   {
-    name: "a disk of the database's own (`databaseDisk`)",
+    name: 'a separate database disk (`databaseDisk`)',
     lacks: target => hasRoot(target) && target.databaseDisk === undefined,
     apply: target => ({ ...target, databaseDisk: { path: '/', user: 'root', largestGiB: 1 } }),
   },
   {
-    name: 'leave to lose the service for a while (`blastRadius: full-outage`)',
+    name: 'permission to cause a full outage (`blastRadius: full-outage`)',
     lacks: ({ mayLose }) => mayLose === 'one node',
     apply: target => ({ ...target, mayLose: 'the service' }),
   },
 ]
 
-/** What any cluster may lack, and what one of this product may. */
+/** What any target may lack, and what a target of this system may lack. */
 function thingsFor(target: Target): Thing[] {
   const own = Object.values(systemOf(target).capabilities).flatMap(({ has, remedy }) =>
     remedy ? [{ ...remedy, lacks: (target: Target) => !has(target) }] : [],
@@ -168,7 +168,7 @@ function thingsFor(target: Target): Thing[] {
   return [...general, ...own]
 }
 
-/** One thing; where none adds anything by itself, as few together as do. */
+/** The most useful single addition or, if none helps by itself, a minimal set that does. */
 async function best(
   { target, reach, added: before }: State,
   scenarios: CatalogueEntry[],

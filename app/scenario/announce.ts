@@ -1,4 +1,4 @@
-// Writes down what a scenario promises on this target, by which bounds, and what of it nobody can see there.
+// Records which checks and limits apply to a scenario on this target, and which checks cannot be judged there.
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
@@ -53,7 +53,7 @@ export function announce(
       type: 'step',
       step: `${scenario.id}#${capability}`,
       phase: 'end',
-      title: message('step.some-of-it-left-out', 'some of it is left out: {why}', { why: nested(lacking) }),
+      title: message('step.some-of-it-left-out', 'partly skipped: {why}', { why: nested(lacking) }),
       stage: 'steady',
     })
   return { promises: checks, bounds }

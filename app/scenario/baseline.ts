@@ -11,7 +11,7 @@ const answers = 5
 const attempts = 2 * answers
 /** Endpoints of every kind are probed for at least that long, in ms. */
 const shortestMs = 2000
-/** Ten requests, one a second, of which the last may wait for its timeout. */
+/** Ten requests, one a second; the last may run into its timeout. */
 const within = '30s'
 
 export class Baseline implements Disposable {

@@ -1,5 +1,5 @@
-// The clients of a scenario: its workload, and those that it starts beside it. They go on while everything is healed, and
-// in the end what they made is read back.
+// The clients of a scenario: its workload, and any that it starts itself. They keep writing while faults are healed,
+// and their writes are read back at the end.
 import type { Access } from '../../harness/access.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { sayMs } from '../../harness/time/duration.ts'
@@ -15,16 +15,13 @@ import { limited } from '../../harness/time/deadline.ts'
 import { Workload, type Writer } from '../../harness/workload/workload.ts'
 import { asksFor, unseenOn } from '../catalogue/capabilities.ts'
 
-/** More a second than the clients of a workload can ask for: each asks again as soon as it has its answer. */
+/** A rate that no client reaches, so each sends its next request as soon as it has an answer. */
 const fullLoad = 1000
-/**
- * Each asks again as soon as it is answered: four keep a twin's nodes busy and leave a host of two processors enough to
- * measure.
- */
+/** Four clients at full speed keep a twin busy, and leave a host with two CPUs enough capacity to measure. */
 const fullLoadClients = 4
-/** Beside the workload: fewer than the connections that a product keeps for them. */
+/** Clients in addition to the workload: fewer than the connections that a product allows. */
 const otherClients = 8
-/** Longest that a steady cluster may need to acknowledge something, on top of its own bound, in ms. */
+/** Extra time, on top of its limit, for a healthy cluster to acknowledge a write, in ms. */
 const writesWithinMs = 10_000
 
 interface Parts {
@@ -41,7 +38,7 @@ export class Clients {
   readonly #all: Workload[]
   readonly #held: Held[]
   readonly #repeats: boolean
-  /** The cluster has recovered: what was held, or has failed, must work now. */
+  /** The cluster has recovered: held sessions and failed writes must work now. */
   #recovered = false
 
   constructor(
@@ -68,14 +65,14 @@ export class Clients {
     this.#repeats = isJudged(repeats.check)
   }
 
-  /** as far as the scenario may know it */
+  /** the part of the workload that a scenario may use */
   get load(): Load {
     return this.#workload ?? noWorkload
   }
 
   /**
-   * Rejects when the product does not let them in. They are at work before the first fault, however slow the first answer
-   * is. Where none comes, the scenario shows why.
+   * Waits for the clients' first answer, so that they are running before the first fault. Rejects if the product
+   * refuses their login. If no answer comes, the scenario goes on and shows why.
    */
   async start(signal: AbortSignal): Promise<void> {
     await this.#workload?.start(signal)
@@ -91,7 +88,7 @@ export class Clients {
     return load
   }
 
-  /** Rejects unless something is acknowledged within the time that the cluster has for it, `stallMs`, and a bit. */
+  /** Rejects unless a write is acknowledged within `stallMs` plus a margin. */
   async acknowledgedAgain({
     stallMs = 0,
     signal,
@@ -102,10 +99,9 @@ export class Clients {
     const limitMs = stallMs + writesWithinMs + (this.#workload?.everyMs ?? 0)
     using writing = limited(limitMs, signal)
     await this.#workload?.acknowledgedOnce(writing.signal).catch((cause: unknown) => {
-      throw new Error(
-        `nothing was acknowledged within ${sayMs(limitMs)} of the time when the cluster looked steady again`,
-        { cause },
-      )
+      throw new Error(`no write was acknowledged within ${sayMs(limitMs)} after the cluster was healthy again`, {
+        cause,
+      })
     })
     this.#recovered = true
   }
@@ -115,19 +111,19 @@ export class Clients {
       await this.#each(load => load.stop(signal))
       if (this.#recovered) await recordHeld(this.#held, 'revisit', { history: this.#parts.history, signal })
     } finally {
-      // What cannot be given back expires by itself.
+      // Whatever cannot be released expires by itself.
       await Promise.allSettled(this.#held.map(async held => held.release?.()))
     }
   }
 
-  /** What they made is looked for wherever it can be read. Then some of the writes that failed are repeated. */
+  /** Reads the writes back from every place that lists them, then retries some of those that failed. */
   async readBack(signal: AbortSignal): Promise<void> {
     const { access } = this.#parts
     await this.#each(load => load.readBack({ access, signal }))
     if (this.#recovered && this.#repeats) await this.#workload?.repeatFailed({ access, signal })
   }
 
-  /** One that fails keeps no other from its turn. */
+  /** If one fails, the others still run. */
   async #each(turn: (load: Workload) => Promise<unknown>): Promise<void> {
     const failures: string[] = []
     for (const load of this.#all) await turn(load).catch((error: unknown) => failures.push(messageOf(error)))

@@ -1,5 +1,5 @@
-// Conducts one scenario: steady, fault, observe, heal, settle, judge. Whatever happens in between, everything is healed,
-// fetched and judged.
+// Runs one scenario through its stages: steady, fault, observe, heal, settle, judge. Whatever happens, all faults are
+// healed, the evidence is fetched and the checks are judged.
 import { AccessError } from '../../harness/access.ts'
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
@@ -36,7 +36,7 @@ import { uniqueOf, type Session } from './session.ts'
 import { isSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
 import { foregone, redForGood } from './stop-early.ts'
 
-/** Longest that reading back and fetching may take, and keeping what was recorded of packets. */
+/** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
 
 export async function conduct(scenario: Scenario, session: Session): Promise<ScenarioResult> {
@@ -157,8 +157,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     bodyError = error
   }
 
-  // The body may have been cut off by its limit, by Ctrl-C, or because its verdict stands: healing has a limit of its
-  // own.
+  // Healing has its own timeout, because the body may have ended by timeout, by Ctrl-C or by an early verdict.
   story.stage('heal')
   using healing = limited(leases.healingLimitMs)
   leases.close()
@@ -168,7 +167,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const settling = settlesWithin(bodyError === undefined, limits)
   using fetching = limited(milliseconds(settling) + milliseconds(afterwards))
   const after = fetching.signal
-  // Then nothing that comes later was asked for. Judged anew: a heal may excuse what came shortly before it.
+  // If the early verdict stands, the rest can be skipped. Judge again, since a heal may excuse an earlier failure.
   const stands = bodyError !== undefined && until.length > 0 && (await redForGood(enough, after)) !== undefined
   if (unhealed.length === 0 && scenario.destroys !== 'for good' && !stands) {
     story.stage('settle')
@@ -182,7 +181,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
       }
       await recordSettled(scenario, session, facts, { steadyAfterMs, signal: after })
     })
-    // Not before: writes that stopped with the last heal would have stalled for less than the bound.
+    // Stop the clients only now: stopping at the last heal would cut a write stall short of its limit.
     if (bodyError === undefined)
       await attempt('writing', () => clients.acknowledgedAgain({ stallMs: limits.writeStallMs, signal: interrupted }))
   }
@@ -213,7 +212,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   })
 }
 
-/** By the checks named, or by what it promised. The verdicts are in the history, too. */
+/** Judges by the named checks, or else by the scenario's own, and appends the verdicts to the history. */
 function judge(
   scenario: Scenario,
   { context, history }: Session,
@@ -228,7 +227,7 @@ function judge(
   return { view, verdicts }
 }
 
-/** What was under way when the body ended, and was lost with an interface of this host. */
+/** Requests that were in flight when the body ended, and were lost with a network interface of this host. */
 function droppedByHost(error: unknown): string | undefined {
   const cause = error instanceof NotObserved ? error.blind : error
   return cause instanceof AccessError && cause.kind === 'host-changed' ? cause.message : undefined

@@ -1,5 +1,5 @@
-// The product's own configuration is written down before the first fault. What is not as it was in the end is said, with
-// how to undo it: somebody else may have changed it meanwhile, so nothing of it is put back unasked.
+// Saves the product's configuration before the first fault, and reports any difference at the end, with commands to
+// undo it. Nothing is restored automatically, because someone else may have made the change.
 import { messageOf } from '../../harness/text/error-text.ts'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,7 +21,7 @@ interface Parts {
   by: Healer
 }
 
-/** Once a run. A twin is thrown away, so nobody needs to know how it was. */
+/** Once per run. Skipped for a twin, which is thrown away. */
 export async function noteConfiguration(
   { target, access, journal, by }: Parts,
   runDir: string,
@@ -35,7 +35,7 @@ export async function noteConfiguration(
   journal.append({ type: 'configuration', phase: 'noted', by, path }, { durable: true })
 }
 
-/** Compares it with what was noted; what changed is in `left` and in the journal. Never rejects. */
+/** Compares the configuration with the saved one, and records changes in `left` and the journal. Never rejects. */
 export async function compareConfiguration(
   { target, access, journal, by }: Parts,
   signal = new AbortController().signal,
@@ -58,13 +58,13 @@ export async function compareConfiguration(
   return { healed: [], left: text === undefined ? [] : [configurationText({ path, text })] }
 }
 
-/** A cluster that was taken apart, or keeps a new version, has another one, or none. */
+/** After a destructive scenario or an irreversible upgrade, the configuration is expected to differ. */
 export function dropConfiguration({ journal, by }: Parts): void {
   const { path } = journal.read().configuration ?? {}
   if (path !== undefined) journal.append({ type: 'configuration', phase: 'gone', by, path })
 }
 
-/** The same for whoever heals a run that is gone, until a person has heard of it. */
+/** The same comparison for `haywire heal` after a crash. It is repeated until a user has seen the result. */
 export async function configurationLeft(parts: Parts, signal?: AbortSignal): Promise<HealReport> {
   const { phase, by } = parts.journal.read().configuration ?? {}
   const unheard = phase === 'noted' || (phase === 'changed' && by === 'guardian' && parts.by === 'heal')
@@ -72,10 +72,10 @@ export async function configurationLeft(parts: Parts, signal?: AbortSignal): Pro
 }
 
 export function configurationText({ path, text = '' }: { path: string; text?: string }): string {
-  return `the configuration of the cluster may not be as before: ${text}\n  as it was: ${path}`
+  return `the configuration of the cluster may have changed: ${text}\n  saved copy: ${path}`
 }
 
-/** Undefined where nothing changed. */
+/** Undefined if nothing changed. */
 async function changeSince(
   path: string,
   read: (signal: AbortSignal) => Promise<string[]>,
@@ -86,11 +86,11 @@ async function changeSince(
   let change: ConfigurationChange = { came: [], went: [] }
   try {
     await eventually(
-      'the configuration is as before',
+      'the configuration is unchanged',
       async signal => {
         const is = await read(signal)
         change = { came: is.filter(line => !was.includes(line)), went: was.filter(line => !is.includes(line)) }
-        return { value: change, satisfied: change.came.length + change.went.length === 0, observed: 'it is not' }
+        return { value: change, satisfied: change.came.length + change.went.length === 0, observed: 'it differs' }
       },
       { within: asBeforeWithin, every: '1s', signal },
     )

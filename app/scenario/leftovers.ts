@@ -1,4 +1,4 @@
-// What a scenario does to a cluster that no lease undoes: things that it makes, and nodes that it takes out for good.
+// Tracks the changes that no lease undoes: objects that a scenario creates, and nodes that it removes permanently.
 import type { Journal } from '../../harness/leases/journal.ts'
 import type { Target } from '../../harness/target.ts'
 
@@ -14,7 +14,7 @@ export class Leftovers {
     this.#journal = journal
   }
 
-  /** Said before it is made: the guardian removes it if this process dies. */
+  /** Call it before creating the objects, so that the guardian removes them if this process dies. */
   willMake(prefix: string): void {
     if (this.#target.workload?.cleanUp !== 'remove') return
     this.#made.push(prefix)
@@ -24,7 +24,7 @@ export class Leftovers {
   willDestroy(node: string): void {
     this.#destroying.add(node)
     this.#journal.append(
-      { type: 'note', by: 'harness', text: `${node} is taken out of its cluster; nothing undoes that` },
+      { type: 'note', by: 'harness', text: `${node} is removed from its cluster; this cannot be undone` },
       { durable: true },
     )
   }
@@ -33,12 +33,12 @@ export class Leftovers {
     this.#apart.add(node)
   }
 
-  /** nodes that are being taken out of their cluster, or have been */
+  /** nodes that are being removed from their cluster, or have been */
   get destroying(): string[] {
     return [...this.#destroying]
   }
 
-  /** Where no cluster is left, what was made in it cannot be removed, and the journal says so. */
+  /** If no cluster is left, its objects cannot be removed. Records that in the journal. */
   leaveWhatIsGone(): void {
     if (this.#apart.size !== this.#target.nodes.length) return
     for (const prefix of this.#made) this.#journal.append({ type: 'accounts', phase: 'left', by: 'harness', prefix })

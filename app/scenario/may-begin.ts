@@ -1,4 +1,4 @@
-// What has to hold before a scenario begins. Where it does not, nothing has been done to the cluster.
+// The conditions for starting a scenario. If one is not met, nothing is done to the cluster.
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { hostTooLate } from '../../harness/checks/tolerances/overloaded-host.ts'
@@ -16,7 +16,7 @@ import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
 import { steadyWithinFor } from './steady.ts'
 
-/** The result of a scenario that does not even begin. */
+/** The result of a scenario that does not start. */
 export async function resultIfNotStarted(
   scenario: Scenario,
   { context, interrupted, journal }: Session,
@@ -32,19 +32,19 @@ export async function resultIfNotStarted(
       ({ fault, phase }) => faultKinds[fault.kind]?.effect(fault.parameters) === 'upgraded' && phase !== 'cancelled',
     )
   )
-    return notBegun(scenario, 'skipped', 'an earlier scenario has upgraded the nodes, and there is no way back')
+    return notBegun(scenario, 'skipped', 'an earlier scenario upgraded the nodes irreversibly')
   return scenario.destroys && left.length > 0
     ? notBegun(
         scenario,
         'unfit',
-        `it takes the cluster apart, and what an earlier scenario made has not been removed from it yet: ${left.join(', ')}`,
+        `it destroys the cluster, which still has test data from an earlier scenario: ${left.join(', ')}`,
       )
     : undefined
 }
 
 /**
- * A cluster of somebody's own must be healthy before anything is done to it: the result where it is not. A twin with a
- * planted defect is judged as it is.
+ * A real cluster must be healthy before the first fault; returns the scenario's result if it is not. A twin with a
+ * planted defect is tested as it is.
  */
 export async function becomesSteady(
   scenario: Scenario,
@@ -83,8 +83,8 @@ export async function becomesSteady(
 }
 
 /**
- * Once a run, on a real cluster that is healthy: what cannot be read of it then is not watched. The result of a scenario
- * whose own promise nobody can see so.
+ * Tries every reading once per run on a healthy real cluster; those that fail are not checked. Returns the scenario's
+ * result if one of its own checks needs such a reading.
  */
 export async function readInPeace(
   scenario: Scenario,
@@ -96,7 +96,7 @@ export async function readInPeace(
   const read = (only: (reading: Reading) => boolean): Promise<ReadingFound[]> =>
     readAll(target, { ...session, signal, only })
   const found = await read(({ name }) => target.unwatched?.[name] === undefined)
-  // What was late once can be read: left out, it would hide for the whole run what breaks.
+  // A reading that only timed out stays in: dropping it would hide failures for the whole run.
   const odd = new Set(found.flatMap(({ reading, differs }) => (differs === undefined ? [] : [reading])))
   const findings =
     odd.size === 0

@@ -1,4 +1,4 @@
-// How a scenario ended, from everything that is known of it then. Unknown is never a pass.
+// Derives a scenario's outcome from its verdicts and errors. An unknown verdict never counts as a pass.
 import { messageOf } from '../../harness/text/error-text.ts'
 import { worst } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
@@ -10,14 +10,14 @@ import { headOf, type ScenarioResult } from './result.ts'
 export interface EndedScenario {
   scenario: Pick<Scenario, 'id' | 'title' | 'covers' | 'onlyWith' | 'destroys'>
   verdicts: readonly Pick<NamedVerdict, 'check' | 'verdict' | 'why' | 'short' | 'undecided'>[]
-  /** why the body, or what watches it, did not come to its end */
+  /** why the body, or one of its observers, ended early */
   error?: unknown
   /** faults that could not be healed, each with how to undo it by hand */
   unhealed: readonly string[]
   interrupted: boolean
-  /** nodes that were being taken out of their cluster, or had been */
+  /** nodes that were being removed from their cluster, or had been */
   destroying: readonly string[]
-  /** how late the host was, or what it made the browser drop, where that alone may be why nothing was shown */
+  /** how the test host was overloaded, if that may be the only reason for an inconclusive result */
   spoiled?: string | undefined
 }
 
@@ -38,10 +38,10 @@ export function scenarioResultOf(ended: EndedScenario): ScenarioResult {
     return result(
       'interrupted',
       destroying.length > 0
-        ? `interrupted; every fault was healed, but ${destroying.join(' and ')} had been, or was being, taken out of the cluster: nothing undoes that`
+        ? `interrupted; every fault was healed, but removing ${destroying.join(' and ')} from the cluster cannot be undone`
         : 'interrupted; everything was healed',
     )
-  // An expectation that failed has a verdict of its own; any other error leaves open what would have been seen.
+  // A failed expectation has its own verdict. After any other error, the outcome of the remaining steps is unknown.
   const blind = error !== undefined && !(error instanceof ExpectationFailed)
   const outcome = worst([...verdicts.map(({ verdict }) => verdict), ...(blind ? (['unknown'] as const) : [])])
   if (outcome === 'pass') return result('pass', '')

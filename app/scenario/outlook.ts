@@ -1,15 +1,15 @@
-// What the documents promise for what comes next in a scenario, from its rehearsal.
+// Finds, from a scenario's dry run, the requirements that its next fault will test.
 import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Target } from '../../harness/target.ts'
 import { acceptanceRows } from '../catalogue/coverage.ts'
 import { dryRun } from '../catalogue/dry-run.ts'
 
-/** More than that nobody reads before a fault. */
+/** An audience does not read more than this before a fault. */
 const most = 5
 
 export interface Outlook {
-  /** Each call goes on from the one before: the same fault may come again. */
+  /** Each call continues after the previous one, since the same fault may occur again. */
   after(next: { does: 'fault' | 'heal'; fault: { kind: string } }): string[]
 }
 
@@ -23,7 +23,7 @@ export async function outlookOf(target: Target, scenario: Scenario): Promise<Out
       const act = coming.findIndex(one => one.does === does && one.fault.kind === fault.kind)
       if (act === -1) return []
       coming.splice(0, act + 1)
-      // Faults that are done together are followed by the same promises.
+      // Faults that are injected together share their requirements.
       const first = coming.findIndex(one => one.does === 'expect')
       const next = coming.findIndex((one, index) => index > first && isAct(one))
       const expected = coming.slice(0, next === -1 ? undefined : next).filter(one => one.does === 'expect')

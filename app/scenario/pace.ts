@@ -1,5 +1,5 @@
-// At the pace of the people who follow a scenario: it waits for them before each fault, and after what was proven. What
-// watches the cluster goes on meanwhile.
+// Pauses a scenario for its audience, before each fault and after each proof. Probes and clients keep running
+// meanwhile.
 import type { Duration } from '../../harness/time/duration.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
 import type { GoneOn, HistoryWriter, StepEvent } from '../../harness/history/history.ts'
@@ -8,11 +8,11 @@ import { paceChannel } from '../../harness/run-context.ts'
 import { limited, type Deadline } from '../../harness/time/deadline.ts'
 import type { Outlook } from './outlook.ts'
 
-/** A fault in force may last that long: people talk in between. */
+/** How long a fault may stay in force, including pauses for discussion. */
 const usualLength: Duration = '30min'
-/** The rest of a fault's time is the scenario's own. */
+/** The part of that time that is left for the scenario itself. */
 const shareOfPeople = 1 / 2
-/** Nobody says anything in less, in ms. */
+/** A shorter pause is of no use to an audience, in ms. */
 const leastMs = 5000
 
 type Next = Parameters<LeasePace['before']>[0]
@@ -25,31 +25,31 @@ export class Pace implements LeasePace {
   readonly #outlook: Outlook
   #pauses = 0
   #waiting: Promise<void> | undefined
-  /** what is being done or looked at */
+  /** the steps in progress */
   readonly #underway = new Set<string>()
-  /** what held since people were last waited for */
+  /** the assertions that held since the last pause */
   #shown: Pick<StepEvent, 'title' | 'stage'>[] = []
 
   constructor(options: {
     historyPath: string
     history: HistoryWriter
-    /** its time stands still while people talk */
+    /** the deadline, which stops during a pause */
     limit: Deadline
     outlook: Outlook
   }) {
     this.#history = options.history
-    // Behind the last line of the scenarios before: their steps are no concern of this one.
+    // Skip the history of earlier scenarios.
     this.#tail = new HistoryTail(options.historyPath, { last: 1 })
     this.#limit = options.limit
     this.#outlook = options.outlook
   }
 
-  /** Faults that are done together are waited for together. */
+  /** Faults that are injected together share one pause. */
   before(next: Next): Promise<void> {
     const promised = this.#outlook.after(next)
     if (this.#waiting) return this.#waiting
     this.#follow()
-    // Limits of time that run already would be passed.
+    // A pause would make the steps in progress miss their limits.
     if (this.#underway.size > 0 || (next.does === 'heal' && this.#shown.length === 0)) return Promise.resolve()
     const limitMs = next.leftMs * shareOfPeople
     if (limitMs < leastMs) return Promise.resolve()
@@ -74,7 +74,7 @@ export class Pace implements LeasePace {
     this.#tail.close()
   }
 
-  /** The first of what was shown. What a command printed while it did something says less than what came of it. */
+  /** The first piece of evidence. The result of an action is preferred to its command's output. */
   get #lead(): string | undefined {
     return (this.#shown.find(({ stage }) => stage !== 'fault' && stage !== 'heal') ?? this.#shown[0])?.title
   }

@@ -1,4 +1,4 @@
-// The packets of the clients' network during a scenario: kept as evidence where it did not pass.
+// Captures packets on the clients' network during a scenario, and keeps them as evidence unless it passes.
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { Access } from '../../harness/access.ts'
 import type { HistoryWriter } from '../../harness/history/history.ts'
@@ -6,23 +6,23 @@ import { message } from '../../harness/message.ts'
 import { PacketCapture } from '../../harness/probes/packet-capture.ts'
 import type { Story } from '../../harness/steps/story.ts'
 
-const title = message('step.packets-of-clients-network', "packets of the clients' network")
+const title = message('step.packets-of-clients-network', 'packet capture on the client network')
 
 export class Packets {
-  /** or why there are none */
+  /** the capture, or why there is none */
   readonly #capture: PacketCapture | string
 
   private constructor(capture: PacketCapture | string) {
     this.#capture = capture
   }
 
-  /** Never rejects: why there are none is said once somebody would need them. */
+  /** Never rejects: a failure is reported only when the capture is needed. */
   static async start(parts: { access: Access; run: string; signal: AbortSignal }): Promise<Packets> {
     const capture = await PacketCapture.start(parts).catch((error: unknown) => messageOf(error))
-    return new Packets(capture ?? 'the target has no client to write them down')
+    return new Packets(capture ?? 'the target has no `client` machine to capture on')
   }
 
-  /** Puts them beside the scenario's other evidence, as of its end. */
+  /** Saves the capture with the scenario's other evidence. */
   async keep({
     scenario,
     endedAt,
@@ -51,7 +51,7 @@ export class Packets {
       )
       history.append({ ...step, observed: 'kept', evidence })
     } catch (cause) {
-      history.append({ ...step, observed: `none were kept: ${messageOf(cause)}` })
+      history.append({ ...step, observed: `not saved: ${messageOf(cause)}` })
     }
   }
 

@@ -1,5 +1,5 @@
-// What takes part in a scenario from before its first fault to after its last heal: all that watches it, makes things
-// beside it, or compares the cluster before and after. Each begins in the order of this list, and they end in reverse.
+// Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
+// order of the list and stop in reverse.
 import { listsAreCurrent } from '../../harness/checks/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
@@ -29,12 +29,12 @@ import type { Session } from './session.ts'
 import { probesPast } from './steady.ts'
 import { readRecords, readSurvivors } from './survivors.ts'
 
-/** Longest that reading again all that the cluster shows may take. */
+/** Timeout for taking the state snapshot again. */
 const readingLimitMs = 180_000
 
-/** What it cannot do is noted and makes the scenario inconclusive; it ends nothing. */
+/** If a participant fails, the scenario goes on but is inconclusive. */
 interface Participant {
-  /** for the message where it could not do its part */
+  /** names the step in the message if it fails */
   begins: string
   ends: string
   start?(signal: AbortSignal): Promise<unknown>
@@ -42,13 +42,13 @@ interface Participant {
 }
 
 export interface ScenarioTeardown {
-  /** the time that all of them have together for what is fetched */
+  /** the deadline that all participants share for fetching evidence */
   signal: AbortSignal
-  /** The verdict stands already: nothing more needs to be looked at, and what was started still has to go. */
+  /** The verdict is already decided: skip further observation, but still clean up. */
   decided: boolean
   /** every fault was undone */
   healed: boolean
-  /** the scenario's body came to its end */
+  /** the scenario's body ran to its end */
   finished: boolean
 }
 
@@ -63,9 +63,9 @@ interface Around {
   losses: Losses
   /** the checks that judge the scenario on this target */
   promises: string[]
-  /** absent where the scenario does not promise that the cluster shows the same as before */
+  /** absent if the scenario does not compare the cluster's state before and after */
   snapshots: StateSnapshots | undefined
-  /** what has just been read of the healthy cluster, if it has */
+  /** readings just taken of the healthy cluster, if any */
   found: ReadingFound[] | undefined
 }
 
@@ -91,14 +91,14 @@ export function participantsIn(around: Around): Participant[] {
       stop: async ({ decided, signal }) => (decided ? undefined : clients.readBack(signal)),
     },
     { begins: '', ends: 'workload', stop: ({ signal }) => clients.stop(signal) },
-    // Last on both ways: everybody else watches what that leaves on the nodes.
+    // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
     ...(snapshots ? [snapshotsBefore(snapshots, around.found)] : []),
   ]
 }
 
 function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | undefined): Participant {
   return {
-    begins: 'what the cluster shows before the first fault',
+    begins: 'cluster state before the first fault',
     ends: '',
     start: signal => snapshots.before(signal, found),
   }
@@ -107,7 +107,7 @@ function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | unde
 function snapshotsAfter(snapshots: StateSnapshots): Participant {
   return {
     begins: '',
-    ends: 'what the cluster shows after the last heal',
+    ends: 'cluster state after the last heal',
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
@@ -130,15 +130,15 @@ function configuration({ scenario, session: { context, access, journal } }: Arou
   }
 }
 
-/** In a time of its own: no evidence waits for it. What is left is the guardian's to remove, or the run says so. */
+/** Has its own timeout, so it delays no evidence. The guardian removes what is left, or the run reports it. */
 function madeThings({ scenario, session: { journal, access }, leftovers }: Around, writer: Writer): Participant {
   return {
     begins: '',
-    ends: 'what was made',
+    ends: 'test data cleanup',
     async stop({ finished }) {
       if (scenario.destroys === 'for good' || !finished) leftovers.leaveWhatIsGone()
       await removeMade({ journal, writer: async () => writer, by: 'harness', access })
-      // What it cannot give back ends by itself.
+      // Whatever cannot be released expires by itself.
       await writer.close?.().catch(() => undefined)
     },
   }
@@ -153,7 +153,7 @@ function keptConnections({ session: { system, context }, facts }: Around): Parti
   }
 }
 
-/** They write down what they saw a little later. */
+/** The probes write their samples with a short delay. */
 function probes({ session: { system, context, history }, facts }: Around): Participant {
   return {
     begins: '',

@@ -37,7 +37,7 @@ export function sayLeftovers(found: { node: string; ours: string[] }[], target: 
   ].join('\n')
 }
 
-/** Longest that a power driver may take to answer, in ms. */
+/** Timeout for a power driver's answer, in ms. */
 const powerLimitMs = 15_000
 
 /** One sentence for each node whose power driver says that it is off. */

@@ -1,4 +1,4 @@
-// Reads of a healthy cluster all that its scenarios will read, and changes nothing.
+// Takes every reading that the scenarios will use from a healthy cluster, without changing anything.
 import type { Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
@@ -23,10 +23,10 @@ export interface ReadOptions {
   found?: (finding: ReadingFound) => void
 }
 
-/** Longest that one of them may take, in ms: a console may wait for a silent service, a page for its data. */
+/** Timeout for one reading, in ms: a console may wait for an unresponsive service, and a page for its data. */
 const limitMs = 60_000
 
-/** One after the other for each node, as few sessions may be open there; the nodes and the pages at the same time. */
+/** Nodes and pages are read in parallel, but one reading at a time on each node, which may allow few sessions. */
 export async function readAll(
   target: Target,
   { access, browser, signal, only = () => true, found = () => undefined }: ReadOptions,
@@ -58,7 +58,7 @@ export async function readAll(
   return all.flat()
 }
 
-/** By the name of the reading, why it is not watched: what cannot be read in peace never turns red later. */
+/** Why each failed reading is not checked. One that fails on a healthy cluster must not fail a scenario later. */
 export function uncheckedBy(findings: ReadingFound[]): Record<string, string> {
   return Object.fromEntries(
     findings.flatMap(({ reading, node, differs }) =>

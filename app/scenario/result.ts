@@ -1,4 +1,4 @@
-// How one scenario ended, and what a run makes of it: run.json.
+// The result of a scenario, and the contents of run.json.
 import type { Ending, Failure, RunFile } from '../../reports/run-file.ts'
 import type { JudgedScenario, RunVerdict } from '../../reports/verdict/verdict.ts'
 import type { Scenario } from '../../harness/scenario.ts'
@@ -8,7 +8,7 @@ export type ScenarioVerdict = Ending
 export interface ScenarioResult {
   id: string
   title: string
-  /** the option with which it ended the run: no test of its own */
+  /** the option that added it at the end of the run; such a scenario is not a test */
   onlyWith?: string
   verdict: ScenarioVerdict
   covers: string[]
@@ -19,8 +19,8 @@ export interface ScenarioResult {
   /** the error that ended it early */
   endedEarly?: string
   /**
-   * how late the host was, or what it made the browser drop, where that alone is why nothing was shown: no check
-   * failed, everything was healed, and it may be taken again
+   * How the test host was overloaded, if that is the only reason for an inconclusive result: no check failed and
+   * everything was healed, so the scenario may be rerun.
    */
   spoiled?: string
   /** whether the cluster may be used for the next scenario */
@@ -29,7 +29,7 @@ export interface ScenarioResult {
 
 type Head = Pick<Scenario, 'id' | 'title' | 'covers' | 'onlyWith'>
 
-/** What a result says of its scenario, however it ended. */
+/** The fields that describe the scenario, whatever its outcome. */
 export function headOf({
   id,
   title,
@@ -39,7 +39,7 @@ export function headOf({
   return { id, title, covers, ...(onlyWith === undefined ? {} : { onlyWith }) }
 }
 
-/** Nobody could judge it: the harness itself failed, or its disk was full. */
+/** The result of a scenario that could not be judged, because Haywire failed or its disk was full. */
 export function unfinished(scenario: Head, why: string): ScenarioResult {
   return { ...headOf(scenario), verdict: 'inconclusive', why, failures: [], clusterInDoubt: true }
 }

@@ -1,4 +1,4 @@
-// What the scenarios of a run share: the way to the cluster, the browser, history and journal.
+// What the scenarios of a run share: access to the cluster, the browser, the history and the journal.
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import type { Access } from '../../harness/access.ts'
 import { tellingCommands } from '../../harness/history/console-commands.ts'
@@ -18,11 +18,11 @@ export interface Session {
   browser: KeptBrowser
   history: HistoryWriter
   journal: Journal
-  /** where several machines share the cluster */
+  /** set if several machines share the cluster */
   ownership?: Ownership
-  /** the node that held the service before the first fault of all */
+  /** the node that was primary before the run's first fault */
   activeAtFirst: string | undefined
-  /** all that scenarios read, as it was read of the healthy cluster once */
+  /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
   /** aborted when the run is interrupted */
   interrupted: AbortSignal
@@ -39,7 +39,7 @@ export async function openSession(context: RunContext): Promise<Session> {
   const system = systemOf(context.target)
   const access = tellingCommands(accessTo(context.target), history, system.commands)
   const browser = new KeptBrowser()
-  // The browser is up by the time the first page is asked for; that page's own error says why it is not.
+  // Start the browser early. If that fails, the first page reports the error.
   if (system.setup.page) browser.launched().catch(() => undefined)
   return {
     context,
@@ -58,7 +58,7 @@ export async function openSession(context: RunContext): Promise<Session> {
   }
 }
 
-/** Tells the names that this run gives from every other's. */
+/** Makes the names of this run's test data unique. */
 export function uniqueOf({ seed }: Pick<RunContext, 'seed'>): string {
   return seed.toString(36).padStart(6, '0')
 }

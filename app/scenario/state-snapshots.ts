@@ -1,5 +1,5 @@
-// All that the cluster shows is read before the first fault, and again after the last heal until it is the same or that
-// takes too long.
+// Takes a snapshot of the cluster's state before the first fault, and again after the last heal until the two match or
+// the time is up.
 import { createHmac, randomBytes } from 'node:crypto'
 import { differencesIn, idOf, type StateSnapshot } from '../../harness/checks/analysis/snapshots.ts'
 import { sameWithin } from '../../harness/checks/shows-the-same-as-before.ts'
@@ -17,7 +17,7 @@ interface StateSnapshotOptions {
   history: HistoryWriter
   twin: boolean
   mayDiffer: MayDiffer[]
-  /** reads those of the system's readings */
+  /** takes the system's readings that match the filter */
   read(only: (reading: Pick<Reading, 'name' | 'node'>) => boolean, signal: AbortSignal): Promise<ReadingFound[]>
 }
 
@@ -29,13 +29,13 @@ export class StateSnapshots {
     this.#options = options
   }
 
-  /** `found`: what has just been read anyway */
+  /** `found`: readings that were just taken and can be reused */
   async before(signal: AbortSignal, found?: ReadingFound[]): Promise<void> {
     this.#before = this.#snapshotsIn('before', found ?? (await this.#options.read(() => true, signal)))
     this.#tell(this.#before)
   }
 
-  /** Never rejects for what differs: that is for the check to say. */
+  /** Does not reject on a difference: the check judges that. */
   async after(signal: AbortSignal): Promise<void> {
     const { twin, mayDiffer, read } = this.#options
     const expected = this.#before.filter(({ facts }) => facts)
@@ -53,10 +53,10 @@ export class StateSnapshots {
       due = new Set(odd.map(idOf))
     }
     try {
-      // However long that takes on a busy host; only what differs is looked at again.
+      // The first pass may take any time on a busy host. After it, only readings that differ are repeated.
       await observe(signal)
       await eventually(
-        'the cluster shows what it did',
+        'the cluster state is unchanged',
         async until => {
           if (due.size > 0) await observe(until)
           return { value: undefined, satisfied: due.size === 0, observed: `${due.size} readings differ` }
@@ -137,15 +137,15 @@ const secret = new RegExp(words, 'i')
 /** In an entry of a list: `Name: B, Authentication Password: …, Port: 5061` */
 const secretField = new RegExp(String.raw`([^,:\n]*(?:${words})[^,:\n]*): (.+?)(?=, [^,:\n]+: |$)`, 'gim')
 
-/** What the system says of itself, what the scenario changes, and what this run makes. */
+/** What may differ: the system's volatile facts, the scenario's own changes, and this run's test data. */
 export function mayDifferIn(
   { changes = [] }: Pick<Scenario, 'changes'>,
   { mayDiffer }: Pick<System, 'mayDiffer'>,
   { workload }: Pick<Target, 'workload'>,
-  /** stands in the names of what scenarios make themselves */
+  /** part of the name of everything that scenarios create */
   unique?: string,
 ): MayDiffer[] {
   const ours = [`${workload?.prefix ?? 'hw'}-`, ...(unique === undefined ? [] : [unique])].map(RegExp.escape).join('|')
-  const why = 'this run makes it'
+  const why = 'this run creates it'
   return [...mayDiffer, ...changes, { fact: ours, why }, { fact: '', part: `^.*(?:${ours}).*$`, why }]
 }

@@ -1,4 +1,4 @@
-// Before the first fault and after the last heal the cluster has to look steady, and the probes have to have seen it so.
+// Waits until the cluster is healthy, and the probes have seen that, before the first fault and after the last heal.
 import { atLeast, sayMs, type Duration } from '../../harness/time/duration.ts'
 import type { Facts } from '../../harness/history/facts.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
@@ -9,29 +9,29 @@ import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'
 
-/** Longest that a cluster may take to look steady before the first fault; after another scenario, as long as its bound allows. */
+/** Timeout for becoming healthy before the first fault. After another scenario, the recovery limit applies. */
 const steadyWithin: Duration = '30s'
-/** Longest that a cluster may need to be whole again after the last heal, where its bound does not allow more. */
+/** Timeout for becoming healthy after the last heal, unless the recovery limit is longer. */
 const settledWithinMs = 90_000
 /**
- * Longest that probes may lag behind the history: they gather samples for 50 ms, ask a database that was down a second
- * later, for up to 2 s, and wait for a page as long as a browser does.
+ * How far probes may lag behind: they batch samples for 50 ms, retry a database after a second for up to 2 s, and wait
+ * for a page as long as a browser does.
  */
 const probesCatchUpWithin: Duration = '15s'
 
-/** Waits until the cluster looks steady, and resolves with how long that took, in ms. */
+/** Waits until the cluster is healthy, and resolves with how long that took, in ms. */
 export async function isSteady(
   opened: Opened<unknown>,
   waiting: { within: Duration; signal: AbortSignal },
 ): Promise<number> {
-  const steady = await eventually('the cluster looks steady', signal => opened.health(signal), {
+  const steady = await eventually('the cluster is healthy', signal => opened.health(signal), {
     ...waiting,
     every: '500ms',
   })
   return steady.tookMs
 }
 
-/** Waits until the probes have seen the steady cluster too, then writes the step that ends the watch. */
+/** Waits until the probes have seen the healthy cluster too, then writes the step that ends the observation. */
 export async function recordSettled(
   scenario: Scenario,
   { context: { target }, system, history }: Session,
@@ -47,7 +47,7 @@ export async function recordSettled(
     step: `${scenario.id}#settled`,
     phase: 'end',
     stage: 'settle',
-    title: message('step.cluster-looks-steady-again-after', 'the cluster looks steady again after {time}', {
+    title: message('step.cluster-looks-steady-again-after', 'the cluster is healthy again after {time}', {
       time: sayMs(steadyAfterMs),
     }),
   })
@@ -62,7 +62,7 @@ export function settlesWithin(finished: boolean, { convergenceMs = 0 }: LimitVal
   return finished ? `${Math.max(settledWithinMs, convergenceMs)}ms` : '3s'
 }
 
-/** Settles when each of these probes has begun a look after that time. */
+/** Resolves when each of these probes has started a sample after that time. */
 export async function probesPast(
   facts: Facts,
   t: number,
@@ -70,7 +70,7 @@ export async function probesPast(
   signal: AbortSignal,
 ): Promise<void> {
   await eventually(
-    'the probes have looked once more',
+    'the probes have taken another sample',
     async () => {
       const behind = probes
         .map(sample => ({ ...sample, last: facts.lastLook(sample.probe, sample.who) }))

@@ -10,15 +10,15 @@ import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
 
 /**
- * Verdicts without a scenario, and only those that are no pass: a run in which nothing went wrong between its scenarios
- * has none. `names` restricts them to these checks; otherwise a check applies if any scenario promised it.
+ * Verdicts that belong to no scenario. Passes are omitted, so the list is usually empty. `names` restricts the checks;
+ * otherwise a check applies if any scenario lists it.
  */
 export function judgeBetweenScenarios(history: History, names?: readonly string[]): NamedVerdict[] {
   const scenarios = scenariosOf(history).filter(({ begin }) => begin !== undefined)
   const [first] = scenarios
   if (!first) return []
   const checks = primaryChecksOf(first)
-  // After a scenario that was cut short, or that takes the cluster apart, no primary is expected.
+  // After a scenario that was cut short or is destructive, no primary is expected.
   const intervals = intervalsOf(history, scenarios).filter(
     ({ previous }) => previous.end?.error === undefined && checks.some(({ name }) => hasCheck(previous, name)),
   )

@@ -1,19 +1,19 @@
-// What a target may have, and scenarios may need; and how an owner adds what is lacking.
+// A capability is something that a scenario may need from a target. A remedy says how a user adds it.
 import type { Target, TargetNode } from '../target.ts'
 
 export interface Capability<T extends Target = Target> {
   has(target: T): boolean
-  /** what is lacking, where the capability's own name does not say it: `the target lab has no …` */
+  /** completes the sentence `the target lab has no …`; default: the capability's id */
   called?: string | ((target: Target) => string)
-  /** absent where only a twin can have it, or what every cluster may have brings it */
+  /** absent if only a twin can have it, or if a general remedy provides it */
   remedy?: Remedy<T>
 }
 
-/** What an owner can add to the target file. */
+/** What a user can add to the target file. */
 export interface Remedy<T extends Target = Target> {
-  /** with its key in the target file */
+  /** what to add, with its key in the target file */
   name: string
-  /** the target as it would be with it */
+  /** returns the target with the addition */
   apply(target: T): T
 }
 

@@ -1,4 +1,4 @@
-// Every check that any system has, and how a history is judged by those of its own system.
+// Lists the checks of all systems, and judges a history by those of its own system.
 import { checkTitle, type Check, type Convergence, type Measures, type Outage, type ScenarioView } from '../check.ts'
 import { judgeBy, type NamedVerdict } from '../checks/judge.ts'
 import { memoized } from '../checks/analysis/evidence.ts'
@@ -9,11 +9,11 @@ import { systems } from './index.ts'
 
 export interface KnownCheck extends Pick<Check, 'name' | 'statement' | 'bounds'> {
   title: string
-  /** those that have it, each with its own words for it; `statement` is the first one's */
+  /** the systems that have it, each with its own wording; `statement` is that of the first */
   systems: Record<string, string>
 }
 
-/** Once each: systems share the names of promises that any cluster makes. */
+/** Each check once, although several systems may share its id. */
 export const knownChecks: readonly KnownCheck[] = mergedByName(
   Object.values(systems).flatMap(({ name: system, checks }) =>
     checks.map(check => ({ ...check, title: checkTitle(check), systems: { [system]: check.statement } })),
@@ -33,7 +33,7 @@ function mergedByName(all: KnownCheck[]): KnownCheck[] {
   return [...merged.values()]
 }
 
-/** The tolerances of these checks, once each, with the checks that may apply them; none for one that any check may. */
+/** Each tolerance once, with the checks that may apply it. That list is empty if any check may. */
 export function tolerancesOf(checks: readonly Check[]): (Tolerance & { checks: string[] })[] {
   const uses = checks.flatMap(({ name, tolerances = [] }) => tolerances.map(tolerance => ({ tolerance, check: name })))
   const own = [...Map.groupBy(uses, ({ tolerance }) => tolerance.name).values()].flatMap(ofOne =>
@@ -44,16 +44,16 @@ export function tolerancesOf(checks: readonly Check[]): (Tolerance & { checks: s
   )
 }
 
-/** Histories that name no system are of the first that there was. */
+/** The oldest histories name no system. */
 const firstSystem = 'ssm'
 
-/** The name of the system that a history is of. */
+/** The name of the system that a history was recorded on. */
 export function systemIn({ run }: Pick<ScenarioView, 'run'>): string {
   const named: unknown = run?.target?.system
   return typeof named === 'string' ? named : firstSystem
 }
 
-/** None where this version does not know the history's system. */
+/** Empty if this version does not know the history's system. */
 function checksOf(view: ScenarioView): readonly Check[] {
   const system = systemIn(view)
   return Object.hasOwn(systems, system) ? (systems[system]?.checks ?? []) : []
@@ -82,7 +82,7 @@ export function convergences(view: ScenarioView): Convergence[] {
   return measured(view).flatMap(measures => measures.convergences ?? [])
 }
 
-/** What clients made, and what became of it. */
+/** The clients' writes, and their outcomes. */
 export function made(view: ScenarioView): Tally[] {
   return measured(view).flatMap(measures => measures.made ?? [])
 }

@@ -1,11 +1,11 @@
-// What of a product's own configuration a run may touch, besides what it makes and removes by name.
+// The part of a product's configuration that a run may change, apart from the test data that it removes by name.
 import type { Access } from '../access.ts'
 import type { Target } from '../target.ts'
 
 export interface Configuration<T extends Target = Target> {
-  /** One setting a line; undefined where the target has no way to see them. */
+  /** One setting per line; undefined if the target offers no way to read them. */
   read(access: Access<T>, signal: AbortSignal): Promise<string[]> | undefined
-  /** Commands by which a person puts it right. */
+  /** Commands that restore it by hand. */
   undo(change: ConfigurationChange): string[]
 }
 
@@ -14,7 +14,7 @@ export interface ConfigurationChange {
   went: string[]
 }
 
-/** Of what all nodes share, as the first of them has it that answers. */
+/** Reads configuration that all nodes share from the first node that answers. */
 export async function firstAnswer<T>(
   { nodes }: Pick<Target, 'nodes'>,
   ask: (node: string) => Promise<T>,

@@ -1,16 +1,15 @@
-// What the expectations of all systems have in common. One of them is whole: what clients ask for is acknowledged again,
-// and all that ever was is listed.
+// Expectations that all systems share: new writes are acknowledged, and every acknowledged write is listed.
 import type { Cluster } from '../cluster.ts'
 import type { Duration } from '../time/duration.ts'
 import { message } from '../message.ts'
 import type { Story } from '../steps/story.ts'
 import type { Load } from './system.ts'
 
-/** Each expectation has its usual limit, for when none is named. */
+/** Options of an expectation. Without `within` or `for`, its default limit applies. */
 export interface ExpectOptions {
-  /** acceptance rows that it proves */
+  /** the acceptance requirements that it proves */
   rows?: string[]
-  /** what the target has to have for it: without that nothing is asserted */
+  /** the capabilities that it needs; without them it is skipped */
   needs?: string[]
   within?: Duration
   for?: Duration
@@ -24,13 +23,13 @@ interface Watched {
 
 export interface Acknowledging {
   title: string
-  /** what clients make: `account` */
+  /** what clients create: `account` */
   thing: string
   /** where all of them are listed: `the list of accounts at the VIP` */
   list: string
-  /** the check that speaks for the list */
+  /** the check that fails if the list is incomplete */
   lossCheck: string
-  /** the check that speaks for the answer, where nothing is broken that clients could wait for */
+  /** the check that fails if no write is acknowledged, when no fault could explain a delay */
   check?: string | undefined
   within: Duration
   rows?: string[] | undefined
@@ -42,7 +41,7 @@ export async function expectAcknowledged(watched: Watched, asked: Acknowledging)
   await expectWritten(watched, asked)
   await story.expect(list, {
     check: lossCheck,
-    expected: message('reason.everything-acknowledged', 'every {thing} that was acknowledged until now', { thing }),
+    expected: message('reason.everything-acknowledged', 'every {thing} acknowledged so far', { thing }),
     rows,
     look: async signal => {
       const { acknowledged, missing } = await workload.unlisted({ access: cluster.access, signal })
@@ -58,15 +57,14 @@ export async function expectAcknowledged(watched: Watched, asked: Acknowledging)
   })
 }
 
-/** The first half of it, where no list can be trusted yet. */
+/** Only waits for a write to be acknowledged. Use it while lists may still be stale. */
 export async function expectWritten(
   { story, workload }: Omit<Watched, 'cluster'>,
   { title, thing, check = 'writes-stall-shorter-than-bound', within, rows }: Omit<Acknowledging, 'list' | 'lossCheck'>,
 ): Promise<void> {
   await story.expect(title, {
     check,
-    expected: message('reason.new-write-acknowledged', '{article} {thing} asked for now is acknowledged', {
-      article: /^[aeiou]/.test(thing) ? 'an' : 'a',
+    expected: message('reason.new-write-acknowledged', 'a new {thing} is acknowledged', {
       thing,
     }),
     within,

@@ -1,16 +1,16 @@
-// Whether a cluster is whole, asked outside of any scenario: of a target file that is checked, and by whoever heals.
+// Asks whether a cluster is healthy outside a scenario, for `target check` and `haywire heal`.
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
 import { Cluster } from '../cluster.ts'
 import { RehearsedStory } from '../steps/dry-run.ts'
 import type { Opened, System } from './system.ts'
 
-/** As it is asked before the first fault of a run. Nothing can be done to the cluster by it. */
+/** The same test as before a run's first fault. It cannot change the cluster. */
 export async function openHealth(
   system: Pick<System, 'open'>,
   { access, browser }: { access: Access; browser: KeptBrowser },
 ): Promise<Pick<Opened<unknown>, 'health'> & AsyncDisposable> {
-  const never = (): Promise<never> => Promise.reject(new Error('nothing is done to a cluster that is looked at'))
+  const never = (): Promise<never> => Promise.reject(new Error('a health check must not change the cluster'))
   const nothing = (): undefined => undefined
   const opened = await system.open({
     cluster: new Cluster(access.target, access, { inject: never }),

@@ -1,4 +1,4 @@
-// The products that scenarios can be run on, and every kind of fault that a journal may have to be healed with.
+// The registry of systems, and of every kind of fault that may have to be healed from a journal.
 import { openAccess } from '../access/index.ts'
 import type { Access } from '../access.ts'
 import { KeptBrowser } from '../access/browser.ts'
@@ -24,26 +24,26 @@ const byName = { ssm, zstack, expressway, described }
 export type SystemName = keyof typeof byName
 export const systems: Readonly<Record<string, System>> = byName
 
-/** Throws where no system has that name. */
+/** Throws if no system has that name. */
 export function systemOf({ system }: Pick<Target, 'system'>): System {
   const found = systems[system]
-  if (!found) throw new Error(`no system is called ${system}; there are: ${Object.keys(systems).join(', ')}`)
+  if (!found) throw new Error(`unknown system ${system}; valid systems: ${Object.keys(systems).join(', ')}`)
   return found
 }
 
-/** All that can be read of it in peace: what the product shows, and what the machines are set to. */
+/** All readings of a healthy cluster: what the product shows, and the machines' settings. */
 export function targetReadings(target: Target): Reading[] {
   return [...systemOf(target).readings(target), ...machineReadings(target)]
 }
 
-/** What makes things there as clients do, and removes them. Rejects where the product has no such clients. */
+/** The writer that creates and removes test data. Rejects if the product has none. */
 export async function writerFor(target: Target, access: Access): Promise<Writer> {
   const { name, writer } = systemOf(target)
-  if (!writer) throw new Error(`no clients of ${name} make anything`)
+  if (!writer) throw new Error(`the system ${name} has no workload`)
   return writer(target, access)
 }
 
-/** Everything by which the target's nodes, and the machines around them, are reached. */
+/** Access to the target's nodes and to the machines around them. */
 export function accessTo(target: Target): Access {
   const { machines, answersEnd } = systemOf(target)
   return openAccess(target, { machines: machines(target), answersEnd })
@@ -56,17 +56,17 @@ export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntrie
   ].map(kind => [kind.name, kind]),
 )
 
-/** A twin that is not whole after that long never will be, in ms. */
+/** A twin that is not healthy after this long never will be, in ms. */
 const twinHealthyMs = 60_000
 
-/** It does not reject where the cluster never is: what is undone next may be just what keeps it from that. */
+/** Does not reject on a timeout: the next fault to be undone may be what keeps the cluster unhealthy. */
 async function untilHealthy({ access, signal }: FaultContext): Promise<void> {
   const { twin, bounds: limits } = access.target
   const within = `${limits.convergenceMs ?? (twin ? twinHealthyMs : defaultTimeoutMs)}ms` as const
   const browser = new KeptBrowser()
   try {
     await using opened = await openHealth(systemOf(access.target), { access, browser })
-    await eventually('the cluster is whole', opened.health, { within, every: '1s', signal })
+    await eventually('the cluster is healthy', opened.health, { within, every: '1s', signal })
   } catch (error) {
     if (!(error instanceof NotObserved)) throw error
   } finally {
@@ -74,7 +74,7 @@ async function untilHealthy({ access, signal }: FaultContext): Promise<void> {
   }
 }
 
-/** What any node can suffer, but for a product that would not come back from it. */
+/** The general faults, each refused if the product would not recover from it. */
 function unlessFatal(kind: FaultKind): FaultKind {
   return {
     ...kind,

@@ -1,11 +1,10 @@
-// What a node's machine is set to, whatever product runs on it: none of it comes or goes with a failure.
+// Reads a node's operating system settings, which no failure should change.
 import type { Target } from '../target.ts'
 import type { ReadingResult, Reader, Reading } from './reading.ts'
 
 /**
- * By name, shell commands that print it in the same order each time; an old /bin/sh has to understand them. What is
- * mounted on a file is no disk, and containers have such mounts. Bridges, and what virtual machines are plugged into,
- * move with the service.
+ * Shell commands by name. Their output has a stable order, and they work in an old /bin/sh. File mounts, which
+ * containers have, are left out. So are bridges and VM interfaces, which move with the service.
  */
 const facts: Record<string, string> = {
   'host name': 'hostname',
@@ -31,7 +30,7 @@ const script = Object.entries(facts)
   .map(([name, command]) => `echo '== ${name}'; ${command}`)
   .join('\n')
 
-/** Of the nodes that have a root shell. */
+/** One reading for each node that has a root shell. */
 export function machineReadings({ nodes }: Pick<Target, 'nodes'>): Reading[] {
   return nodes.flatMap(({ name: node, root }) =>
     root === undefined
@@ -56,7 +55,7 @@ async function readMachine(node: string, { access, signal }: Reader): Promise<Re
   return { told: shown['host name'], facts: shown }
 }
 
-/** By the line `== NAME` before each. */
+/** Splits the output at the line `== NAME` that precedes each part. */
 export function sectionsOf(text: string): Record<string, string> {
   return Object.fromEntries(
     text

@@ -13,7 +13,7 @@ import type { BasicDriver, ClusterDriver, Upgrades } from './scenario-context.ts
 
 /** Longer than an upgrade of one node may take. */
 const oneNode: Duration = '90min'
-/** All of them, there and back. */
+/** For upgrading all nodes and rolling them back. */
 const allNodes: Duration = '1440min'
 
 export function withOwnUpgrades(driver: BasicDriver): ClusterDriver {
@@ -28,7 +28,7 @@ export class OwnUpgrades implements Upgrades {
     this.#driver = driver
   }
 
-  /** The holder last: the service moves once. */
+  /** The primary comes last, so that there is only one switchover. */
   async inTurn(): Promise<ClusterNode[]> {
     const primary = await this.#driver.primary()
     return [...othersThan(primary, this.#driver.cluster), primary]
@@ -67,7 +67,7 @@ export class OwnUpgrades implements Upgrades {
     const { former } = lease.fault.parameters as typeof another.parameters
     await story.expect(message('step.version', 'the version of {node}', { node }), {
       check: 'every-fault-proven-and-healed',
-      expected: message('reason.another-one-than-before', 'another one than before'),
+      expected: message('reason.another-one-than-before', 'a different version'),
       look: async signal => {
         const is = await versionOf(node.name, another.parameters.version, { access: cluster.access, signal })
         return { value: is, satisfied: is !== former, observed: `${is}; before: ${former}` }
@@ -81,7 +81,7 @@ function howOn({ name, upgrade }: Target): OwnUpgrade {
   throw new Error(`the target ${name} has no commands that upgrade a node`)
 }
 
-/** For a product that has no way of its own. `consoleIsShell`: its administrator's login takes commands. */
+/** For a product with no built-in upgrade procedure. `consoleIsShell`: its administrator's login is a shell. */
 export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}): Capability<T> {
   const canRun = ({ upgrade, nodes }: Target): boolean =>
     consoleIsShell ||
@@ -91,10 +91,10 @@ export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}):
     has: target => target.upgrade !== undefined && 'command' in target.upgrade && canRun(target),
     called: target =>
       canRun(target)
-        ? 'commands that upgrade a node (`upgrade`)'
-        : 'root shell on its nodes, in which the commands of `upgrade` could run',
+        ? 'upgrade commands (add `upgrade`)'
+        : 'root shell for the `upgrade` commands (add `root` to each node)',
     remedy: {
-      name: 'commands that upgrade a node, and tell its version (`upgrade`)',
+      name: 'commands that upgrade a node and print its version (`upgrade`)',
       apply: target => ({ ...target, upgrade: { command: ':', version: ':', back: ':' } }),
     },
   }

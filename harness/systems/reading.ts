@@ -1,5 +1,5 @@
-// Something that scenarios read of a cluster and that a healthy one shows, too: a page, a console command, an answer of
-// the API, a log. It is read in peace first; what cannot be read then is not watched, and never turns red later.
+// A reading is something that scenarios read from a cluster: a page, a console command, an API response or a log. It is
+// first tried on the healthy cluster. If it fails there, it is not checked and cannot fail a scenario.
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
 import type { Target } from '../target.ts'
@@ -9,20 +9,20 @@ export interface Reading<T extends Target = Target> {
   name: string
   /** for people: `the Event Logs` */
   called: string
-  /** where it stands that the product shows this */
+  /** the document that says the product shows this */
   source: string
-  /** whose word it is; absent where clients come in */
+  /** the node that it is read from; absent if it is read at the clients' endpoint */
   node?: string
-  /** it tells no facts: it is read only where nobody knows yet whether it can be */
+  /** it has no facts, so it is read only to find out whether it is readable */
   factless?: true
   /** its facts must stay the same while another node is lost: settings and versions, but no state and no paged list */
   sameDuringLoss?: true
-  /** Changes nothing. Rejects where nothing can be read; the message says what was expected and what is there. */
+  /** Changes nothing. Rejects if nothing can be read, with a message that gives expected and observed. */
   read(parts: Reader<T>): Promise<ReadingResult>
 }
 
 export interface Reader<T extends Target = Target> {
-  /** with the target, and with it the words by which to read */
+  /** includes the target, and so the labels to look for */
   target: T
   access: Access<T>
   browser: KeptBrowser
@@ -32,10 +32,10 @@ export interface Reader<T extends Target = Target> {
 export interface ReadingResult {
   /** for people, in a few words: `Normal, primary-node is active` */
   told: string
-  /** what is not as expected, though something was read */
+  /** what is unexpected, although something was read */
   differs?: string
-  /** by the keys of the system's words, what else it may be called here: the page has a column of that name */
+  /** other labels that this cluster may use, by the key of the system's label: a page's column names, for example */
   instead?: Record<string, string>
-  /** all that it shows, by name, to be compared with what it shows after the faults: settings, alarms, versions */
+  /** everything that it shows, by name, for comparison after the faults: settings, alarms, versions */
   facts?: Record<string, string>
 }

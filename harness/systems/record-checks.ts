@@ -2,7 +2,7 @@
 import { repeats } from '../workload/repeats.ts'
 import type { Scenario } from '../scenario.ts'
 
-/** `onHeld` are the product's checks of what is held across a fault. A cluster that is taken apart never recovers. */
+/** `onHeld` are the product's checks of sessions held across a fault. A destroyed cluster never recovers. */
 export function checksOnRecords({ destroys }: Partial<Pick<Scenario, 'destroys'>>, onHeld: string[]): string[] {
   return ['content-is-intact', ...(destroys ? [] : [repeats.check, ...onHeld])]
 }

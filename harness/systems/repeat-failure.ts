@@ -1,19 +1,19 @@
-// The same failure again and again: what a first failover leaves behind shows at the tenth.
+// Repeats a failure, so that whatever each failover leaks adds up until it shows.
 import type { Cluster } from '../cluster.ts'
 import { room, roomOf } from '../probes/node-state.ts'
 import type { Story } from '../steps/story.ts'
 import type { Target } from '../target.ts'
 
 /**
- * A scenario that promises `last-failover-is-like-the-first` does each failover, with its heal, in a turn of this:
+ * Repeats a failover and its heal, for the check `last-failover-is-like-the-first`:
  *
  *     await repeatFailure(10, { cluster, story }, async () => {
  *       await using loss = await cluster.inject(powerOff(active))
  *       …
  *     })
  *
- * After each turn, room, memory, processes and temporary files of every node with a root shell are measured. Ten
- * turns are usual, and the check wants six: servers that take turns differ by their role.
+ * After each turn it measures disk space, memory, processes and temporary files on every node with a root shell. Ten
+ * turns are usual. The check needs at least six, because the nodes alternate between roles.
  */
 export async function repeatFailure<T extends Target>(
   times: number,
@@ -35,12 +35,12 @@ export async function repeatFailure<T extends Target>(
 
 const temporaryFolders = '/tmp /var/tmp /var/crash /var/lib/systemd/coredump /var/spool/abrt'
 
-/** Of what runs, without the kernel's own threads, which have no memory of their own. */
+/** Kernel threads are not counted: they have no memory of their own. */
 const wear = (target: Pick<Target, 'twin'>): string => `echo == room; ${room(target)}
 echo == memory; grep -hs ^VmRSS: /proc/[0-9]*/status
 echo == files; find ${temporaryFolders} -xdev -maxdepth 3 -type f 2>/dev/null | wc -l`
 
-/** Memory that processes share counts for each: what is compared is only whether it grows. */
+/** Shared memory counts once for each process. That is enough to see whether it grows. */
 export function readWear(text: string): {
   usedMb: Record<string, number>
   memoryMb: number
@@ -50,7 +50,7 @@ export function readWear(text: string): {
   const [, disks = '', memory = '', files] = text.split(/^== .*\n/m)
   const used = [...memory.matchAll(/^VmRSS:\s+(\d+) kB/gm)].map(([, kb]) => Number(kb))
   if (used.length === 0)
-    throw new Error(`expected the memory of its processes; found ${JSON.stringify(text.slice(-200))}`)
+    throw new Error(`expected the memory usage of the node's processes; found ${JSON.stringify(text.slice(-200))}`)
   return {
     usedMb: roomOf(disks.split('\n')),
     memoryMb: Math.round(used.reduce((sum, kb) => sum + kb, 0) / 1024),

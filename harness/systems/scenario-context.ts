@@ -44,7 +44,7 @@ export interface ScenarioContext {
   services: readonly string[]
   /** A fault that kills one of `services` on a node. Needs `services`. */
   killService: (node: ClusterNode, service: string) => Fault
-  /** A fault that pauses one of `services`: it keeps its connections and answers nobody. Needs `services`. */
+  /** A fault that pauses one of `services`: it keeps its connections and does not respond. Needs `services`. */
   pauseService: (node: ClusterNode, service: string) => Fault
   /** A fault that stops a node gracefully, with the target's `onNodes.stop`. Needs `stop`. */
   stopNode: (node: ClusterNode) => Fault
@@ -62,7 +62,7 @@ export interface ScenarioContext {
   rollBackUpgrades: () => Promise<void>
 }
 
-/** What every system can tell and assert. */
+/** The queries and assertions that every system supports. */
 export type BasicDriver = Pick<
   ScenarioContext,
   'cluster' | 'story' | 'detectionTime' | 'primary' | 'expectServed' | 'expectPrimaryStays' | 'expectHealthy'

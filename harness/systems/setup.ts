@@ -1,27 +1,27 @@
-// What a first evening with a product takes: what `haywire target` asks for, and what it looks at.
+// What a system supplies for setting up a target: the questions of `target new` and the tests of `target check`.
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
 import type { Target } from '../target.ts'
 
 export interface Setup<T extends Target = Target> {
-  /** as whom its administrator logs in to a node */
+  /** the user name with which an administrator logs in to a node */
   user: string
-  /** commands that enter its console from there, the likeliest first; undefined where the login is the console */
+  /** commands that open the console after login, the most likely first; undefined if the login is the console */
   entries: readonly (string | undefined)[]
-  /** on which each node has an address; people know it by the first */
+  /** the networks on which each node has an address; the first is the main one */
   networks: readonly [string, ...string[]]
   /** the system's own part of a target file */
   asks: readonly SetupQuestion<T>[]
-  /** the pages whose certificates have to be believed, and under which key a file says by whom */
+  /** the pages whose certificates must be trusted, each with the key that names its CA */
   certificates?: { key: string; urls(target: T): string[] }
-  /** What a node's console tells of the cluster. Rejects where it is not the console of this product. */
+  /** What a node's console says about the cluster. Rejects if it is not this product's console. */
   introduce(access: Access<T>, node: string, signal: AbortSignal): Promise<Introduction>
   /**
-   * Logs in to the web pages, and says what they show of the cluster. Rejects where they do not let in. Absent where there
-   * are none: then no browser is started.
+   * Logs in to the web UI and says what it shows about the cluster. Rejects if the login fails. Absent if the product
+   * has no web UI; then no browser is started.
    */
   page?(target: T, browser: KeptBrowser, signal: AbortSignal): Promise<string>
-  /** What else that file counts on. */
+  /** Tests of the other keys in the target file. */
   looks?(target: T): CommandInspection<T>[]
 }
 
@@ -36,25 +36,25 @@ export interface SetupQuestion<T extends Target = Target> {
   /** its place in a target file: `gui.url` */
   key: string
   asks: string
-  /** the key of another question: without an answer to that this one is not asked */
+  /** the key of another question; this one is asked only if that was answered */
   after?: string
   /** it is not asked if flags have already given one of these keys, or anything below one */
   unless?: readonly string[]
-  /** what it mostly is, by the answers so far */
+  /** the default, given the answers so far */
   usual?(answered: (key: string) => string): string
-  /** the file only says where it is */
+  /** the file stores only a reference to the value */
   secret?: true
-  /** What the cluster says to the answer, asked at once. Rejects where that is not as it should be. */
+  /** Tests the answer on the cluster at once. Rejects if it does not work. */
   tried?(access: Access<T>, signal: AbortSignal): Promise<string>
 }
 
 export interface Introduction {
-  /** what the node is to the cluster: `active` */
+  /** the node's role: `active` */
   role: string
-  /** the node's own name, where its console says it */
+  /** the node's own name, if its console shows it */
   name?: string
   others: Acquaintance[]
-  /** of the system's own part, by key */
+  /** values for the system's own keys */
   own?: Record<string, string>
 }
 

@@ -1,4 +1,4 @@
-// What a product supplies, whichever it is: one record in one folder. The rest of the harness names no product.
+// The interface that each product implements in its own folder. The rest of the harness names no product.
 import type { z } from 'zod'
 import type { Access, Peripheral } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
@@ -26,11 +26,11 @@ import type { Reading } from './reading.ts'
 import type { Setup } from './setup.ts'
 import type { Words } from './words.ts'
 
-/** A look that takes its time: a console, a page, a database. All of them run in a process of their own. */
+/** A probe that takes its time: a console, a page, a database. Slow probes run in a separate process. */
 export interface SlowProbe<T extends Target = Target> extends SlowFacts {
-  /** whose word it is; absent where the harness itself looks */
+  /** the node that it asks; absent if it probes from this host */
   node?: string
-  /** A scenario is judged only after this probe has looked at the cluster that has settled. */
+  /** A scenario is judged only after this probe has sampled the recovered cluster. */
   awaited: boolean
   start(parts: { access: Access<T>; browser: KeptBrowser; looking: Sampling }): void
 }
@@ -38,23 +38,23 @@ export interface SlowProbe<T extends Target = Target> extends SlowFacts {
 export interface Opened<Given> {
   given: Given
   /**
-   * Everything that makes the product look steady from outside, asked before the first fault and after the last heal;
-   * its value is the name of the node that holds the service, undefined where none does.
+   * Whether the cluster is healthy, asked before the first fault and after the last heal. The value is the name of the
+   * primary, or undefined if there is none.
    */
   health(signal: AbortSignal): Promise<PollResult<string | undefined>>
   /** Called when the scenario ends, however it does. */
   close(): Promise<void>
 }
 
-/** Clients that make something all the time, as far as a scenario may know them. */
+/** The part of the running workload that a scenario may use. */
 export interface Load {
-  /** settles when one that was asked for after this call has been acknowledged */
+  /** resolves when a write sent after this call has been acknowledged */
   acknowledgedOnce(signal: AbortSignal): Promise<void>
-  /** how many were acknowledged before this call, and which of them are not listed where clients read */
+  /** how many writes were acknowledged before this call, and which of them clients cannot list */
   unlisted(through: { access: Access; signal: AbortSignal }): Promise<{ acknowledged: number; missing: string[] }>
 }
 
-/** Where nothing is done there are no clients, and nothing is lost. */
+/** For dry runs: there are no clients, and nothing is lost. */
 export const rehearsedLoad: Load = {
   acknowledgedOnce: async () => undefined,
   unlisted: async () => ({ acknowledged: 1, missing: [] }),
@@ -66,83 +66,80 @@ export interface Parts<T extends Target = Target> {
   browser: KeptBrowser
   workload: Load
   /**
-   * Starts clients of another kind, beside the workload: from then on they make so many a second, until everything is
-   * healed; then all is read back.
+   * Starts clients of another kind in addition to the workload. They write at this rate until everything is healed;
+   * then their writes are read back.
    */
   alsoWrite(writer: Writer, perSecond: number): Promise<Load>
-  /** tells this run's names from every other's */
+  /** makes the names of this run's test data unique */
   unique: string
-  /** the node that held the service before the run's first fault; undefined until a healthy cluster was seen */
+  /** the node that was primary before the run's first fault; undefined until a healthy cluster was seen */
   activeAtFirst(): string | undefined
-  /** Says, before it is made, that what has a name that begins so will have to be removed where the target wants that. */
+  /** Registers a name prefix for cleanup. Call it before creating anything with that prefix. */
   willMake(prefix: string): void
-  /** Says, before it is done, that this node is taken out of its cluster, which nothing undoes. */
+  /** Records that this node is about to be removed from its cluster, which cannot be undone. */
   willDestroy(node: string): void
-  /** Says that it has been. */
+  /** Records that the node has been removed. */
   destroyed(node: string): void
 }
 
 export interface System<Given = unknown, T extends Target = Target> extends Presentation {
   name: string
-  /** what it promises: mostly what every cluster does, given what is known of this one */
+  /** its checks: mostly the standard ones, configured for this product */
   checks: Check[]
   /** what a target file of this product holds */
   targetSchema: z.ZodType<T>
   setup: Setup<T>
-  /** a command of its console that changes nothing: whether a node can be reached is seen by it */
+  /** a harmless console command that tests whether a node is reachable */
   consoleLook: string
-  /** those that change something: the history tells when each was entered, and when it returned */
+  /** console commands that change something; the history records when each was entered and when it returned */
   commands: readonly string[]
-  /**
-   * where the console is a session at a terminal, in which one command is typed after the other: the last line of each
-   * answer
-   */
+  /** the last line of each response, if the console is an interactive terminal session */
   answersEnd?: RegExp
   doors(target: T): Endpoint[]
-  /** its own slow probes; a run waits for those that say so, and for no others */
+  /** its own slow probes; a run waits only for those that ask for it */
   watch(target: T): SlowProbe<T>[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */
   recoveryWatch(target: T): Limit
-  /** what a flight recorder looks at on its nodes; absent where none can run */
+  /** what a flight recorder samples on its nodes; absent if none can run there */
   record?: NodeRecord<T>
-  /** what a run's history says of its target besides what every cluster has */
+  /** what a run's history records about the target, in addition to the common fields */
   noted(target: T): Omit<RunEvent['target'], keyof Target>
   /** what a person needs to know of a target besides its nodes, in a few words: `VIP 10.0.0.12` */
   described(target: T): string
-  /** absent where nobody reads its logs */
+  /** absent if its logs are not read */
   log?(target: T): ProductLog
-  /** what its readers look for */
+  /** the labels that its readings look for */
   words: Words
-  /** what scenarios read of it, each also to be read of a healthy cluster */
+  /** what scenarios read from it; each must also work on a healthy cluster */
   readings(target: T): Reading<T>[]
-  /** which of the facts that they tell may be others after the faults than before: roles, counters, times; a short list */
+  /** the few facts of those readings that may differ after a fault: roles, counters, times */
   mayDiffer: MayDiffer[]
-  /** what of it has to be on each node as it was, besides what no node may keep */
+  /** product-specific state that must be unchanged on each node after a scenario */
   residue: ProductNodeState<T>
   configuration: Configuration<T>
-  /** by name, beside those that every cluster may have */
+  /** its own capabilities by name, in addition to the general ones */
   capabilities: Record<string, Capability<T>>
-  /** those of a node that scenarios for any cluster may kill, and make hang */
+  /** the services of a node that generic scenarios may kill or pause */
   services(target: T): string[]
   /** kinds of fault that only this product knows */
   faults: FaultKind[]
-  /** by kind, asked before it is done: why the product on that node would not come back from it, if so */
+  /** by kind of fault, asked before injection: why the product on that node would not recover from it, if so */
   refuses: Record<string, (node: string, context: FaultContext) => Promise<string | undefined>>
-  /** what the workload creates, and reads back; absent where clients make nothing */
+  /** what the workload creates and reads back; absent if there is no workload */
   writer?(target: T, access: Access<T>): Writer
-  /** what is taken before the first fault and looked at again after the recovery: logins, calls, disks */
+  /** what is opened before the first fault and checked after recovery: logins, calls, disks */
   held?(target: T, access: Access<T>): Held[]
-  /** machines around the cluster that are no nodes of it, by name */
+  /** machines around the cluster that are not its nodes, by name */
   machines(target: T): Record<string, Peripheral>
   /** Opens what a scenario works with. */
   open(parts: Parts<T>): Promise<Opened<Given>>
   /** Makes a scenario for any cluster one of this product's; undefined if its disruption cannot happen there. */
   forAny(scenario: PortableScenario): Scenario | undefined
-  /** The same for a body that is only told, not done: nothing is reached, nothing is waited for. */
+  /** The same for a dry run, which reaches nothing and waits for nothing. */
   rehearse(parts: Pick<Parts<T>, 'cluster' | 'story'>): Given
 }
 
-/** What most products have none of, or every cluster alike. */
+/** The defaults of a system's optional parts. */
 const usual = {
   commands: [],
   watch: () => [],
@@ -169,7 +166,7 @@ const usual = {
 
 type Own<Given, T extends Target> = Omit<System<Given, T>, keyof typeof usual> & Partial<System<Given, T>>
 
-/** A product says what it has, and nothing else. */
+/** Defines a system. Parts that it omits get their defaults. */
 export function systemWith<Given, T extends Target>(own: Own<Given, T>): System<Given, T> {
   return { ...usual, ...own }
 }

@@ -1,19 +1,19 @@
-// What readers look for on pages, at consoles and in answers: the product's own words, each with where it stands that it
-// has them. A target file names others where its cluster shows others.
+// The labels that Haywire expects on a product's pages and consoles and in its responses, each with its source. A
+// target file can override them.
 import type { Target } from '../target.ts'
 
 export interface Word {
-  /** several where releases differ; the likeliest first */
+  /** several if releases differ; the most likely first */
   is: string | readonly [string, ...string[]]
   /** the document with its section, or a link */
   source: string
 }
 
 export type Words = Readonly<Record<string, Word>>
-/** As one cluster shows them. */
+/** The labels as one cluster shows them. */
 export type Wording<W extends Words = Words> = { readonly [key in keyof W]: readonly [string, ...string[]] }
 
-/** The words of the target's own file take the place of the product's. */
+/** Labels in the target file replace the product's defaults. */
 export function wordingOf<W extends Words>(words: W, { words: own = {} }: Pick<Target, 'words'>): Wording<W> {
   return Object.fromEntries(
     Object.entries(words).map(([key, { is }]) => [key, own[key] === undefined ? [is].flat() : [own[key]]]),
@@ -21,8 +21,8 @@ export function wordingOf<W extends Words>(words: W, { words: own = {} }: Pick<T
 }
 
 /**
- * The source of a pattern for any of them, the longest first, as one may begin with another. People read it in messages,
- * which rules out RegExp.escape.
+ * The source of a pattern that matches any of them. The longest comes first, since one may be a prefix of another. The
+ * pattern appears in messages, where the output of RegExp.escape would be unreadable.
  */
 export function alternatives(all: readonly string[]): string {
   return all

@@ -7,7 +7,7 @@ const lengths = [5, 20, 50, 100, 200, 500]
 
 export default scenario(
   {
-    title: 'Short cuts of every network of the node that holds the service move nothing',
+    title: 'Link flaps on the primary: no failover',
     needs: ['root-shell', 'nft'],
     disruption: { failure: 'blips' },
   },

@@ -4,7 +4,7 @@ import { othersThan, scenario } from 'haywire'
 
 export default scenario(
   {
-    title: 'When the node that holds the service is cut from the others one of them alone serves, and nothing is lost',
+    title: 'Primary partitioned from its peers: no split brain, no data loss',
     needs: ['packet-filter'],
     disruption: { failure: 'partition' },
     systems: ['described'],

@@ -4,8 +4,7 @@ import { diskFull } from 'haywire/faults'
 
 export default scenario(
   {
-    title:
-      'When the disk of the node that holds the service is full clients are served, and nothing acknowledged is lost',
+    title: 'Disk full on the primary: clients are served, no data loss',
     needs: ['root-shell', 'database-disk'],
     disruption: { failure: 'disk-full' },
   },
@@ -13,9 +12,8 @@ export default scenario(
     t.stage('fault')
     await using fault = await t.cluster.inject(diskFull(await t.primary()))
     t.stage('observe')
-    await t.step(
-      message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: '60s' }),
-      () => fault.hold('60s', t.signal),
+    await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '60s' }), () =>
+      fault.hold('60s', t.signal),
     )
     await t.expectServed(t.cluster.nodes)
 

@@ -5,8 +5,7 @@ import { diskTraffic, limitMemory, throttleCpu } from 'haywire/faults'
 
 export default scenario(
   {
-    title:
-      'When a neighbour takes processors, memory or disk from the node that holds the service clients are served, and nothing is lost',
+    title: 'Noisy neighbour starves the primary of CPU, disk and memory: clients are served, no data loss',
     needs: ['root-shell', 'python', 'quotas', 'own-memory'],
     disruption: { failure: 'degraded' },
     systems: ['described'],
@@ -22,7 +21,7 @@ export default scenario(
       await using fault = await t.cluster.inject(await shortage())
       t.stage('observe')
       await t.step(
-        message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: t.detectionTime }),
+        message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
         () => fault.hold(t.detectionTime, t.signal),
       )
       await t.expectServed(t.cluster.nodes)

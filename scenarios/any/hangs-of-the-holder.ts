@@ -1,10 +1,9 @@
-// Each service of the primary hangs in turn: it keeps its connections, answers nobody, and later resumes.
+// Each service of the primary hangs in turn: it keeps its connections, does not respond, and later resumes.
 import { message, scenario } from 'haywire'
 
 export default scenario(
   {
-    title:
-      'When a service of the node that holds the service hangs and goes on clients are served, and nothing is lost',
+    title: 'Services of the primary hang and resume: clients are served, no data loss',
     needs: ['root-shell', 'services'],
     disruption: { failure: 'degraded' },
     systems: ['described'],
@@ -15,7 +14,7 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(hang)
       t.stage('observe')
-      await t.step(message('step.it-hangs', 'it hangs for {time}', { time: t.detectionTime }), () =>
+      await t.step(message('step.it-hangs', 'keep the service paused for {time}', { time: t.detectionTime }), () =>
         fault.hold(t.detectionTime, t.signal),
       )
 

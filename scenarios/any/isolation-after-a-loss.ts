@@ -5,8 +5,7 @@ import { isolate, powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title:
-      'When the node that holds the service is cut off soon after another one has returned, the others serve, never both',
+    title: 'Primary isolated soon after a standby returned: failover, no split brain',
     needs: ['power', 'firewall'],
     disruption: { failure: 'partition' },
   },

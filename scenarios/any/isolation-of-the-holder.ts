@@ -4,7 +4,7 @@ import { isolate } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'When the node that holds the service is cut off the others serve, never both, and it finds its place again',
+    title: 'Primary isolated from all networks: failover, no split brain, and it rejoins',
     needs: ['firewall'],
     disruption: { failure: 'partition' },
   },

@@ -7,7 +7,7 @@ const times = 4
 
 export default scenario(
   {
-    title: 'Whichever node holds the service may be cut off, again and again: clients are served each time',
+    title: 'Primary isolated four times in a row: failover each time',
     needs: ['firewall'],
     disruption: { failure: 'partition' },
   },

@@ -3,7 +3,7 @@ import { message, scenario } from 'haywire'
 
 export default scenario(
   {
-    title: 'When a service of the node that holds the service is killed clients are served again, by one node alone',
+    title: 'Services of the primary are killed: the cluster recovers, no split brain',
     needs: ['root-shell', 'services'],
     disruption: { failure: 'degraded' },
     systems: ['described'],
@@ -15,7 +15,7 @@ export default scenario(
       await using fault = await t.cluster.inject(kill)
       t.stage('observe')
       await t.step(
-        message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: t.detectionTime }),
+        message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
         () => fault.hold(t.detectionTime, t.signal),
       )
 

@@ -4,7 +4,7 @@ import { powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'A node that returns after the others have gone on without it follows them, and brings nothing old back',
+    title: 'Former primary returns late: it rejoins and brings back no stale data',
     needs: ['power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     systems: ['described'],
@@ -17,7 +17,7 @@ export default scenario(
     await using fault = await t.cluster.inject(powerOff(primary))
     t.stage('observe')
     await t.expectServed(others)
-    await t.step(message('step.others-go-on-without', 'the others go on without it for {time}', { time: '60s' }), () =>
+    await t.step(message('step.others-go-on-without', 'keep the node off for {time}', { time: '60s' }), () =>
       fault.hold('60s', t.signal),
     )
     await t.expectServed(others)

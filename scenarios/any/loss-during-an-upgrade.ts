@@ -4,7 +4,7 @@ import { powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'When a node loses power in the middle of an upgrade the others serve, and the upgrade can go on',
+    title: 'Power loss during a rolling upgrade: clients are served, and the upgrade completes',
     needs: ['power', 'upgrade'],
     disruption: { failure: 'node-loss', duringUpgrade: true },
   },

@@ -4,7 +4,7 @@ import { powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'After all nodes lost power at once they are one cluster again, and serve with all that was acknowledged',
+    title: 'All nodes lose power: the cluster recovers, no data loss',
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'all' },
   },

@@ -4,7 +4,7 @@ import { powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'When a node that does not hold the service loses power the service stays where it is, and the node returns',
+    title: 'Standby loses power: no failover, and it rejoins',
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'standby' },
   },

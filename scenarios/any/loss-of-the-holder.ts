@@ -4,7 +4,7 @@ import { powerOff } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'When the node that holds the service loses power the others serve, and it finds its place again',
+    title: 'Primary loses power: failover, and it rejoins',
     needs: ['power'],
     disruption: { failure: 'node-loss' },
   },

@@ -3,7 +3,7 @@ import { loseThePrimary, scenario } from 'haywire'
 
 export default scenario(
   {
-    title: 'Whichever node holds the service may lose power, one after the other: the others serve each time',
+    title: 'Primary loses power once for each node: failover each time',
     needs: ['power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     systems: ['described'],

@@ -4,7 +4,7 @@ import { breakDns } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'While the name server is gone, and while it answers wrongly, the service stays where it is',
+    title: 'DNS is down, then gives wrong answers: no failover',
     needs: ['root-shell', 'nft', 'python'],
     disruption: { failure: 'degraded', affects: 'all', primary: 'stays' },
     systems: ['described'],

@@ -3,8 +3,7 @@ import { othersThan, scenario } from 'haywire'
 
 export default scenario(
   {
-    title:
-      'When the node that holds the service is stopped in good order the others serve, and it finds its place again',
+    title: 'Primary stopped gracefully: failover, and it rejoins',
     needs: ['stop'],
     disruption: { failure: 'graceful-stop' },
     systems: ['described'],

@@ -3,7 +3,7 @@ import { repeatFailure, loseThePrimary, scenario } from 'haywire'
 
 export default scenario(
   {
-    title: 'Ten failovers in a row: the last are as fast as the first, and no files, memory or processes pile up',
+    title: 'Ten failovers in a row: no slowdown, no leaked files, memory or processes',
     needs: ['power', 'root-shell'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     checks: ['last-failover-is-like-the-first'],

@@ -3,7 +3,7 @@ import { scenario } from 'haywire'
 
 export default scenario(
   {
-    title: 'While one node after the other is upgraded clients are served, and nothing is lost',
+    title: 'Rolling upgrade: clients are served, no data loss',
     needs: ['upgrade'],
     disruption: { failure: 'upgrade' },
   },
@@ -14,7 +14,7 @@ export default scenario(
     const [first, ...others] = await t.upgradeOrder()
     if (!first) return
     await t.upgrade(first)
-    // Nodes with incompatible versions would give each other up within this time.
+    // Nodes with incompatible versions would drop each other within this time.
     await t.expectPrimaryStays(await t.primary())
     await t.expectServed(t.cluster.nodes)
     for (const node of others) await t.upgrade(node)

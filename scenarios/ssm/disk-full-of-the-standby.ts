@@ -26,9 +26,8 @@ export default standbyScenario(
     story.stage('fault')
     await using full = await cluster.inject(diskFull(standby))
     story.stage('observe')
-    await story.step(
-      message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: '40s' }),
-      () => full.hold('40s', story.signal),
+    await story.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '40s' }), () =>
+      full.hold('40s', story.signal),
     )
     await ssm.expectVipServedBy(active, {})
     await ssm.expectAcknowledged(

@@ -8,7 +8,7 @@ export interface NetworkEndpoint {
   url: string
   /** what a good answer contains */
   expect?: Payload
-  /** HTTP statuses that are good answers, beside 2xx */
+  /** HTTP statuses that are good answers, in addition to 2xx */
   serves: number[]
   /** a pattern that every good answer matches; its first group tells which start of the service answered */
   answeredBy?: string

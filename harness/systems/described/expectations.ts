@@ -1,4 +1,4 @@
-// What scenarios expect of any cluster, told by its owner's own commands, its doors and its clients.
+// The assertions of a scenario on a generic cluster, based on the user's commands, the endpoints and the workload.
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { isolate } from '../../faults/isolate.ts'
@@ -20,7 +20,7 @@ import { askNodes, withFailures } from './on-nodes.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
-/** A busy node may be late with its word. */
+/** A busy node may answer late. */
 const primaryWithin = '10s'
 
 interface Parts {
@@ -46,9 +46,9 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   async primary(): Promise<ClusterNode> {
-    // Nodes are asked one after the other, and the service may move in between.
+    // Nodes are not asked at the same instant, so a failover may happen in between.
     const { value } = await eventually(
-      'one node holds the service (`isPrimary`)',
+      'exactly one node is primary (`isPrimary`)',
       async signal => {
         const { holding, explained } = await this.#holding(this.cluster.nodes, signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
@@ -61,7 +61,7 @@ export class Described implements ClusterDriver, ServiceFaults {
   async expectServed(by: readonly ClusterNode[]): Promise<void> {
     const { target, access } = this.cluster
     if (target.onNodes.holds !== undefined)
-      await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
+      await this.story.expect(message('step.which-node-is-primary', 'the primary'), {
         check: 'service-is-held',
         expected: by.join(' or '),
         within: this.#timeouts.held,
@@ -71,9 +71,9 @@ export class Described implements ClusterDriver, ServiceFaults {
           return { value: holding, satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
         },
       })
-    await this.story.expect(message('step.clients-answered', 'clients are answered'), {
+    await this.story.expect(message('step.clients-answered', 'clients are served'), {
       check: 'outage-shorter-than-bound',
-      expected: message('reason.answer-at-every-endpoint', 'an answer at every door'),
+      expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
       within: this.#timeouts.held,
       every: '500ms',
       look: async () => {
@@ -81,17 +81,17 @@ export class Described implements ClusterDriver, ServiceFaults {
         return { value: closed, satisfied: closed.length === 0, observed: closed.join('; ') || 'all answer' }
       },
     })
-    // What a cluster lists while it is broken may be old: whether anything is lost shows in the end.
+    // A degraded cluster may list stale data, so data loss is checked only at the end.
     if (target.workload)
       await expectWritten(this, {
-        title: message('step.records-acknowledged', 'records are acknowledged'),
+        title: message('step.records-acknowledged', 'writes are acknowledged'),
         thing: 'record',
         within: this.#timeouts.writing,
       })
   }
 
   async expectPrimaryStays(primary: ClusterNode): Promise<void> {
-    await this.story.expect(message('step.which-node-is-primary', 'who holds the service'), {
+    await this.story.expect(message('step.which-node-is-primary', 'the primary'), {
       check: 'service-stays',
       expected: primary.name,
       for: this.#timeouts.noticed,
@@ -108,11 +108,11 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   async expectHealthy(): Promise<void> {
-    await this.story.expect(message('step.cluster-healthy', 'the cluster is whole'), {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
       check: 'cluster-converges',
       expected: message(
         'reason.no-node-finds-anything-missing-one',
-        'no node finds anything missing, one holds the service, and every door answers',
+        'every health check passes, one node is primary, and every endpoint answers',
       ),
       within: this.#timeouts.whole,
       every: '1s',
@@ -139,7 +139,7 @@ export class Described implements ClusterDriver, ServiceFaults {
 
   stopNode(node: ClusterNode): Fault {
     const { stop = '', start = '', services = [] } = this.cluster.target.onNodes
-    // Without a root shell nobody sees whether they run.
+    // Without a root shell, Haywire cannot see whether the services run.
     const seen = this.cluster.target.nodes.every(({ root }) => root !== undefined)
     return stopNode(node, { stop, start, services: seen ? services : [] })
   }
@@ -157,11 +157,11 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 }
 
-/** Nobody is asked: in a rehearsal the first node holds the service. */
+/** For dry runs: no node is asked, and the first one counts as the primary. */
 export class RehearsedDescribed extends Described {
   override async primary(): Promise<ClusterNode> {
     const [first] = this.cluster.nodes
-    if (!first) throw new Error('a cluster without nodes')
+    if (!first) throw new Error('the cluster has no nodes')
     return first
   }
 }

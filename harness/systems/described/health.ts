@@ -1,4 +1,4 @@
-// A healthy cluster by its owner's own commands: no node finds anything missing, one holds the service, every door answers.
+// Whether a generic cluster is healthy: every health check passes, one node is primary, and every endpoint answers.
 import type { Access } from '../../access.ts'
 import { unlike } from '../../steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
@@ -17,16 +17,16 @@ export async function health(
   const why = (asked ? lacking(words) : undefined) ?? closed[0]
   if (why !== undefined) return unlike(undefined, withFailures(why, words))
   const primary = words.find(([, word]) => word.holds)?.[0]
-  const held = primary === undefined ? '' : `${primary} holds the service, `
-  return { value: primary, satisfied: true, observed: `${held}${nodes.length} nodes, and every door answers` }
+  const held = primary === undefined ? '' : `${primary} is primary, `
+  return { value: primary, satisfied: true, observed: `${held}${nodes.length} nodes, and every endpoint answers` }
 }
 
-/** Why each door gives no good answer that gives none. */
+/** The reason for each endpoint that gives no good answer. */
 export async function closedEndpoints(target: DescribedTarget): Promise<string[]> {
   return (await Promise.all(endpointTrials(target).map(one => one.whyClosed()))).flatMap(why => why ?? [])
 }
 
-/** Where clients get no good answer by any of these nodes: a node without the others may close its own door. */
+/** The endpoints that fail on all of these nodes. A node that has lost its peers may close its own endpoint. */
 export async function closedEverywhere(target: DescribedTarget, of: readonly { name: string }[]): Promise<string[]> {
   const endpoints = endpointTrials(target).filter(
     ({ node }) => node === undefined || of.some(({ name }) => name === node),

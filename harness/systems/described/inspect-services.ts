@@ -6,7 +6,7 @@ import { shellOn } from '../../own-commands.ts'
 import { serviceCalled } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
-/** Looks the way the faults do. A service that runs on some nodes only may belong to the primary. */
+/** Finds processes as the faults do. A service that runs on only some nodes may belong to the primary. */
 export async function inspectServices(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
   const { nodes, onNodes } = access.target
   const lines: string[] = []

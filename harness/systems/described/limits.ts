@@ -1,5 +1,5 @@
-// The limits that any cluster is judged by. No document says how long its failover may take, so that fails only beyond
-// a limit in the target file, or if it never ends. What must not happen at all needs no such limit.
+// The default limits of a generic cluster. No document says how long its failover may take, so a failover fails only if
+// it exceeds a limit in the target file or never ends. What must never happen has a limit of zero.
 import { atLeast } from '../../time/duration.ts'
 import {
   limitsFor,
@@ -22,14 +22,14 @@ export const limits = {
   giveUpMs: unstated,
   toldMs: unstated,
   stepDownMs: stated({ limit: 0, source: 'two primaries are a split brain, unless the target file allows an overlap' }),
-  /** of a node that was frozen */
+  /** for a node that was frozen */
   letGoMs: { ...noMoment, real: noMoment },
-  loadPerSecond: { limit: 1, source: 'fewer records show little' },
-  hostLateMs: { limit: 1000, source: 'ten times as long as lies between two looks at a door' },
-  diskGrowthMb: { limit: 2000, source: 'what a server writes in an hour, and the flight recorder: some MiB a minute' },
+  loadPerSecond: { limit: 1, source: 'a lower write rate would prove little' },
+  hostLateMs: { limit: 1000, source: 'ten times the interval between two samples of an endpoint' },
+  diskGrowthMb: { limit: 2000, source: 'an hour of normal writes, plus a few MiB a minute for the flight recorder' },
 } satisfies Record<string, ScenarioLimit>
 
-/** Where a node that serves nobody is lost. */
+/** The longest gap in reads when a standby is lost. */
 export const readGap: ScenarioLimit = stated(noOutage)
 /** The same for writes. A cluster that waits for a synchronous standby says for how long in `writeStallMs`. */
 export const writeGap: ScenarioLimit = stated({
@@ -37,7 +37,7 @@ export const writeGap: ScenarioLimit = stated({
   source: 'no outage is allowed; set this limit if writes are meant to wait for a synchronous standby',
 })
 
-/** By how much a wait is longer than its bound, in ms: whether it came in time is for the checks to say. */
+/** How much longer than its limit a wait lasts, in ms. The checks judge whether the limit was met. */
 const slackMs = 10_000
 
 export function timeoutsFor(target: TargetLimits) {
@@ -47,7 +47,7 @@ export function timeoutsFor(target: TargetLimits) {
     held: atLeast('30s', outageMs + slackMs),
     writing: atLeast('30s', writeStallMs + slackMs),
     whole: atLeast('30s', convergenceMs + slackMs),
-    /** most clusters have given up a silent node by then; else whoever states an outage says by when */
+    /** most clusters detect a dead node by then; for slower ones the outage limit applies */
     noticed: atLeast('30s', Math.max(target.bounds.outageMs ?? 0, noticeMs + slackMs)),
   }
 }

@@ -1,4 +1,4 @@
-// Logs of any cluster: only what its owner calls bad news is that. Whatever is broken, its neighbours log errors.
+// The logs of a generic cluster. Only lines that match `failOn` fail a run, since any fault makes peers log errors.
 import type { ProductLog } from '../../logs.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -15,8 +15,10 @@ export function productLog({ onNodes: { logs } }: DescribedTarget): ProductLog {
       text,
     }),
     lists: {
-      badNews: logs ? [{ pattern: logs.badNews, why: 'the target file says so', source: 'the target file' }] : [],
-      expected: [{ pattern: '', why: 'the target file names what is bad news' }],
+      badNews: logs
+        ? [{ pattern: logs.badNews, why: 'it matches `onNodes.logs.failOn`', source: 'the target file' }]
+        : [],
+      expected: [{ pattern: '', why: 'only lines that match `onNodes.logs.failOn` fail a run' }],
     },
   }
 }

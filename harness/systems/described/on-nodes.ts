@@ -1,19 +1,19 @@
-// Asks nodes by the owner's own commands. A command that is late, or cannot be run, says nothing, and never no.
+// Runs the user's status commands on nodes. A command that times out or cannot run counts as unknown, not as "no".
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../access.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
-/** What a node said; null where its command said nothing, and absent where there is none. */
+/** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
   holds?: boolean | null
   whole?: boolean | null
 }
 
-/** Longest that each command may take on a node, in s. */
+/** Timeout for each command on a node, in s. */
 const answerWithinS = 5
-/** What `timeout` and the shell say of a command that did not end by itself, or could not be run: from 124 on. */
+/** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
 const nothingSaid = 124
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */
@@ -27,7 +27,7 @@ export async function askNode(access: Access<DescribedTarget>, name: string, sig
   return word
 }
 
-/** Each node's word, by its name. */
+/** Each node's answers, by node name. */
 export function askNodes(
   access: Access<DescribedTarget>,
   signal: AbortSignal,
@@ -68,7 +68,7 @@ async function explainedWord(
   const { stdout } = await shellOn(access, name).run(
     [
       introduced(nodeOf(access.target, name)),
-      // Every Linux has timeout; on others a command that hangs is given up here.
+      // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
       `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS})`,
       // A pipe, because the disk may be full. sed stops at the mark even if a background process keeps the pipe open.
       ...asked.map(

@@ -1,4 +1,4 @@
-// How any cluster reads in reports and in the live view.
+// How a generic cluster's samples appear in reports and on the dashboard.
 import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { endpointProbe, presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
@@ -7,7 +7,7 @@ import { records } from './writes.ts'
 
 export const presentation: Presentation = {
   present: sample => presentEndpoint(sample, calledIn(sample)) ?? presenters[sample.probe]?.(sample),
-  legend: { active: 'holds the service', standby: 'does not hold it' },
+  legend: { active: 'primary', standby: 'standby' },
   allWrites: [records],
   addresses: ({ doors: endpoints = [] }) =>
     endpoints.flatMap(({ name, node, request, address = request === 'command' ? 'a command' : undefined }) =>
@@ -15,7 +15,7 @@ export const presentation: Presentation = {
     ),
 }
 
-/** A door is called as its owner calls it. */
+/** An endpoint keeps the name that the target file gives it. */
 function calledIn({ probe }: SampleEvent): Record<string, string> {
   const name = endpointProbe.exec(probe)?.[1]
   return name === undefined ? {} : { [name]: name }
@@ -32,14 +32,14 @@ function told({ node = '', value, error }: SampleEvent, by: string): Lane {
   const { holds, whole: healthy } = value as NodeWord
   if (holds === null || healthy === null)
     return { ...lane, style: 'down', text: message('state.no-answer', 'no answer') }
-  const lacking = healthy === false ? { more: 'finds something missing' } : {}
+  const lacking = healthy === false ? { more: 'health check fails' } : {}
   if (holds === undefined)
     return {
       ...lane,
       style: healthy ? 'good' : 'warning',
-      text: healthy ? message('state.healthy', 'whole') : message('state.not-healthy', 'not whole'),
+      text: healthy ? message('state.healthy', 'healthy') : message('state.not-healthy', 'unhealthy'),
     }
   return holds
-    ? { ...lane, ...lacking, style: 'active', text: message('state.primary', 'holds'), marked: true }
-    : { ...lane, ...lacking, style: 'standby', text: message('state.waits', 'waits') }
+    ? { ...lane, ...lacking, style: 'active', text: message('state.primary', 'primary'), marked: true }
+    : { ...lane, ...lacking, style: 'standby', text: message('state.waits', 'standby') }
 }

@@ -1,4 +1,4 @@
-// Where clients come in, as the target file has it: at an address that moves, or at each node's own.
+// Turns the target file's endpoints into probes: at an address that moves, or at each node's own.
 import { AccessError } from '../../access.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
@@ -9,7 +9,7 @@ import { addressOf } from '../../target.ts'
 import { eachNode, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
 
-/** Connections are cheap, requests ten times as dear. In ms. */
+/** Probe intervals in ms. A request costs about ten times as much as a connection. */
 const everyMs = { tcp: 100, request: 500 }
 
 /** Many clients have no timeout at all. The probe waits this much longer than the outage limit, in ms. */

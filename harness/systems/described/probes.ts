@@ -1,11 +1,11 @@
-// What each node says of itself and of the cluster, every few seconds.
+// The probe that runs `isPrimary` and `healthCheck` on each node every few seconds.
 import { sampleEvery } from '../../probes/sampling.ts'
 import type { SlowProbe } from '../system.ts'
 import { wordProbe } from './checks/readings.ts'
 import { askNode } from './on-nodes.ts'
 import type { DescribedTarget } from './target.ts'
 
-/** The owner's commands start processes on a node: seldom enough to hurt nobody. In ms. */
+/** In ms. The commands start processes on a node, so they run rarely enough to add no real load. */
 const periodMs = 2000
 
 export function slowProbes({

@@ -1,4 +1,4 @@
-// Clients that write records by the owner's own commands, read them and remove them.
+// The workload of a generic cluster: it writes, reads and removes records with the user's commands.
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../../access.ts'
 import { caughtUp } from '../../workload/caught-up.ts'
@@ -15,14 +15,14 @@ import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
 
-/** Whose word a list of records is, by its name in a history. */
+/** The sources of record lists, by their names in a history. */
 export const readBackBy = 'clients'
 
-/** A client gives up an answer after that long, and does not know what became of its record. In ms. */
+/** Timeout for a write, in ms. After it, the outcome of the write is unknown. */
 const writeMs = 10_000
 const readMs = 60_000
 const againMs = 1000
-/** Records of an hour, a hundred a second. */
+/** Enough for an hour of records at a hundred per second. */
 const listCharacters = 64 * 1024 * 1024
 
 const usualLongestContent = 2000
@@ -54,7 +54,7 @@ export class CommandWriter implements Writer {
     const { write = '' } = this.#commands
     const ended = await this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs: writeMs })
     if (ended.code === 0) return { phase: 'ok' }
-    // What was ended here may still have been on its way.
+    // A write that was killed here may still reach the cluster.
     const said = ended.cutShort === undefined && this.#refused?.exec(ended.printed)
     return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
   }
@@ -97,11 +97,11 @@ export class CommandWriter implements Writer {
     const runRemove = (name = prefix): Promise<CommandExit> =>
       this.#run(remove, { HAYWIRE_PREFIX: prefix, HAYWIRE_NAME: name }, { limitMs: readMs, signal })
     if (read === undefined) {
-      // Nobody can see what is left: the command's own word has to do.
+      // Without `read`, the command's exit code is the only evidence.
       required('remove', await runRemove())
       return { removed: 0, left: 0 }
     }
-    // Some lists may tell a name twice.
+    // Some lists contain a name twice.
     const there = [...new Set(await this.#list(prefix, signal))]
     const oneByOne = removesOne(remove)
     let trouble: CommandExit | undefined
@@ -119,18 +119,18 @@ export class CommandWriter implements Writer {
     }
   }
 
-  /** All records that begin so. Nothing at all is no answer, until a new record proves that it is read. */
+  /** All records with this prefix. An empty list counts only after a new record has proven that `read` works. */
   async #list(prefix: string, signal: AbortSignal): Promise<string[]> {
     const names = await this.names(prefix, signal)
     if (names.length > 0) return names
     const proof = `${prefix}read-${Date.now().toString(36)}`
     await this.create(proof)
     const again = await this.names(prefix, signal)
-    if (!again.includes(proof)) throw new Error('`read` printed no record, also after another one was written')
+    if (!again.includes(proof)) throw new Error('`read` printed no record, even after another one was written')
     return again
   }
 
-  /** Those that begin so, as `read` prints them. */
+  /** The records with this prefix, as `read` prints them. */
   async names(prefix: string, signal: AbortSignal): Promise<string[]> {
     const printed = await this.#printed('read', this.#commands.read ?? '', prefix, signal)
     return printed.split(/\s+/).filter(name => name.startsWith(prefix))
@@ -165,7 +165,7 @@ export class CommandWriter implements Writer {
   }
 }
 
-/** A client that gets no list asks again: its cluster may just be choosing who answers. */
+/** Retries a failed read, as a client would: the cluster may be electing a primary. */
 async function askAgain<T>(list: () => Promise<T>, signal: AbortSignal): Promise<T> {
   const until = performance.now() + readMs
   for (;;) {

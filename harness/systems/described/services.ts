@@ -1,5 +1,5 @@
-// The services that a target file names: a unit of systemd, or processes by their name. A path is that program alone,
-// while what it has started goes on, as a database without the one that watches over it.
+// Resolves the services of a target file: a systemd unit, or processes by name. A path means only that program and not
+// its children, such as a supervisor without the database that it started.
 import { basename } from 'node:path'
 import type { NodeLike } from '../../cluster.ts'
 import type { Service } from '../../faults/processes.ts'

@@ -1,4 +1,4 @@
-// Any cluster as its owner describes it in a target file: no code knows the product.
+// The generic cluster: a system that is defined entirely by its target file.
 import { join } from 'node:path'
 import { addressOf } from '../../target.ts'
 import { rehearsedLoad, systemWith } from '../system.ts'

@@ -1,4 +1,4 @@
-// What clients of any cluster make: records, whatever those are there.
+// The workload of a generic cluster writes "records"; the user's commands decide what those are.
 import type { Writes } from '../../presentation.ts'
 
 export const records: Writes = { create: 'write', read: 'read', thing: 'record', clients: 'records' }

@@ -103,7 +103,7 @@ export function componentFailure(
         story.stage('observe')
         const left = atLeast(lasts, cluster.target.bounds.outageMs ?? 0)
         await story.step(
-          message('step.cluster-left-to-itself', 'the cluster is left to itself for {time}', { time: left }),
+          message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: left }),
           () => loss.hold(left, story.signal),
         )
         // The product may either restart the component or fail over.

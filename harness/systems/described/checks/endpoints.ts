@@ -1,11 +1,11 @@
-// The doors as the run's event names them: each cluster has its own.
+// The endpoints of a generic cluster, as the run's first event lists them.
 import { analyzeEndpoints, type EndpointFacts } from '../../../checks/analysis/availability.ts'
 import { isRecord, lacks } from '../../../checks/analysis/evidence.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import type { ScenarioView } from '../../../check.ts'
 import { message } from '../../../message.ts'
 
-/** Ten connections in vain to ask in time, and ten requests. In ms. */
+/** The longest gap between samples: ten missed connection attempts, and ten missed requests. In ms. */
 const gapMs = { tcp: 1000, http: 5000 }
 
 export function endpointsIn(view: ScenarioView): EndpointFacts[] {
@@ -16,7 +16,7 @@ export function endpointsIn(view: ScenarioView): EndpointFacts[] {
     return [
       {
         name,
-        called: typeof node === 'string' ? `the door ${name} of ${node}` : `the door ${name}`,
+        called: typeof node === 'string' ? `the endpoint ${name} of ${node}` : `the endpoint ${name}`,
         ...(typeof node === 'string' ? { node } : {}),
         ...(http === 'http' || http === 'https' ? { http } : {}),
         ...(request === 'reply' || request === 'udp' || request === 'command' ? { request } : {}),
@@ -28,7 +28,7 @@ export function endpointsIn(view: ScenarioView): EndpointFacts[] {
   })
 }
 
-/** Whether the cluster goes by majority: only then it may close its doors without one. */
+/** Whether the cluster needs a quorum. Only then may its endpoints stop answering without a majority. */
 export function byMajority(view: ScenarioView): boolean {
   return !lacks(view, 'majority')
 }

@@ -1,15 +1,15 @@
-// A cluster is whole when each node finds nothing missing, one of them holds the service, and clients are answered. In the
-// history only the first and the last are judged: nodes are asked one after the other, and the service may move in between.
+// A cluster is healthy if every health check passes, one node is primary, and clients are served. The number of
+// primaries is not judged from the history, because a failover may happen between the samples of two nodes.
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import type { NodeWord } from '../on-nodes.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
 
-/** Nodes are asked every 2 s, and may take their time, in ms. */
+/** The longest gap between samples, in ms. Nodes are asked every 2 s and may answer slowly. */
 const gapMs = { word: 20_000, door: 5000 }
 
 export const health: ConvergenceFacts<NodeWord> = {
-  statement: 'After each heal every node finds within the bound that nothing is missing, and clients are answered.',
+  statement: 'After each heal, every health check passes and clients are served within the limit.',
   probe: wordProbe,
   limitMs: gapMs.word,
   wrong: missed,
@@ -39,22 +39,22 @@ export const health: ConvergenceFacts<NodeWord> = {
 
 type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 
-/** Why the cluster is not whole by what all nodes have just said; undefined where it is. */
+/** Why the cluster is unhealthy according to the nodes' latest answers; undefined if it is healthy. */
 export function lacking(words: Words): string | undefined {
   const holding = words.flatMap(([node, word]) => (word?.holds ? [node] : []))
   return (
     missed(words) ??
     (holding.length === 1 || words.every(([, word]) => word?.holds === undefined)
       ? undefined
-      : `${holding.length === 0 ? 'no node holds' : `${holding.join(' and ')} hold`} the service (\`isPrimary\`)`)
+      : `${holding.length === 0 ? 'no node is' : `${holding.join(' and ')} are`} primary (\`isPrimary\`)`)
   )
 }
 
-/** Which node does not answer (undefined: it gave no word), or finds something missing. */
+/** Says if the node gave no answer or fails its health check. */
 function missed(words: Words): string | undefined {
   for (const [node, word] of words) {
     if (!word || word.whole === null || word.holds === null) return `${node} gave no answer`
-    if (word.whole === false) return `${node} finds something missing (\`healthCheck\`)`
+    if (word.whole === false) return `${node} fails its health check (\`healthCheck\`)`
   }
   return undefined
 }

@@ -1,4 +1,4 @@
-// What any cluster promises, given what its target file tells of it.
+// The checks of a generic cluster. Each applies only if the target file has what it needs.
 import type { Check } from '../../../check.ts'
 import { clusterConverges } from '../../../checks/cluster-converges.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/every-fault-proven-and-healed.ts'
@@ -37,7 +37,7 @@ import { leakedState } from './leaked-state.ts'
 import { health } from './health.ts'
 import { lostNode } from './lost-node.ts'
 
-const endpoint = 'a door'
+const endpoint = 'an endpoint'
 const service = 'the service'
 
 export const describedChecks: Check[] = [
@@ -45,12 +45,12 @@ export const describedChecks: Check[] = [
     'holder',
     onePrimaryAtATime({
       name: 'one-holder-at-a-time',
-      statement: 'At most one node holds the service at any moment, by the nodes and to clients.',
+      statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
       holder: 'holder',
       witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
       door: endpoint,
       applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
-      claimed: view => [{ what: 'by their own word both held it', skewMs: clockSkew(view), ...primaries(view) }],
+      claimed: view => [{ what: 'both reported being primary', skewMs: clockSkew(view), ...primaries(view) }],
       writes: records,
       seen: view => [{ what: 'both answered clients in turn', deeds: answerers(view) }],
     }),
@@ -58,7 +58,7 @@ export const describedChecks: Check[] = [
   needing(
     'holder',
     givesUpBeforeTakeover({
-      statement: 'A node that is cut off has let go of the service before another one takes it.',
+      statement: 'A partitioned primary steps down before another node takes over.',
       holders: primaries,
       writes: records,
       mayBeDeposed: true,
@@ -67,8 +67,7 @@ export const describedChecks: Check[] = [
   needing(
     'holder',
     minorityHoldsNothing({
-      statement:
-        'Without a majority of the nodes no node holds the service, but for as long as the bound allows at first.',
+      statement: 'A node without a majority steps down within the limit, and does not become primary.',
       what: service,
       holders: primaries,
       answers: answersOf,
@@ -79,9 +78,9 @@ export const describedChecks: Check[] = [
   needing(
     'holder',
     noAutomaticFailback({
-      statement: 'The service moves only away from a node that a fault hit, and never because a node returned.',
+      statement: 'The primary changes only if a fault hit it, never because another node returned.',
       holder: 'holder',
-      stays: 'the holder',
+      stays: 'the primary',
       what: service,
       node: 'node',
       holders: primaries,
@@ -94,7 +93,7 @@ export const describedChecks: Check[] = [
     assertedCheck({
       name: 'service-is-held',
       title: 'A primary takes over',
-      statement: 'One node holds the service, and another one where that is lost.',
+      statement: 'One node is primary, and another takes over if it is lost.',
     }),
   ),
   needing(
@@ -102,28 +101,28 @@ export const describedChecks: Check[] = [
     assertedCheck({
       name: 'service-stays',
       title: 'No needless failover',
-      statement: 'The service stays where it is while its node is well.',
+      statement: 'There is no failover while the primary is healthy.',
     }),
   ),
   needing(
     'read-back',
     nothingAcknowledgedLost({
       name: 'no-acknowledged-record-lost',
-      statement: 'Every acknowledged record is there at the end; no refused one is.',
+      statement: 'Every acknowledged record exists at the end, and no rejected record does.',
       writes: records,
       readers,
       mayListTwice: true,
     }),
   ),
   outageShorterThanLimit({
-    statement: 'Clients are answered at every door again within the bound.',
+    statement: 'Every endpoint answers again within the outage limit.',
     doors: endpoints,
     writes: records,
   }),
   recoveryInterruptsNobody({ door: endpoint, doors: endpoints, writes: records }),
-  readsSeeNoGap({ door: 'the doors', doors: endpoints }),
+  readsSeeNoGap({ door: 'the endpoints', doors: endpoints }),
   writesStallShorterThanLimit({
-    statement: 'While clients try to write, some record is acknowledged within every stretch of the bound.',
+    statement: 'Writes never stall for longer than the limit.',
     writes: records,
     nobodyMayServe: view => ({
       surely: byMajority(view) ? withoutMajority(view) : [],
@@ -133,14 +132,14 @@ export const describedChecks: Check[] = [
   noReadRefusedInService({ door: endpoint, doors: endpoints }),
   noWriteFails(records),
   noWriteRefusedInService({
-    statement: 'While records are acknowledged, none that is asked for is refused.',
+    statement: 'No write is rejected while the cluster is acknowledging others.',
     allWrites: [records],
     doors: endpoints,
   }),
   needing(
     'answerer',
     oneStartForEachFault({
-      statement: 'What answers clients starts anew at most once for each fault.',
+      statement: 'The service restarts at most once for each fault.',
       what: service,
       answers: answerers,
     }),
@@ -156,8 +155,7 @@ export const describedChecks: Check[] = [
   nothingLeftBehind(leakedState),
   needing('logs', noFatalLogLines),
   loadHighEnough({
-    statement:
-      'Records are acknowledged at the promised rate while nothing is broken, and the host is not too busy to measure.',
+    statement: 'Writes reach the required rate while no fault is active, and the test host is not overloaded.',
     writes: records,
     doors: endpoints,
   }),

@@ -1,11 +1,12 @@
-// What any node may not keep. An address that was on one node before and is on another one after has moved, as it may.
+// The state that must not leak on a generic cluster's nodes. An address may move from one node to another.
 import type { ScenarioView } from '../../../check.ts'
 import { listOf, type LeakedStateFacts } from '../../../checks/nothing-left-behind.ts'
 import { auditsOf, type RecordedNodeState } from '../../../checks/analysis/node-state.ts'
 
 export const leakedState: LeakedStateFacts = {
   statement:
-    'Firewall, addresses, routes, what a boot starts, clocks, power and processes of each node are as before, its disks have no less room, and nothing of ours is left.',
+    "Each node's firewall, addresses, routes, boot units, clock, power, processes and free disk space are as before, " +
+    'and Haywire left nothing behind.',
   moves: { addresses: movedIn, unsaid: '' },
   sections: {},
 }

@@ -1,4 +1,4 @@
-// A health check that covers the whole cluster says that every node works whenever it passes.
+// A cluster-wide health check that passes claims that every node works, so it must fail while one is lost.
 import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { wordsOf } from './readings.ts'

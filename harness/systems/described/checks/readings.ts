@@ -1,4 +1,4 @@
-// What the probes of any cluster report, as far as its checks rely on it.
+// Reads the samples of a generic cluster's probes for its checks.
 import type { ScenarioView } from '../../../check.ts'
 import {
   isRecord,
@@ -15,12 +15,12 @@ import { spansOf } from '../../../checks/analysis/roles.ts'
 import { endpoints } from './endpoints.ts'
 import type { NodeWord } from '../on-nodes.ts'
 
-/** Each node's word on who holds the service and whether anything is missing, asked from here. */
+/** The probe that runs `isPrimary` and `healthCheck` on each node from this host. */
 export const wordProbe = 'word'
 
 /**
- * The owner's command tells on each node, to its recorder or to us. One that is late is given up after 3 s, and asked again a
- * second later: three of them in a row are a gap. From here nodes are asked every few seconds. In ms.
+ * The longest gap between samples of `isPrimary`, in ms. The flight recorder gives up after 3 s and retries a second
+ * later; three timeouts in a row are a gap. From this host, nodes are asked every few seconds.
  */
 export const primaries = memoized((view: ScenarioView) =>
   primariesByProbe(view, {
@@ -33,7 +33,7 @@ export const wordsOf = memoized((view): (Readings<NodeWord> & { node: string })[
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: wordProbe, node }, readWord) })),
 )
 
-/** Who answered at the doors that move, where answers tell it. */
+/** Which server answered at the endpoints that move with the primary, if the responses say so. */
 export const answerers = memoized((view): { t: number; end: number; who: string }[] =>
   movingAnswers(view).flatMap(({ t, end, value }) => {
     const who = serverOf(value)
@@ -52,7 +52,7 @@ export function answersOf(view: ScenarioView, { from, nodes, isAlone }: Minority
   const span = spansOf(held, limitMs).find(one => names.includes(one.node) && one.first.t < from && one.last.end > from)
   const servers = (answers: { who: string }[]): string[] => [...new Set(answers.map(({ who }) => who))]
   const before = servers(answerers(view).filter(({ t, end }) => span && t > span.first.end && end < from))
-  // A pattern that finds the same text in every answer tells nothing.
+  // A pattern that finds the same text in every response identifies no server.
   const own = before.length === 1 && servers(answerers(view)).length > 1 ? [...names, ...before] : names
   return movingAnswers(view).map(({ value, ...sample }) => ({
     ...sample,

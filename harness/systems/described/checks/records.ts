@@ -1,4 +1,4 @@
-// What the owner of a cluster can have checked of its records and logins, beyond that no record is lost.
+// Optional checks of a generic cluster's records and logins, beyond data loss.
 import type { Check, ScenarioView, Verdict } from '../../../check.ts'
 import { contentIsIntact } from '../../../checks/content-is-intact.ts'
 import { failedWritesWorkWhenRepeated } from '../../../checks/failed-writes-work-when-repeated.ts'
@@ -12,7 +12,7 @@ import { records } from '../writes.ts'
 
 type List = Ledger['reads'][number]
 
-/** These two are judged only if the target file promises them: a queue may deliver twice, and a set has no order. */
+/** These two apply only if the target file guarantees them: a queue may deliver twice, and a set has no order. */
 const noRecordStoredTwice: Check = {
   name: 'no-record-stored-twice',
   title: 'No duplicate records',

@@ -1,4 +1,4 @@
-// A service is killed, and in the end its owner's command starts what has not come back by itself.
+// Kills a service. Healing runs the user's start command for whatever has not restarted by itself.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { killProcess, killProcessKind, killProcessWith } from '../../../faults/kill-process.ts'
@@ -20,9 +20,9 @@ export function killService(node: NodeLike, service: string, start: string | und
 export const killServiceKind: FaultKind<Killed> = {
   ...killProcessKind,
   name: 'kill-service',
-  what: 'A service that the target file names is killed (SIGKILL).',
+  what: 'Kills a service from `onNodes.services` with SIGKILL.',
   details:
-    'That is all processes of its systemd unit, or all that are called so. Healing runs the command of the target file that starts the node, if there is one.',
+    'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
 
   async prepare({ start, ...parameters }, node, context) {
     const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters

@@ -1,4 +1,4 @@
-// A node leaves its cluster in good order, by its owner's own command, and comes back by another.
+// Stops a node gracefully with the user's stop command, and heals it with the start command.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
@@ -9,13 +9,13 @@ import { eventually } from '../../../time/eventually.ts'
 import { askNode } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
 
-/** What is stopped in good order hands over first. */
+/** A graceful stop includes a switchover, which takes time. */
 const stoppedWithin = '60s'
 
 interface StopNode {
   stop: string
   start: string
-  /** of those that the target file names, from `prepare` on only the ones that ran before */
+  /** the target's services; after `prepare`, only those that were running */
   services?: string[]
 }
 
@@ -24,15 +24,15 @@ export function stopNode(node: NodeLike, parameters: StopNode): Fault<StopNode> 
     kind: 'stop-node',
     node: nameOf(node),
     parameters,
-    title: message('fault.stop-in-good-order', 'stop {node} in good order', { node: nameOf(node) }),
+    title: message('fault.stop-in-good-order', 'stop {node} gracefully', { node: nameOf(node) }),
   }
 }
 
 export const stopNodeKind: FaultKind<StopNode> = {
   name: 'stop-node',
-  what: 'The node that holds the service is stopped in good order, by the command of the target file.',
+  what: 'Stops the primary gracefully with `onNodes.stop`.',
   details:
-    'It is proven when the node no longer holds the service, and undone by the command that starts it: what ran before has to run again.',
+    'Proven when the node is no longer primary. Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
   needs: ['stop'],
 
@@ -45,10 +45,10 @@ export const stopNodeKind: FaultKind<StopNode> = {
   prove: (_parameters, node, { access, signal }) =>
     proofOf(
       eventually(
-        `${node} does not hold the service any more`,
+        `${node} is no longer primary`,
         async signal => {
           const { holds } = await askNode(access as Parameters<typeof askNode>[0], node, signal)
-          const observed = holds === false ? 'it does not' : holds ? 'it does' : 'it gives no answer'
+          const observed = holds === false ? 'not primary' : holds ? 'still primary' : 'no answer'
           return { value: holds, satisfied: holds === false, observed }
         },
         { within: stoppedWithin, every: '200ms', signal },
@@ -58,13 +58,13 @@ export const stopNodeKind: FaultKind<StopNode> = {
   heal: ({ start }, node, context) => runFor(node, 'start', start, context),
 
   async proveHealed({ start, services = [] }, node, context) {
-    if (services.length === 0) return { proven: true, evidence: `ended with 0: ${start}` }
+    if (services.length === 0) return { proven: true, evidence: `exited 0: ${start}` }
     return proofOf(
       eventually(
         `${services.join(' and ')} run on ${node} again`,
         async () => {
           const running = await thoseThatRun(services, node, context)
-          const observed = running.length === 0 ? 'none of it runs' : `running: ${running.join(', ')}`
+          const observed = running.length === 0 ? 'none is running' : `running: ${running.join(', ')}`
           return { value: running, satisfied: running.length === services.length, observed }
         },
         { within: serviceWithin, every: '500ms', signal: context.signal },

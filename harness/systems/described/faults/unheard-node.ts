@@ -1,5 +1,5 @@
-// A node no longer hears another one: nothing on it is broken, the other one is cut off. What is sent to many at once, as
-// VRRP is, can be kept from one of them only where it comes in. So a node and the others are cut apart on all of them.
+// Drops the packets that a node receives from a partitioned peer. Multicast such as VRRP can be blocked for a single
+// receiver only on arrival, so a partition needs a rule on every node. This node does not count as faulty.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { isolate, isolateKind } from '../../../faults/isolate.ts'
@@ -13,7 +13,7 @@ export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
     kind: 'unheard-node',
     node,
     parameters,
-    title: message('fault.drop-packets-from-node', 'let {node} hear nothing of {lost}', {
+    title: message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
       node: nameOf(by),
       lost: nameOf(lost),
     }),
@@ -23,7 +23,7 @@ export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
 export const unheardNodeKind: FaultKind<Isolation> = {
   ...isolateKind,
   name: 'unheard-node',
-  what: 'A node hears nothing of another one.',
+  what: 'Drops all packets that a node receives from one peer.',
   effect: () => 'unharmed',
   needs: ['packet-filter'],
 }
