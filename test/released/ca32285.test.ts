@@ -9,6 +9,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
+import { inTodaysWords } from './reworded.ts'
 import { importFromPackage, stepsOf, withoutWatch, withTodaysUndo } from './since.ts'
 
 const here = join(import.meta.dirname, 'ca32285')
@@ -45,7 +46,8 @@ test.each(files)('%s', async file => {
   const { default: scenario } = await import(pathToFileURL(join(folder, 'scenarios/ssm', file)).href)
   const lines = []
   await printPlan(readTargetFile(join(here, 'target.yaml')), [scenario], line => lines.push(line))
-  expect(stepsOf(timeless(withoutWatch(lines).join('\n')))).toEqual(stepsOf(plans.get(scenario.id)))
+  const plan = timeless(withoutWatch(lines).join('\n'))
+  expect(stepsOf(inTodaysWords(plan))).toEqual(stepsOf(inTodaysWords(plans.get(scenario.id))))
 })
 
 test('none of them is missing', () => {

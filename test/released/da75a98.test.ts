@@ -10,6 +10,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
+import { inTodaysWords } from './reworded.ts'
 import { importFromPackage, withoutWatch, withTodaysUndo } from './since.ts'
 
 const here = join(import.meta.dirname, 'da75a98')
@@ -30,7 +31,7 @@ const mended = [
 const deedsOf = plan =>
   plan
     .filter(line => /^(?: {2}(?:fault|heal|do) | {10}undo:)/.test(line))
-    .map(line => mended.reduce((told, [then, now]) => told.replace(then, now), line))
+    .map(line => mended.reduce((told, [then, now]) => told.replace(then, now), inTodaysWords(line)))
 
 const plans = gunzipSync(readFileSync(join(here, 'plans.txt.gz')))
   .toString()

@@ -276,7 +276,7 @@ test.each([
     (error: Error) => error.message,
   )
   expect(await loggedIn).toEqual(
-    deletes ? 'in' : expect.stringMatching(/cleanUp: keep.* delete hw-trial-\w+ manually$/),
+    deletes ? 'in' : expect.stringMatching(/cleanUp: keep.* Delete the trial account hw-trial-\w+ manually$/),
   )
   expect(names).toEqual(deletes ? [] : [expect.stringMatching(/^hw-trial-/)])
 })

@@ -1,0 +1,65 @@
+// Maps the wording of released plans to today's, so that the tests compare what a plan does and not how it is phrased.
+
+/**
+ * Replaces released phrases with today's. Apply it to both plans: a released scenario may contain an old phrase itself.
+ */
+export function inTodaysWords(plan: string): string {
+  return ssm.reduce((text, [released, today]) => text.replaceAll(released, today), plan)
+}
+
+type Rewording = [released: string | RegExp, today: string]
+
+const ssm: Rewording[] = [
+  [
+    'one master and its streaming slave on the consoles, nothing under way, Normal on the page, and the VIP served ' +
+      'by the master',
+    'one master that serves the VIP, a streaming slave, no transition in progress, and Normal on the page',
+  ],
+  ['pages in a row at the VIP', 'pages in a row load at the VIP'],
+  ['a product instance registration token of', 'create a product registration token for'],
+  [/(\S+) is registered no more/g, 'deregister $1'],
+  ['certificates that hold for', 'certificates that expire after'],
+  [/a report of ([\w-]+)/g, '$1 sends a report'],
+  [
+    'licences add up, and are the same on page, REST and in the databases',
+    'licence counts add up and match on the page, in REST and in the databases',
+  ],
+  ['TAB after', 'tab completion of'],
+  [', prints what the document shows', ': the output is as documented'],
+  ['the question, and each step of the teardown in its order', 'the prompt, and each teardown step in order'],
+  ['prints what is expected', 'prints the expected output'],
+  ['a newly installed server in the place of', 'reinstall'],
+  ['accounts are acknowledged while it lasts', 'accounts are acknowledged during the fault'],
+  ['a person logs in', 'a user logs in'],
+  [
+    'the admin workspace with its tile High Availability Status, after the log-in page',
+    'the login page, then the admin workspace with the High Availability Status tile',
+  ],
+  ['a session that was ended', 'a logged-out session is rejected'],
+  ['no page with its cookies, but the log-in', 'its cookies lead only to the login page'],
+  ['a log-in by a name that nobody has', 'an unknown user cannot log in'],
+  ['the log-in again', 'the login page again'],
+  ['latest events of before, the last of them: there was none', 'earlier events, the newest being: none'],
+  ['answered "yes", and cut off', 'answered "yes", interrupted'],
+  ['nobody serves the VIP', 'no server serves the VIP'],
+  [/(\d+) products a second register with (.+) from now on/g, 'start registering $1 products per second with $2'],
+  ['products that ask now are registered', 'new products can register'],
+  ['a registration asked for now is acknowledged', 'a new registration is acknowledged'],
+  ['products with a wrong token', 'products with an invalid token are refused'],
+  ['the door of the products', 'the product endpoint'],
+  ['and the way to the GUI', 'with a redirect to the GUI'],
+  ['reports in by itself', 'sends periodic reports'],
+  ['a report that was answered from now on', 'a new report is answered'],
+  [/a contact of ([\w-]+)/g, 'the last contact of $1 is updated'],
+  [/contact later than (.*), and that on the page/g, 'with a contact later than $1 that the page shows too'],
+  ['accounts are acknowledged by the server that had come back', 'accounts are acknowledged by the rejoined server'],
+  [/(accounts are acknowledged by \S+), alone/g, '$1 without its peer'],
+  ['REST tells the alert', 'REST reports the alert'],
+  [/(\S+) is registered on its own page/g, 'register $1 in its own GUI'],
+  ['Central knows instances and usage', 'Central has the instances and their usage'],
+  [/(the database of \S+) takes writes/g, '$1 accepts writes'],
+  ['Central is away', 'Central is down'],
+  [/Central refuses$/gm, 'Central refuses requests'],
+  [/a new account of (\S+) on its own address/g, 'create an account on $1 at its own address'],
+  ['is made and activated', 'is created and activated'],
+]
