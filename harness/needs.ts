@@ -29,19 +29,21 @@ const generic = [
   'answerer',
   'cluster-health',
   'content',
-  'holder',
+  'health-check', // `onNodes.healthCheck`
+  'holder', // the earlier name of `primary`
   'holds-command',
   'lasting-login',
   'login',
   'logs',
   'majority',
   'no-failback',
+  'primary', // `onNodes.isPrimary`
   'read-back',
   'services',
   'stop',
   'stored-in-order',
   'stored-once',
-  'whole',
+  'whole', // the earlier name of `health-check`
   'whole-command',
 ] as const
 

@@ -1,4 +1,4 @@
-// Where a fault could cut us off, the node undoes it by itself: armed before the fault, disarmed when it is healed.
+// The undo timer: a node undoes a fault by itself if Haywire is locked out or dies. Healing disarms the timer.
 import { quote } from '../access.ts'
 import type { FaultContext } from '../fault.ts'
 import { asRoot } from './on-node.ts'
@@ -9,7 +9,7 @@ const usualConfirmWithinMs = 30_000
 const attempts = 12
 const secondsBetweenAttempts = 5
 
-/** The undo as a file on the node, for whoever has to do it by hand: `sh /run/haywire-LEASE.undo`. */
+/** The undo script on the node. To run it by hand: `sh /run/haywire-LEASE.undo`. */
 export function undoFile(lease: string): string {
   return `/run/haywire-${lease}.undo`
 }
@@ -29,7 +29,7 @@ interface Undo {
 }
 
 /**
- * Shell commands that arm it: `undo` is run after that many ms, whatever becomes of us. They fail unless the timer runs.
+ * Shell commands that arm the timer: `undo` runs after that many ms, even if Haywire dies. They fail unless it starts.
  *
  * The timer is a script that waits for an absolute uptime. A systemd timer will not do: `--on-active` starts again at
  * every daemon-reload (systemd issue 31914), `--on-boot` has another origin in containers, and `--on-calendar` follows
@@ -71,20 +71,17 @@ export async function applyWithRollback(
   const { lease, deadlineMs } = context
   const confirmWithinMs = usualConfirmWithinMs + applyMs
   await asRoot(node, arm({ lease, undo, afterMs: deadlineMs, confirmWithinMs }), context)
-  context.armed(`${describeUndo} by itself after ${deadlineMs} ms`)
+  context.armed(`${describeUndo} automatically after ${deadlineMs} ms`)
   await asRoot(node, `${onlyIfArmed(lease)}\n${apply}`, { ...context, lastsMs: applyMs })
   await asRoot(node, `rm -f ${unconfirmedFile(lease)}`, context)
 }
 
-/**
- * Shell commands before the fault itself: a command of a harness that has died since must not undo what others have
- * healed.
- */
+/** Shell commands to run before the fault, so that a late command from a dead run cannot inject it after the heal. */
 export function onlyIfArmed(lease: string): string {
   return `[ -e ${undoFile(lease)} ] || { echo 'no undo is armed any more' >&2; exit 1; }`
 }
 
-/** Shell commands that disarm it; nothing happens where nothing is armed. Earlier releases armed a `.timer` unit. */
+/** Shell commands that disarm the timer, if it is armed. Earlier releases armed a `.timer` unit. */
 export function disarm(lease: string): string {
   return `if [ -d /run/systemd/system ]; then
   systemctl stop ${unit(lease)}.timer ${unit(lease)}.service 2>/dev/null
@@ -97,12 +94,12 @@ fi
 rm -f /run/haywire-${lease}.*`
 }
 
-/** For people. */
+/** The command that disarms the timer by hand. */
 export function disarmByHand(lease: string): string {
   return `systemctl stop '${unit(lease)}.*'; rm -f /run/haywire-${lease}.*`
 }
 
-/** Shell commands that print `armed` when it still is. */
+/** Shell commands that print `armed` if the timer is still armed. */
 export function whetherArmed(lease: string): string {
   return `if [ -e ${undoFile(lease)} ] || systemctl is-active --quiet ${unit(lease)}.timer 2>/dev/null; then echo armed; fi`
 }

@@ -1,5 +1,5 @@
-// All links of a node are cut for some milliseconds, again and again, each time measured on the node: what a switch
-// that restarts a port, or a live migration, does to a cluster.
+// Link flaps: cuts all links of a node for some milliseconds, repeatedly, as a switch port reset or a live migration
+// does. Each flap is timed on the node.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
@@ -10,21 +10,23 @@ import { lockFile, parseBlips, resultFile, rulesFile, timedCuts } from './cut/ti
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
 import { asRoot, unlessOff } from './on-node.ts'
 
-/** A cut that lasts so much longer than it should is another fault, in ms: the host was too busy to end it. */
+/** A flap that overruns by more than this is not proven, in ms: the host was too busy to end it. */
 const slackMs = 250
 
-/** Longest that a script whose undo is gone may go on, in ms: its widest cut, or its pause, and nft's answer. */
+/** How long the script may still run after its undo is gone, in ms: one flap or pause, plus nft's answer. */
 const scriptEndsWithinMs = 10_000
 
 interface LinkFlaps {
-  /** of each cut, in ms: how long it is to last */
+  /** the length of each flap, in ms */
   widthsMs: number[]
-  /** between two cuts, in ms */
+  /** the pause between two flaps, in ms */
   pauseMs: number
   plan?: Plan
 }
 
-/** `flapLinks(node, [5, 50, 500])`: as many cuts as there are widths, all links at once, both directions. */
+/**
+ * Cuts all links of the node briefly, in both directions, once for each length in ms: `flapLinks(node, [5, 50, 500])`.
+ */
 export function flapLinks(
   node: NodeLike,
   widthsMs: number[],
@@ -36,7 +38,7 @@ export function flapLinks(
     parameters: { widthsMs, pauseMs },
     title: message(
       'fault.cut-off-from-every-network-times',
-      'cut {node} off from every network {number} times, for {least} to {most} ms',
+      'flap all links of {node} {number} times, for {least} to {most} ms',
       { node: nameOf(node), number: widthsMs.length, least: Math.min(...widthsMs), most: Math.max(...widthsMs) },
     ),
   }
@@ -44,9 +46,8 @@ export function flapLinks(
 
 export const blipsKind: FaultKind<LinkFlaps> = {
   name: 'blips',
-  what: 'All network links of a node are cut several times in a row, each time for some milliseconds.',
-  details:
-    'How long each cut lasted is measured on the node. The shortest possible is about 5 ms: nft needs that to load a table and remove it.',
+  what: 'Link flaps: cuts all network links of a node several times, for some milliseconds each.',
+  details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',
   effect: () => 'blips',
   needs: ['root-shell', 'nft'],
 
@@ -62,10 +63,10 @@ export const blipsKind: FaultKind<LinkFlaps> = {
   },
 
   async inject({ widthsMs, pauseMs, plan }, node, context) {
-    if (!plan) throw new Error('the links of the node are not known: prepare comes first')
+    if (!plan) throw new Error('the links of the node are not known: call prepare first')
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: nft.end(lease, 'drop'), afterMs: deadlineMs }), context)
-    context.armed(`the node takes a cut that was left away by itself after ${deadlineMs} ms`)
+    context.armed(`the node ends an unfinished flap automatically after ${deadlineMs} ms`)
     const lastsMs = widthsMs.reduce((sum, widthMs) => sum + widthMs + pauseMs, 0)
     const cuts = `${onlyIfArmed(lease)}\n${timedCuts({ lease, widthsMs, pauseMs, plan })}`
     await asRoot(node, cuts, { ...context, lastsMs })
@@ -80,30 +81,30 @@ export const blipsKind: FaultKind<LinkFlaps> = {
         index => (counted.get(`packets_out_${index}`) ?? 0) + (counted.get(`questions_out_${index}`) ?? 0) === 0,
       ),
     )
-    const said = `asked for and measured, in ms: ${flapLinks.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
+    const said = `requested and measured, in ms: ${flapLinks.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
     const wide = flapLinks.filter(({ widthMs, mostMs }) => mostMs > widthMs + slackMs)
-    if (links.length === 0) return { proven: false, why: `nobody is known on any link of ${node} to send a packet to` }
+    if (links.length === 0)
+      return { proven: false, why: `no peer is known on any link of ${node} to send a test packet to` }
     if (flapLinks.length !== widthsMs.length)
-      return { proven: false, why: `${flapLinks.length} of ${widthsMs.length} cuts were made; ${said}` }
+      return { proven: false, why: `${flapLinks.length} of ${widthsMs.length} flaps happened; ${said}` }
     if (wide.length > 0)
       return {
         proven: false,
-        why: `${wide.length} of ${flapLinks.length} cuts lasted more than ${slackMs} ms too long; ${said}`,
+        why: `${wide.length} of ${flapLinks.length} flaps lasted more than ${slackMs} ms too long; ${said}`,
       }
     return missed.length === 0
       ? {
           proven: true,
-          evidence: `in each of ${flapLinks.length} cuts packets of our own were lost on every link where a peer is known; ${said}`,
+          evidence: `in each of ${flapLinks.length} flaps, test packets were dropped on every link with a known peer; ${said}`,
         }
       : {
           proven: false,
-          why: `in ${missed.length} of ${flapLinks.length} cuts no packet of ours was lost on some link; ${said}`,
+          why: `in ${missed.length} of ${flapLinks.length} flaps, some link dropped no test packet; ${said}`,
         }
   },
 
   async heal(_parameters, node, context) {
-    // A script that has outlived its command finds nothing to cut with, and is waited for: the cut that is under way
-    // ends before we look.
+    // A script that outlived its command can start no new flap. Wait for it, so that the current flap ends first.
     await unlessOff(node, context, () =>
       asRoot(
         node,
@@ -117,7 +118,7 @@ export const blipsKind: FaultKind<LinkFlaps> = {
   async proveHealed({ plan }, node, context) {
     return plan
       ? goneAndPassing(nft.whetherThere(context.lease, 'drop'), plan, node, context)
-      : { proven: true, evidence: 'it was never done' }
+      : { proven: true, evidence: 'it was never injected' }
   },
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,

@@ -1,5 +1,4 @@
-// A service's wall clock is wrong, ahead or behind, while time goes on for it at its usual pace: whoever counts time by
-// the time of day miscounts.
+// Clock skew: shifts a service's wall clock ahead or back. The clock keeps running at its normal rate.
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
@@ -10,21 +9,21 @@ import type { ServiceClock } from '../target.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 
-/** A clock may be told only now and then that it is off; and a server that is overloaded takes its time to answer. */
+/** The service may pick up the offset only periodically, and an overloaded server answers slowly. */
 const seenWithin = '10s'
-/**
- * How far the service's word may be from what it should be, in s: it may tell whole seconds, and a moment passes
- * between its word and our look.
- */
+/** The tolerance of the proof, in s: the service may report whole seconds, and the comparison takes a moment. */
 const toleranceS = 5
 
 interface ClockOffset {
   service: string
-  /** of its clock against the node's, in s; negative: behind */
+  /** the service's clock minus the node's, in s */
   offsetS: number
 }
 
-/** `clockOffset(node, 'ssm-web', { ahead: '10min' })`; the service is one of those whose clocks the target can set. */
+/**
+ * Shifts the wall clock of one service: `clockOffset(node, 'ssm-web', { ahead: '10min' })`. The service must be listed
+ * under `clocks` in the target file.
+ */
 export function clockOffset(
   node: NodeLike,
   service: string,
@@ -52,9 +51,10 @@ export function clockOffset(
 
 export const clockOffsetKind: FaultKind<ClockOffset> = {
   name: 'clock-offset',
-  what: 'The clock of one service on a node is set wrong by some minutes.',
+  what: 'Clock skew: shifts the clock of one service on a node by some minutes.',
   details:
-    'The service is not restarted, and its monotonic clock stays right. The proof is the time that the service itself tells. The clocks of the kernel, the database and everything else stay right.',
+    'The service is not restarted, and its monotonic clock stays correct. The proof is the time that the service ' +
+    'reports. The clocks of the kernel, the database and all other services are unchanged.',
   effect: () => 'hurt',
   needs: ['root-shell', 'clocks'],
 
@@ -63,7 +63,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
       throw new Error(`an offset of ${parameters.offsetS} s is too small to be proven`)
     const before = await offsetOf(parameters, node, context)
     if (before.offsetS === undefined || Math.abs(before.offsetS) > toleranceS)
-      throw new Error(`it has to be right before, but ${before.said}`)
+      throw new Error(`the clock must be correct before the fault, but ${before.said}`)
     return parameters
   },
 
@@ -71,7 +71,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
     const { set, unset } = clockOf(parameters, context)
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: unset, afterMs: deadlineMs }), context)
-    context.armed(`the node sets the clock of ${parameters.service} right by itself after ${deadlineMs} ms`)
+    context.armed(`the node corrects the clock of ${parameters.service} automatically after ${deadlineMs} ms`)
     await asRoot(node, `${onlyIfArmed(lease)}\nexport HAYWIRE_OFFSET_S=${signed(parameters.offsetS)}\n${set}`, context)
   },
 
@@ -79,9 +79,8 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
 
   async inForce(parameters, node, context) {
     const seen = await unlessOff(node, context, () => offsetOf(parameters, node, context))
-    if (seen === 'off') return { proven: true, evidence: `${node} has no power, and its services no clock` }
-    // A service that was stopped, or has been started elsewhere, says nothing: what was set is then still there for its
-    // next start.
+    if (seen === 'off') return { proven: true, evidence: `${node} is powered off, so no service is running` }
+    // A service that was stopped or moved reports no time. The offset still applies to its next start.
     return seen.offsetS === undefined || isAbout(seen.offsetS, parameters.offsetS)
       ? { proven: true, evidence: seen.said }
       : { proven: false, why: seen.said }
@@ -103,10 +102,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
   undo: (_parameters, node, lease) => `as root on ${node}: sh /run/haywire-${lease}.undo; ${disarmByHand(lease)}`,
 }
 
-/**
- * Waits until the service says so itself. One that does not run has no clock: that is enough to be right, and not to be
- * wrong.
- */
+/** Waits until the service reports the offset. If it is not running, that proves the heal but not the fault. */
 function becomes(
   wantedS: number,
   parameters: ClockOffset,
@@ -114,7 +110,7 @@ function becomes(
   context: FaultContext,
 ): Promise<{ observed: string }> {
   return eventually(
-    `the clock of ${parameters.service} on ${node} is ${wantedS === 0 ? 'right' : `off by ${signed(wantedS)} s`}`,
+    `the clock of ${parameters.service} on ${node} is ${wantedS === 0 ? 'correct' : `off by ${signed(wantedS)} s`}`,
     async () => {
       const { offsetS, said } = await offsetOf(parameters, node, context)
       return {
@@ -127,7 +123,7 @@ function becomes(
   )
 }
 
-/** The service's own word against the node's time of day; undefined where the service says none. */
+/** The time that the service reports, minus the node's; undefined if it reports none. */
 async function offsetOf(
   parameters: ClockOffset,
   node: string,
@@ -138,13 +134,13 @@ async function offsetOf(
   const [said = '', right = ''] = (
     await asRoot(node, `said=$(${show}); echo "\${said:--}"; date +%s.%N`, context)
   ).split('\n')
-  if (said === '-') return { offsetS: undefined, said: `${service} on ${node} says no time: it does not run` }
+  if (said === '-') return { offsetS: undefined, said: `${service} on ${node} reports no time: it is not running` }
   const offsetS = Number(said) - Number(right)
   if (!Number.isFinite(offsetS))
-    throw new Error(`${service} on ${node} was to say seconds since 1970, but said ${JSON.stringify(said)}`)
+    throw new Error(`${service} on ${node} should print seconds since 1970, but printed ${JSON.stringify(said)}`)
   return {
     offsetS,
-    said: `by its own word the clock of ${service} on ${node} is off by ${signed(Math.round(offsetS * 10) / 10)} s`,
+    said: `${service} on ${node} reports a clock that is off by ${signed(Math.round(offsetS * 10) / 10)} s`,
   }
 }
 
@@ -161,7 +157,7 @@ function clockOf({ service }: ClockOffset, { access: { target } }: Pick<FaultCon
   if (!clock)
     throw new AccessError(
       'missing',
-      `the target ${target.name} has no way to set the clock of ${service}; it has some for: ${Object.keys(target.clocks ?? {}).join(', ') || 'no service'}`,
+      `the target ${target.name} has no way to set the clock of ${service}; services under \`clocks\`: ${Object.keys(target.clocks ?? {}).join(', ') || 'no service'}`,
     )
   return clock
 }

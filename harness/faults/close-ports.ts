@@ -1,5 +1,4 @@
-// Some ports are closed between a node and the others, silently and in both directions, as by a firewall between them;
-// everything else passes.
+// Blocks some ports between a node and its peers in both directions, like a firewall that drops packets silently.
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
@@ -20,11 +19,14 @@ export type Port = `${'tcp' | 'udp'} ${number}`
 
 interface ClosedPorts {
   ports: Port[]
-  /** found on the node before they are closed */
+  /** found on the node by `prepare` */
   plan?: Plan
 }
 
-/** `closePorts(node, ['tcp 4372'])`: whichever end of a connection has that port. */
+/**
+ * Blocks ports between the node and its peers: `closePorts(node, ['tcp 4372'])`. It matches the source port as well as
+ * the destination port. Clients are not affected.
+ */
 export function closePorts(node: NodeLike, ports: Port[]): Fault<ClosedPorts> {
   return {
     kind: 'close-ports',
@@ -39,9 +41,8 @@ export function closePorts(node: NodeLike, ports: Port[]): Fault<ClosedPorts> {
 
 export const closePortsKind: FaultKind<ClosedPorts> = {
   name: 'close-ports',
-  what: 'Some ports are closed between a node and the other nodes, as by a firewall that drops packets.',
-  details:
-    'Open connections on those ports get nothing through any more. Everything else passes, and clients reach every port.',
+  what: 'Blocks some ports between a node and its peers, like a firewall that drops packets.',
+  details: 'Established connections on those ports stall. All other traffic passes, and clients reach every port.',
   effect: () => 'hurt',
   drops: ({ ports }) => ({ direction: 'both', ports }),
   needs: ['root-shell', 'nft'],
@@ -63,7 +64,7 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
     const counters = ports.flatMap(port => ways('both').map(way => ({ port, way, name: counterOf(port, way) })))
     return proofOf(
       eventually(
-        'a packet of our own was lost at every port, in both directions',
+        'a test packet was dropped at every port, in both directions',
         async () => {
           const own = known(plan).links.flatMap(({ known }) => known?.own ?? [])
           await Promise.allSettled([
@@ -85,9 +86,9 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
             observed:
               open.length === 0
                 ? counters
-                    .map(({ port, way, name }) => `${counted.get(name)} packets lost ${way} at ${port}`)
+                    .map(({ port, way, name }) => `${counted.get(name)} packets dropped ${way} at ${port}`)
                     .join(', ')
-                : `nothing lost yet ${open.map(({ port, way }) => `${way} at ${port}`).join(', ')}`,
+                : `nothing dropped yet ${open.map(({ port, way }) => `${way} at ${port}`).join(', ')}`,
           }
         },
         { within: countedWithin, every: '20ms', signal: context.signal },
@@ -97,10 +98,10 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
 
   async inForce(_parameters, node, context) {
     const said = await unlessOff(node, context, () => asRoot(node, nft.whetherThere(context.lease, 'drop'), context))
-    if (said === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
+    if (said === 'off') return { proven: true, evidence: `${node} is powered off, so no traffic passes` }
     return said.trim() === 'there'
       ? { proven: true, evidence: `the ports of ${node} are closed` }
-      : { proven: false, why: `${node} has no closed ports ${context.lease} any more` }
+      : { proven: false, why: `the ports of ${node} are no longer blocked (lease ${context.lease})` }
   },
 
   heal: (_parameters, node, context) => takeAway(nft.end(context.lease, 'drop'), node, context),
@@ -108,7 +109,7 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
   async proveHealed({ plan }, node, context) {
     return plan
       ? goneAndPassing(nft.whetherThere(context.lease, 'drop'), plan, node, context)
-      : { proven: true, evidence: 'it was never done' }
+      : { proven: true, evidence: 'it was never injected' }
   },
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,
@@ -119,7 +120,7 @@ function othersThan(node: string, { access }: FaultContext): string[] {
 }
 
 function known(plan: Plan | undefined): Plan {
-  if (!plan) throw new Error('the links of the node are not known: prepare comes first')
+  if (!plan) throw new Error('the links of the node are not known: call prepare first')
   return plan
 }
 
@@ -127,14 +128,14 @@ function counterOf(port: Port, way: 'in' | 'out'): string {
   return `${port.replace(' ', '_')}_${way}`
 }
 
-/** A chain per network card and direction, which lets everything pass but what has one of these ports at either end. */
+/** One chain per network card and direction. It drops only packets from or to one of these ports. */
 export function rulesetFor(lease: string, ports: Port[], plan: Plan): string {
   const { ip, ip6 } = byFamily(plan.peers?.addresses ?? [])
   const counters = ways('both').flatMap(way => ports.map(port => `  counter ${counterOf(port, way)} {\n  }\n`))
   const chains = cardsOf(plan).flatMap(({ cards }, index) =>
     ways('both').map(way => {
       const [hook, there] = way === 'in' ? ['ingress', 'saddr'] : ['egress', 'daddr']
-      // What is dropped on its way out is told to its sender; what is sent to the loopback device instead is not.
+      // Dropping an outgoing packet returns an error to its sender. Forwarding it to the loopback device does not.
       const lose = way === 'in' ? 'drop' : 'fwd to "lo"'
       const rules = ports.flatMap(port => {
         const [protocol = '', number = ''] = port.split(' ')
@@ -154,7 +155,7 @@ export function rulesetFor(lease: string, ports: Port[], plan: Plan): string {
   return `table ${nftTable(lease, 'drop')} {\n${[...counters, ...chains].join('')}}\n`
 }
 
-/** A packet of our own to each port of each address. The port is closed, so a connection is given up at once. */
+/** Sends a test packet to each port of each address. The port is blocked, so the attempt is abandoned at once. */
 function knocks(ports: Port[], addresses: string[]): string {
   return ports
     .flatMap(port =>

@@ -1,4 +1,4 @@
-// The file system under a node's database: which one it is, whether it may be harmed, and whether it takes a write.
+// Finds the file system of a node's database, decides whether a fault may touch it, and tests whether it is writable.
 import type { FaultContext } from '../fault.ts'
 import { asRoot } from './on-node.ts'
 
@@ -6,7 +6,7 @@ export interface DatabaseDisk {
   path: string
   user: string
   mountPoint: string
-  /** as the kernel calls it: `loop0`, `sdb1`; absent where no single device is under it */
+  /** the kernel's name, such as `loop0` or `sdb1`; absent if it is not on a single device */
   device?: string
   /** `ext4` */
   type: string
@@ -16,17 +16,17 @@ export interface DatabaseDisk {
 /** Network and cluster file systems are shared with other nodes, and a ZFS dataset with the rest of its pool. */
 const sharedTypes = /^(?:nfs4?|cifs|smb3|ceph|fuse\.glusterfs|gfs2|ocfs2|zfs)$/
 
-/** How a write of the database's user ended. */
+/** The result of a test write as the database's user. */
 export type WriteEnd = 'written' | 'no space' | 'read-only'
 
-/** Throws unless the target names one that is apart from the node's root. */
+/** Throws unless the target names a disk that is separate from the node's root file system. */
 export async function databaseDisk(
   node: string,
   context: Pick<FaultContext, 'access' | 'signal'>,
 ): Promise<DatabaseDisk> {
   const named = context.access.target.databaseDisk
   if (!named)
-    throw new Error(`the target ${context.access.target.name} names no disk of the database's own (databaseDisk)`)
+    throw new Error(`the target ${context.access.target.name} has no separate database disk (add \`databaseDisk\`)`)
   const { path, user } = named
   const said = await asRoot(
     node,
@@ -40,7 +40,7 @@ readlink -f "/sys/dev/block/$(findmnt --noheadings --raw --first-only --output M
   return { path, user, ...readDisk(said, node, path) }
 }
 
-/** Throws when it is the node's root, or was not understood. */
+/** Throws if it is the root file system, or if the output cannot be parsed. */
 export function readDisk(
   said: string,
   node: string,
@@ -48,11 +48,10 @@ export function readDisk(
 ): Pick<DatabaseDisk, 'mountPoint' | 'device' | 'type' | 'sizeGiB'> {
   const [, number = '', type = '', mountPoint = '', rootNumber = '', blockBytes = '', blocks = '', link = ''] =
     /^(\d+:\d+) (\S+) (\S+)\n(\d+:\d+)\n(\d+) (\d+)\n(\S*)\s*$/.exec(said) ?? []
-  if (number === '')
-    throw new Error(`it cannot be told which file system of ${node} ${path} is on: ${JSON.stringify(said)}`)
+  if (number === '') throw new Error(`cannot find the file system of ${path} on ${node}: ${JSON.stringify(said)}`)
   if (number === rootNumber)
     throw new Error(
-      `${path} is on the root file system of ${node}: whatever harms that harms the whole node, and our way into it`,
+      `${path} is on the root file system of ${node}: a disk fault there could break the node and lock Haywire out`,
     )
   if (sharedTypes.test(type))
     throw new Error(`${path} of ${node} is on ${type}, whose space is shared: a disk fault there would harm others too`)
@@ -65,16 +64,13 @@ export function readDisk(
   }
 }
 
-/** What was found before the fault was done. */
+/** The file system that `prepare` found. */
 export function known<D extends DatabaseDisk>(found: D | undefined): D {
-  if (!found) throw new Error('the file system is not known: prepare comes first')
+  if (!found) throw new Error('the file system is not known: call prepare first')
   return found
 }
 
-/**
- * Writes one block to the disk as the database's user, and takes it away again. Throws when that ends in a way that
- * neither fault causes.
- */
+/** Writes one block as the database's user and deletes it. Throws on an error that neither disk fault causes. */
 export async function tryWrite(
   { path, user }: Pick<DatabaseDisk, 'path' | 'user'>,
   node: string,

@@ -1,5 +1,4 @@
-// The disk under a node's database is full, to the last block: by a file of our own, as by a log that nobody looks
-// after.
+// Fills the disk of a node's database to the last block with one file, as a runaway log would.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
@@ -8,9 +7,9 @@ import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-un
 import { databaseDisk, known, tryWrite, type DatabaseDisk } from './database-disk.ts'
 import { asRoot, proofOf } from './on-node.ts'
 
-/** What others give back just then is taken in the next round. */
+/** Space that other processes free meanwhile is taken in the next round. */
 const fullWithin = '15s'
-/** A file system gives blocks back when its journal has been written. */
+/** A file system frees blocks only after it has written its journal. */
 const freeWithin = '15s'
 
 interface DiskFull {
@@ -24,7 +23,7 @@ export function diskFull(node: NodeLike): Fault<DiskFull> {
     kind: 'disk-full',
     node: nameOf(node),
     parameters: {},
-    title: message('fault.disk-under-database-full', 'the disk under the database of {node} is full', {
+    title: message('fault.disk-under-database-full', 'fill the database disk of {node}', {
       node: nameOf(node),
     }),
   }
@@ -32,9 +31,11 @@ export function diskFull(node: NodeLike): Fault<DiskFull> {
 
 export const diskFullKind: FaultKind<DiskFull> = {
   name: 'disk-full',
-  what: 'The disk under the database is filled up.',
+  what: 'Fills the disk that holds the database.',
   details:
-    'One file takes every free block, also those reserved for root; what is written already can still be overwritten. The fault lasts as long as that file is whole: room that the product itself frees stays free. Never the root file system, and never a disk larger than the target allows.',
+    'One file takes every free block, including those reserved for root. Existing data can still be overwritten, ' +
+    'and space that the product frees stays free. Haywire never fills the root file system, or a disk larger ' +
+    'than the target allows.',
   effect: () => 'hurt',
   needs: ['root-shell', 'database-disk'],
 
@@ -43,11 +44,11 @@ export const diskFullKind: FaultKind<DiskFull> = {
     const largest = context.access.target.databaseDisk?.largestGiB ?? 0
     if (found.sizeGiB > largest)
       throw new Error(
-        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, and none larger than ${largest} GiB is filled: databaseDisk.maxSize in the target file raises that`,
+        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, above the limit of ${largest} GiB; raise databaseDisk.maxSize in the target file`,
       )
     const end = await tryWrite(found, node, context)
     if (end !== 'written')
-      throw new Error(`${found.mountPoint} of ${node} refuses writes already (${end}), and not by us`)
+      throw new Error(`${found.mountPoint} of ${node} already rejects writes before the fault (${end})`)
     const uuid = await uuidAt(found, node, context)
     return { found: { ...found, ...(uuid ? { uuid } : {}) } }
   },
@@ -55,7 +56,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
   async inject({ found }, node, context) {
     const file = fileOf(found, context.lease)
     await asRoot(node, arm({ lease: context.lease, undo: `rm -f ${file}`, afterMs: context.deadlineMs }), context)
-    context.armed(`the node removes the file by itself after ${context.deadlineMs} ms`)
+    context.armed(`the node removes the file automatically after ${context.deadlineMs} ms`)
     await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(file)}`, context)
   },
 
@@ -78,7 +79,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     const { ourMiB, said } = await inspect(known(found), node, context)
     return ourMiB > 0
       ? { proven: true, evidence: said }
-      : { proven: false, why: `somebody else has removed our file: ${said}` }
+      : { proven: false, why: `something else removed the fill file: ${said}` }
   },
 
   async heal({ found }, node, context) {
@@ -90,7 +91,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
   },
 
   async proveHealed({ found }, node, context): Promise<Proof> {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     const armed = await asRoot(node, whetherArmed(context.lease), context)
     if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
     const holder = await nodeWithDisk(found, node, context)
@@ -115,7 +116,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     `as root on ${node}: rm -f ${found?.path ?? 'PATH'}/haywire-${lease}.fill; ${disarmByHand(lease)}`,
 }
 
-/** A shared or replicated disk moves to another node in a failover, and takes our file along. */
+/** A shared or replicated disk moves to another node in a failover, with the fill file on it. */
 async function nodeWithDisk(
   disk: NonNullable<DiskFull['found']>,
   node: string,
@@ -141,10 +142,7 @@ function fileOf(found: DatabaseDisk | undefined, lease: string): string {
   return `${known(found).path}/haywire-${lease}.fill`
 }
 
-/**
- * Shell commands; they may be repeated, and take what has become free since. Large pieces at once, where the file
- * system can; the rest block by block.
- */
+/** Idempotent shell commands that take all free space: in large pieces if possible, and the rest block by block. */
 function fill(file: string): string {
   return `file=${file}
 ${isMounted('${file%/*}')} || { echo "\${file%/*} is no longer mounted" >&2; exit 1; }
@@ -162,7 +160,7 @@ done
 exit 0`
 }
 
-/** What a write ends with, and what our file takes. What is called free proves nothing: XFS keeps some of it back. */
+/** Tests with a write, because the reported free space proves nothing: XFS reserves some of it. */
 async function inspect(
   disk: DatabaseDisk,
   node: string,
@@ -179,6 +177,8 @@ async function inspect(
   return {
     end,
     ourMiB,
-    said: `a write of ${disk.user} to ${disk.mountPoint} of ${node} ends with: ${end}; ${leftBytes} bytes of ${(disk.sizeGiB * 1024).toFixed(0)} MiB are called free, our file takes ${ourMiB.toFixed(0)} MiB`,
+    said:
+      `test write by ${disk.user} to ${disk.mountPoint} of ${node}: ${end}; ${leftBytes} bytes of ` +
+      `${(disk.sizeGiB * 1024).toFixed(0)} MiB are reported free, the fill file takes ${ourMiB.toFixed(0)} MiB`,
   }
 }

@@ -1,5 +1,4 @@
-// The disk under a node's database turns read-only, as the kernel makes it when a disk returns errors: what is in the
-// journal is given up, and nothing is written any more.
+// Makes the disk of a node's database read-only, as the kernel does after I/O errors. The journal is aborted.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { bootLimitMs } from '../leases/limits.ts'
 import { message } from '../message.ts'
@@ -8,7 +7,7 @@ import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { databaseDisk, known, tryWrite, type DatabaseDisk, type WriteEnd } from './database-disk.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
-/** The kernel refuses from the moment on in which it is told of the error. */
+/** The kernel rejects writes as soon as the error is injected. */
 const readOnlyWithin = '5s'
 
 interface DiskReadOnly {
@@ -22,19 +21,19 @@ export function diskReadOnly(node: NodeLike): Fault<DiskReadOnly> {
     kind: 'disk-read-only',
     node: nameOf(node),
     parameters: {},
-    title: message(
-      'fault.disk-under-database-turns-read-only',
-      'the disk under the database of {node} turns read-only',
-      { node: nameOf(node) },
-    ),
+    title: message('fault.disk-under-database-turns-read-only', 'make the database disk of {node} read-only', {
+      node: nameOf(node),
+    }),
   }
 }
 
 export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   name: 'disk-read-only',
-  what: 'The file system under the database becomes read-only, as after a disk error.',
+  what: "Makes the database's file system read-only, as after a disk error.",
   details:
-    'An ext4 is told that its disk returned an error: it refuses every write from then on, and can still be read. Only a new mount ends that, so the node is switched off and on to heal it, and its boot checks the file system. The node stays reachable, and cannot undo it by itself.',
+    'Injects an error into ext4, which then rejects all writes but still serves reads. Only a new mount ends that, ' +
+    'so healing power-cycles the node, which checks the file system as it boots. The node stays reachable, ' +
+    'but cannot undo this fault by itself.',
   effect: () => 'restarted',
   needs: ['root-shell', 'database-disk', 'power'],
 
@@ -42,20 +41,18 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     const { device, ...disk } = await databaseDisk(node, context)
     if (disk.type !== 'ext4' || device === undefined)
       throw new Error(
-        `the file system at ${disk.mountPoint} of ${node} is ${disk.type}; only an ext4 on a device of its own can be made to fail`,
+        `the file system at ${disk.mountPoint} of ${node} is ${disk.type}; this fault needs ext4 on a separate device`,
       )
     const options = await asRoot(node, `cat /proc/fs/ext4/${device}/options`, context)
     if (!options.split('\n').includes('errors=remount-ro'))
       throw new Error(
-        `the file system at ${disk.mountPoint} of ${node} is not mounted with errors=remount-ro, so it would go on after an error, or take the node with it`,
+        `the file system at ${disk.mountPoint} of ${node} is not mounted with errors=remount-ro, so an error would be ignored or crash the node`,
       )
     const end = await tryWrite(disk, node, context)
     if (end !== 'written')
-      throw new Error(`${disk.mountPoint} of ${node} refuses writes already (${end}), and not by us`)
+      throw new Error(`${disk.mountPoint} of ${node} already rejects writes before the fault (${end})`)
     if ((await context.access.power(node).status(context.signal)) !== 'on')
-      throw new Error(
-        `the power of ${node} is said to be off, so nobody could mend its disk by switching it off and on`,
-      )
+      throw new Error(`the power driver reports ${node} as off, so a power cycle could not heal its disk`)
     await context.access.power(node).requireReturn?.(context.signal)
     return { found: { ...disk, device } }
   },
@@ -68,7 +65,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     const disk = known(found)
     return proofOf(
       eventually(
-        `${disk.mountPoint} of ${node} refuses writes`,
+        `${disk.mountPoint} of ${node} rejects writes`,
         async () => {
           const end = await tryWrite(disk, node, context)
           return { value: end, satisfied: end === 'read-only', observed: said(disk, node, end) }
@@ -81,7 +78,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   async inForce({ found }, node, context) {
     const disk = known(found)
     const end = await unlessOff(node, context, () => tryWrite(disk, node, context))
-    if (end === 'off') return { proven: true, evidence: `${node} has no power: nothing is written` }
+    if (end === 'off') return { proven: true, evidence: `${node} is powered off, so nothing is written` }
     return end === 'read-only'
       ? { proven: true, evidence: said(disk, node, end) }
       : { proven: false, why: said(disk, node, end) }
@@ -90,9 +87,9 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   async heal({ found }, node, context) {
     if (!found) return
     const power = context.access.power(node)
-    // It was on when it was begun, so whoever switched it off was mending it, and died.
+    // The node was on at injection, so an earlier heal must have died in the middle of the power cycle.
     if ((await power.status(context.signal)) === 'on') {
-      // It may be on its way up, for the same reason.
+      // For the same reason, it may still be booting.
       const { value: end } = await eventually(
         `${node} answers`,
         async () => ({ value: await writeAsMounted(node, context), satisfied: true, observed: 'it answers' }),
@@ -102,11 +99,11 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
       await power.off(context.signal)
     }
     await power.on(context.signal)
-    return 'its power was switched off and on'
+    return 'it was power-cycled'
   },
 
   async proveHealed({ found }, node, context) {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     return proofOf(
       eventually(
         `${found.mountPoint} of ${node} is mounted and can be written to`,
@@ -123,19 +120,16 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     `switch the power of ${node} off and on: its boot checks and mounts the file system. Or stop whatever uses it, and then as root on ${node}: umount ${found?.mountPoint ?? 'MOUNT-POINT'}; e2fsck -p /dev/${found?.device ?? 'DEVICE'}; mount ${found?.mountPoint ?? 'MOUNT-POINT'}`,
 }
 
-/** Throws where it is not mounted: what is written then goes to the root file system. */
+/** Throws if the disk is not mounted, because the write would go to the root file system. */
 async function writeAsMounted(node: string, context: FaultContext): Promise<WriteEnd> {
   return tryWrite(await databaseDisk(node, context), node, context)
 }
 
 function said({ user, mountPoint }: DatabaseDisk, node: string, end: WriteEnd): string {
-  return `a write of ${user} to ${mountPoint} of ${node} ends with: ${end}`
+  return `test write by ${user} to ${mountPoint} of ${node}: ${end}`
 }
 
-/**
- * Shell commands. In a container /sys is read-only, and so is what is mounted there: a second mount of it makes it
- * writable, and read-only again.
- */
+/** Shell commands that inject the error. In a container /sys is read-only, so it is briefly remounted writable. */
 function tellOfError(device: string, lease: string): string {
   const trigger = `fs/ext4/${device}/trigger_fs_error`
   const own = `/run/haywire-${lease}.sys`

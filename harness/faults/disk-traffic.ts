@@ -1,4 +1,4 @@
-// A neighbour keeps the disk of a node busy, as a backup does: whatever has to be on the disk waits for it.
+// A noisy neighbour keeps a node's disk busy, as a backup would, so that other disk I/O has to wait.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../cluster.ts'
@@ -11,7 +11,7 @@ import { asRoot, proofOf } from './on-node.ts'
 
 /** An overloaded node takes seconds to start Python. */
 const busyWithin = '20s'
-/** Its file takes no more than that, nor than a tenth of the free room. */
+/** The file is limited to this size, and to a tenth of the free space. */
 const mostMiB = 64
 const leastMiB = 8
 const shareOfRoom = 0.1
@@ -29,15 +29,17 @@ export function diskTraffic(node: NodeLike): Fault<DiskTraffic> {
     kind: 'disk-traffic',
     node: name,
     parameters: {},
-    title: message('fault.neighbour-keeps-disk-busy', 'a neighbour keeps the disk of {node} busy', { node: name }),
+    title: message('fault.neighbour-keeps-disk-busy', 'saturate the disk of {node} with I/O', { node: name }),
   }
 }
 
 export const diskTrafficKind: FaultKind<DiskTraffic> = {
   ...neighbour,
   name: 'disk-traffic',
-  what: 'A neighbour on the node reads and writes as much as its disk will bear.',
-  details: `In one file of ${mostMiB} MiB at most, and of a tenth of the free room: on the database's own disk where the target names that, else in /var/tmp. The file has no name, and goes with the process that writes to it.`,
+  what: "Noisy neighbour: a process reads and writes as fast as the node's disk allows.",
+  details:
+    `Uses one file of at most ${mostMiB} MiB and a tenth of the free space, on the target's databaseDisk or else ` +
+    'in /var/tmp. The file is unlinked, so it disappears with the process.',
   needs: ['root-shell', 'python'],
 
   async prepare(_parameters, node, context) {
@@ -45,16 +47,16 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
     const folder = context.access.target.databaseDisk?.path ?? '/var/tmp'
     const said = (await asRoot(node, `stat --file-system --format '%T %a %S' ${folder}`, context)).trim()
     const [type = '', blocks, blockBytes] = said.split(' ')
-    if (['tmpfs', 'ramfs'].includes(type)) throw new Error(`${folder} of ${node} is in its memory, and on no disk`)
+    if (['tmpfs', 'ramfs'].includes(type)) throw new Error(`${folder} of ${node} is in memory, not on a disk`)
     const roomMiB = Math.floor((Number(blocks) * Number(blockBytes)) / 2 ** 20)
     const fileMiB = Math.min(mostMiB, Math.floor(roomMiB * shareOfRoom))
     if (!(fileMiB >= leastMiB))
-      throw new Error(`${folder} of ${node} has ${roomMiB} MiB of free room, and ${leastMiB / shareOfRoom} are needed`)
+      throw new Error(`${folder} of ${node} has ${roomMiB} MiB of free space, and ${leastMiB / shareOfRoom} are needed`)
     return { found: { folder, fileMiB } }
   },
 
   async inject({ found }, node, context) {
-    if (!found) throw new Error('the disk is not known: prepare comes first')
+    if (!found) throw new Error('the disk is not known: call prepare first')
     await beginNeighbour(program, [found.folder, found.fileMiB], node, context)
   },
 
@@ -62,7 +64,7 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
     const { folder, fileMiB } = found ?? { folder: 'no folder', fileMiB: 0 }
     return proofOf(
       eventually(
-        `a neighbour of ours reads and writes on the disk of ${node}`,
+        `the load process reads and writes on the disk of ${node}`,
         async () => {
           const counted = await ofNeighbour('io', node, context)
           const mib = (name: string): number =>
@@ -71,7 +73,7 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
           return {
             value: written,
             satisfied: read >= fileMiB && written >= fileMiB,
-            observed: `our neighbour has read ${read} MiB from the disk under ${folder} of ${node}, and written ${written} MiB`,
+            observed: `the load process has read ${read} MiB from the disk under ${folder} of ${node}, and written ${written} MiB`,
           }
         },
         { within: busyWithin, every: '200ms', signal: context.signal },

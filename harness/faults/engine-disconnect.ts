@@ -1,5 +1,4 @@
-// The container engine takes a node's network cards away, and puts them back: on the node nothing is left of them, no
-// address, no route.
+// Removes a node's network cards through the container engine, with their addresses and routes, and puts them back.
 import { AccessError, type NetworkCard, type NetworkCards } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { listed, message } from '../message.ts'
@@ -10,7 +9,7 @@ import { passing } from './cut/passing.ts'
 import { survey, type Plan } from './cut/survey.ts'
 import { proofOf } from './on-node.ts'
 
-/** An engine answers when it is done. */
+/** The engine answers only when it is done. */
 const goneWithin = '5s'
 
 interface EngineDisconnect {
@@ -20,7 +19,10 @@ interface EngineDisconnect {
   found?: { cards: NetworkCard[]; answering: Plan['answering'] }
 }
 
-/** `engineDisconnect(node, ['public'])`: from those networks, at the same moment. */
+/**
+ * Removes the node's network cards on these networks, all at once: `engineDisconnect(node, ['public'])`. Only for
+ * twins, because it uses the container engine.
+ */
 export function engineDisconnect(node: NodeLike, from: string[]): Fault<EngineDisconnect> {
   return {
     kind: 'engine-disconnect',
@@ -34,16 +36,17 @@ export function engineDisconnect(node: NodeLike, from: string[]): Fault<EngineDi
   }
 }
 
-/** Only an engine can. */
+/** Only a container engine can remove network cards. */
 export function canTakeCards({ power }: Pick<Target, 'power'>): boolean {
   return power?.driver === 'engine'
 }
 
 export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
   name: 'engine-disconnect',
-  what: 'The container engine takes network cards away from a node.',
+  what: 'Removes network cards from a node through the container engine.',
   details:
-    'Their addresses and routes go with them. Healing puts the cards back with the same names, addresses and routes, but no virtual address: where that belongs is for the cluster to decide. Only the container engine can undo it.',
+    'Healing restores the cards with the same names, addresses and routes. It does not restore virtual IPs: the ' +
+    'cluster decides where they belong. Only the container engine can undo this fault.',
   effect: () => 'cut-off',
   needs: ['root-shell', 'network-cards'],
 
@@ -55,7 +58,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
   },
 
   async inject({ found }, node, context) {
-    if (!found) throw new Error('the network cards are not known: prepare comes first')
+    if (!found) throw new Error('the network cards are not known: call prepare first')
     await Promise.all(found.cards.map(card => cardsOf(node, context).takeAway(card, context.signal)))
   },
 
@@ -77,12 +80,12 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
   },
 
   async heal({ found }, node, context) {
-    // In the order in which they were found: an engine that numbers its cards then numbers them as before.
+    // Keep the original order, so that an engine that numbers its cards gives them the same names.
     for (const card of found?.cards ?? []) await cardsOf(node, context).putBack(card, context.signal)
   },
 
   async proveHealed({ found }, node, context): Promise<Proof> {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     const { access, signal } = context
     for (const card of found.cards) {
       const lacking = await cardsOf(node, context).lacking(card, signal)
@@ -91,7 +94,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
     if ((await access.power(node).status(signal)) === 'off')
       return {
         proven: true,
-        evidence: `${node} is connected again; it has no power, and will boot with its network cards`,
+        evidence: `${node} is connected again; it is powered off, and will boot with its network cards`,
       }
     return passing(
       `${found.cards.map(({ device, address, mac }) => `${device} of ${node} has ${address} and ${mac} again`).join(', ')}`,

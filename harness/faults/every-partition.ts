@@ -1,5 +1,5 @@
-// Every way in which a node loses networks and is still reached by us: they differ in who is told, and in what is left
-// on the node.
+// All the ways to partition a node while Haywire can still reach it. They differ in whether senders get an error, and
+// in what remains on the node.
 import type { Cluster, NodeLike } from '../cluster.ts'
 import type { Fault } from '../fault.ts'
 import { message } from '../message.ts'
@@ -8,15 +8,15 @@ import { canTakeCards, engineDisconnect } from './engine-disconnect.ts'
 import { isolate } from './isolate.ts'
 
 /**
- * By name, each a fault yet to be given its node; without the engine's own where the target has no engine, and without
- * halves and refusals where the nodes' ports are cut.
+ * Every kind of network partition that the target supports, by name, each as a function that takes the node. Removing a
+ * network card needs a container engine. One-way and rejecting partitions need a packet filter on the nodes.
  */
 export function everyPartition(
   { target }: Pick<Cluster, 'target'>,
   from: string[],
 ): Record<string, (node: NodeLike) => Fault> {
   return {
-    // First, so that those who meet it in turn go on with a card that came back as another one.
+    // First, so that the other partitions are then tested on a card that was removed and added again.
     ...(canTakeCards(target)
       ? {
           [message('fault.cut-taken-away-by-engine', 'taken away by the engine')]: (node: NodeLike) =>

@@ -1,4 +1,4 @@
-// Before a node gets another version its former one is noted, and whatever happens it is brought back in the end.
+// Records a node's version before an upgrade, and restores it at the end whatever happens.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
@@ -6,7 +6,7 @@ import type { OwnUpgrade } from '../target.ts'
 import { install, sayCommand, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
 
 interface FormerVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
-  /** what it runs, from `prepare` on */
+  /** the node's version, set by `prepare` */
   former?: string
 }
 
@@ -15,19 +15,19 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
     kind: 'former-version',
     node: nameOf(node),
     parameters: { version, back },
-    title: message('fault.let-have-another-version-for-while', 'let {node} have another version for a while', {
+    title: message('fault.let-have-another-version-for-while', 'record the version of {node}, to restore it later', {
       node: nameOf(node),
     }),
   }
 }
 
-/** `untilHealthy` comes before each node's turn: the node before it may still be on its way back into the cluster. */
+/** `untilHealthy` runs before each node's turn, because the previous node may still be rejoining the cluster. */
 export const formerVersionKind = (
   untilHealthy: (context: FaultContext) => Promise<void>,
 ): FaultKind<FormerVersion> => ({
   name: 'former-version',
-  what: 'What a node runs is noted before it is upgraded, and brought back in the end.',
-  details: 'Where the node has another version then, the command of the target file restores the former one.',
+  what: "Records a node's version before an upgrade, and restores it at the end.",
+  details: 'If the version has changed, healing runs `upgrade.rollback` from the target file.',
   effect: () => 'unharmed',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
@@ -41,7 +41,7 @@ export const formerVersionKind = (
 
   async heal({ version, back, former }, node, context) {
     await untilInstalled(node, back, context)
-    // One that was broken off in the middle may say nothing.
+    // After an interrupted upgrade, the node may report no version.
     const is = await versionOf(node, version, context).catch(() => undefined)
     context.signal.throwIfAborted()
     if (is === former) return

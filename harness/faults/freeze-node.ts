@@ -1,5 +1,4 @@
-// A whole node stops in its tracks and later goes on, as a virtual machine does that its host suspends: nobody on it
-// knows that time has passed.
+// Freezes a whole node and later resumes it, like a suspended virtual machine. Its processes do not notice the pause.
 import { AccessError, type Freezer } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message } from '../message.ts'
@@ -8,11 +7,11 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { proofOf } from './on-node.ts'
 import { catchUpClock, clockLagMs, readClock, type ClockReading } from './thawed-clock.ts'
 
-/** A hypervisor answers when it is done. */
+/** A hypervisor answers only when it is done. */
 const frozenWithin = '10s'
 /** From the thaw to a shell that answers. */
 const thawedWithin = '30s'
-/** How long a shell must not answer to count as frozen, in ms: a hundred times what it needs. */
+/** A shell that does not answer for this long counts as frozen, in ms: a hundred times its usual delay. */
 const silentForMs = 500
 
 interface FreezeNode {
@@ -32,16 +31,17 @@ export function freezeNode(node: NodeLike): Fault<FreezeNode> {
 
 export const freezeNodeKind: FaultKind<FreezeNode> = {
   name: 'freeze-node',
-  what: 'A whole node is frozen, and later goes on as if no time had passed.',
+  what: 'Freezes a whole node, like a suspended virtual machine, and later resumes it.',
   details:
-    'Nothing on it runs meanwhile, and nothing is lost, as with a suspended virtual machine. Healing sets its clock forward by the time that it lost. A container shares the kernel of its host, which goes on; it is silent because its network is cut, until 0.1 s after the thaw.',
+    'Nothing runs on the node meanwhile, and no state is lost. Healing advances its clock by the lost time. A ' +
+    "container's kernel keeps running on the host, so its network is also cut, until 0.1 s after the thaw.",
   effect: () => 'frozen',
   needs: ['root-shell', 'freezer'],
 
   async prepare(parameters, node, { access, signal }) {
     const power = access.power(node)
     if ((await power.status(signal)) !== 'on') throw new Error(`${node} is off, so it cannot be frozen`)
-    if (await freezerOf(access, node).frozen(signal)) throw new Error(`${node} is frozen already, and not by us`)
+    if (await freezerOf(access, node).frozen(signal)) throw new Error(`${node} is already frozen before the fault`)
     const clock = sharesHostClock(access) ? undefined : await readClock(node, { access, signal })
     return clock ? { clock } : parameters
   },
@@ -71,13 +71,13 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
   async inForce(_parameters, node, { access, signal }) {
     return (await freezerOf(access, node).frozen(signal))
       ? { proven: true, evidence: `${node} is frozen` }
-      : { proven: false, why: `somebody else has thawed ${node}` }
+      : { proven: false, why: `something else resumed ${node}` }
   },
 
   async heal({ clock }, node, { access, signal }) {
     const freezer = freezerOf(access, node)
-    // Also where it is not frozen: whoever began may have died in the middle. And where it is called off: that is what
-    // many say of a suspended machine.
+    // Thaw even if it is not frozen: the injection may have died halfway. Many drivers report a suspended machine as
+    // off.
     if ((await access.power(node).status(signal)) === 'off' && !(await suspended(freezer, signal))) return
     await freezer.thaw(signal)
     if (clock && (await proveThawed(node, { access, signal })).proven)
@@ -86,7 +86,7 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
 
   async proveHealed({ clock }, node, { access, signal }) {
     if ((await access.power(node).status(signal)) === 'off' && !(await suspended(freezerOf(access, node), signal)))
-      return { proven: true, evidence: 'the node has no power; it will boot anew' }
+      return { proven: true, evidence: 'the node is powered off; it will boot again' }
     const thawed = await proveThawed(node, { access, signal })
     if (!thawed.proven || sharesHostClock(access)) return thawed
     const lagMs = clock && (await clockLagMs(clock, node, { access, signal }))
@@ -107,7 +107,7 @@ function sharesHostClock({ target }: FaultContext['access']): boolean {
 function proveThawed(node: string, { access, signal }: Pick<FaultContext, 'access' | 'signal'>): Promise<Proof> {
   return proofOf(
     eventually(
-      `${node} goes on`,
+      `${node} has resumed`,
       async () => {
         const frozen = await freezerOf(access, node).frozen(signal)
         const answers = !frozen && (await answersIn(2000, node, { access, signal }))
@@ -124,7 +124,7 @@ function proveThawed(node: string, { access, signal }: Pick<FaultContext, 'acces
   )
 }
 
-/** A machine that really is off may not be one that can be asked. */
+/** A machine that really is off may not answer this question. */
 async function suspended(freezer: Freezer, signal: AbortSignal): Promise<boolean> {
   return freezer.frozen(signal).catch(() => false)
 }

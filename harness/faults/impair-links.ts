@@ -1,5 +1,4 @@
-// What a node sends is late, out of order, held up or lost, as on a bad line; proven by packets of our own, and by how long
-// their answers take.
+// Adds latency, reordering, a bandwidth limit or packet loss to what a node sends, and proves it with test packets.
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
@@ -15,18 +14,18 @@ import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
 /** An overloaded node takes seconds to send a packet and to count it. */
 const seenWithin = '20s'
-/** Packets of ours in each look: of a loss of one in a hundred some is then seen in a few of them. */
+/** Test packets per sample: enough to see a loss of 1 % within a few samples. */
 const packetsEach = 50
-/** Answers come no sooner than this part of the delay after their question, on average: some packets overtake others. */
+/** The average round trip must take at least this share of the delay; reordered packets are not delayed. */
 const leastOfDelay = 0.4
 
 const impairers: Record<Impairer['name'], Impairer> = { netem, relay }
 
 /** The latency and packet loss that `impairLinks` adds, and the networks and peers that it affects. */
 export interface ImpairOptions {
-  /** names of networks; all unless given */
+  /** The names of the networks. Default: all. */
   networks?: string[]
-  /** only what is for these nodes; everybody unless given */
+  /** Affects only packets to these nodes. Default: all packets. */
   peers?: NodeLike[]
 }
 
@@ -34,14 +33,15 @@ interface ImpairedLinks {
   impairment: Impairment
   networks?: string[]
   peers?: string[]
-  /** found on the node before: with which tool, and what */
+  /** the tool and the links, found on the node by `prepare` */
   tool?: Impairer['name']
   plan?: Plan
 }
 
 /**
- * `impairLinks(node, { delayMs: 80 })` makes all that it sends 80 ms late; `impairLinks(node, { lossPercent: 5 }, { peers:
- * [other] })` loses one packet in twenty to one peer.
+ * Adds latency, packet loss, reordering or a bandwidth limit to the packets that a node sends. `impairLinks(node, {
+ * delayMs: 80 })` delays all of them by 80 ms; `impairLinks(node, { lossPercent: 5 }, { peers: [other] })` drops 5 % of
+ * those to one peer.
  */
 export function impairLinks(
   node: NodeLike,
@@ -62,19 +62,20 @@ export function impairLinks(
       ...(whom ? { peers: whom } : {}),
     },
     title: whom
-      ? message('fault.impair-links-to-peers', '{impairment} for what {node} sends to {peers} on {networks}', {
+      ? message('fault.impair-links-to-peers', '{impairment} for packets from {node} to {peers} on {networks}', {
           ...values,
           peers: listed(whom),
         })
-      : message('fault.impair-links', '{impairment} for what {node} sends on {networks}', values),
+      : message('fault.impair-links', '{impairment} for packets from {node} on {networks}', values),
   }
 }
 
 export const impairLinksKind: FaultKind<ImpairedLinks> = {
   name: 'impair-links',
-  what: 'What a node sends is late, out of order, held up or lost, as on a bad line.',
+  what: 'Adds latency, packet loss, reordering or a bandwidth limit to the packets that a node sends.',
   details:
-    'By netem where the kernel has it, and else by a program of ours on the node, which needs nft and Python. What the node receives is left alone. Only our own SSH session is not impaired, for healing.',
+    'Uses netem if the kernel has it, or else a small relay on the node, which needs nft and Python. Incoming ' +
+    "packets and Haywire's own SSH session are not affected.",
   effect: () => 'hurt',
   needs: ['impaired-links'],
 
@@ -97,14 +98,14 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     const { tool, ...found } = known(parameters)
     const links = { lease: context.lease, ...found }
     const [apply, undo] = [tool.begin(links), tool.end(links)]
-    await applyWithRollback(node, { apply, undo, describeUndo: 'the node takes the impairment away' }, context)
+    await applyWithRollback(node, { apply, undo, describeUndo: 'the node removes the impairment' }, context)
   },
 
   prove(parameters, node, context) {
     const { tool, plan, impairment } = known(parameters)
     return proofOf(
       eventually(
-        'packets of our own were impaired on every link where somebody is known',
+        'test packets were impaired on every link with a known peer',
         async () => {
           const [answers, counters] = await sendAndCount(tool, plan, node, context)
           const counted = tool.counted(counters)
@@ -133,10 +134,10 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     const said = await unlessOff(node, context, () =>
       asRoot(node, tool.whetherThere({ lease: context.lease, plan }), context),
     )
-    if (said === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
+    if (said === 'off') return { proven: true, evidence: `${node} is powered off, so no traffic passes` }
     return /^there$/m.test(said)
       ? { proven: true, evidence: `the links of ${node} are impaired` }
-      : { proven: false, why: `the links of ${node} are impaired no longer` }
+      : { proven: false, why: `the links of ${node} are no longer impaired` }
   },
 
   async heal(parameters, node, context) {
@@ -146,7 +147,7 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
   },
 
   async proveHealed(parameters, node, context) {
-    if (!parameters.plan) return { proven: true, evidence: 'it was never done' }
+    if (!parameters.plan) return { proven: true, evidence: 'it was never injected' }
     const { tool, plan } = known(parameters)
     return goneAndPassing(tool.whetherThere({ lease: context.lease, plan }), plan, node, context)
   },
@@ -162,11 +163,11 @@ function known({ plan, tool = 'netem', impairment }: ImpairedLinks): {
   tool: Impairer
   impairment: Impairment
 } {
-  if (!plan) throw new Error('the links of the node are not known: prepare comes first')
+  if (!plan) throw new Error('the links of the node are not known: call prepare first')
   return { plan, tool: impairers[tool], impairment }
 }
 
-/** How long peers took to answer, in ms, for those who answered a ping before; and what the node has counted. */
+/** The round-trip times of the peers that answered a ping before, in ms, and the node's counters. */
 async function sendAndCount(
   tool: Impairer,
   plan: Plan,
@@ -212,16 +213,16 @@ function sayImpairment({ delayMs, jitterMs, lossPercent, reorderPercent, kbitPer
     ...(delayMs === undefined
       ? []
       : [
-          message('fault.latency', '{ms} ms of delay', {
+          message('fault.latency', '{ms} ms latency', {
             ms: jitterMs === undefined ? delayMs : `${delayMs} ± ${jitterMs}`,
           }),
         ]),
     ...(lossPercent === undefined ? [] : [message('fault.packet-loss', '{percent} % lost', { percent: lossPercent })]),
     ...(reorderPercent === undefined
       ? []
-      : [message('fault.reordering', '{percent} % out of order', { percent: reorderPercent })]),
+      : [message('fault.reordering', '{percent} % reordering', { percent: reorderPercent })]),
     ...(kbitPerSecond === undefined
       ? []
-      : [message('fault.bandwidth', 'no more than {rate} kbit/s', { rate: kbitPerSecond })]),
+      : [message('fault.bandwidth', 'a bandwidth limit of {rate} kbit/s', { rate: kbitPerSecond })]),
   ].join(', ')
 }

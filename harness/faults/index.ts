@@ -1,4 +1,4 @@
-// The kinds of fault that any node can suffer; a system adds its own.
+// The kinds of fault that work on any node. Each system adds its own.
 import type { FaultKind } from '../fault.ts'
 import { blipsKind } from './blips.ts'
 import { clockOffsetKind } from './clock-offset.ts'

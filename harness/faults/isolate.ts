@@ -1,5 +1,5 @@
-// A node is cut off from networks or peers: as if its cable had been pulled, or as by a firewall that says no; proven
-// by packets of our own.
+// Network partition: cuts a node off from networks or peers by dropping or rejecting packets, and proves it with test
+// packets.
 import { setTimeout as pause } from 'node:timers/promises'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { listed, message, nested } from '../message.ts'
@@ -23,30 +23,31 @@ import {
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
-/**
- * A packet on a LAN needs less than 1 ms; a node whose processors are overloaded needs seconds to send and to count
- * one.
- */
+/** A packet on a LAN needs less than 1 ms, but a node with overloaded CPUs needs seconds to send and count one. */
 const countedWithin = '20s'
 /** A command on another node takes some 8 ms to send its packet. */
 const sentWithinMs = 15
 
+const nftAdvice =
+  ' (nft needs Linux 5.16 and nftables 1.0.1 or newer for it; to use iptables instead, ' +
+  'set `nft: false` and `iptables: true` under `capabilities`)'
+
 /** Which networks, peers and directions `isolate` cuts. By default it cuts all of them. */
 export interface IsolateOptions {
-  /** names of networks; all unless given */
+  /** The names of the networks. Default: all. */
   from?: string[]
-  /** only what goes to and comes from these nodes; everybody unless given */
+  /** Cuts only the traffic to and from these nodes. Default: all traffic. */
   peers?: NodeLike[]
   direction?: Direction
-  /** `drop` unless given: nobody is told */
+  /** `drop` (the default) discards packets silently; `reject` returns an error to the sender. */
   manner?: Manner
 }
 
 interface Isolation extends PartitionScope, ByPorts {
   direction: Direction
-  /** in a journal of before there were two, none: drop */
+  /** absent in old journals, where it means `drop` */
   manner?: Manner
-  /** found on the node before the cut: with which tool, and what */
+  /** the tool and the links, found on the node by `prepare` */
   tool?: Firewall['name']
   plan?: Plan
 }
@@ -54,8 +55,8 @@ interface Isolation extends PartitionScope, ByPorts {
 const firewalls: Record<Firewall['name'], Firewall> = { nft, iptables }
 
 /**
- * `isolate(node)` cuts it off from everything, `isolate(node, { from: ['heartbeat'] })` from one network,
- * `isolate(node, { peers: [other], direction: 'in' })` lets it no longer hear one peer.
+ * Partitions a node from the network. `isolate(node)` cuts it off from everything, `isolate(node, { from: ['heartbeat']
+ * })` from one network, and `isolate(node, { peers: [other], direction: 'in' })` drops only the packets from one peer.
  */
 export function isolate(
   node: NodeLike,
@@ -63,7 +64,7 @@ export function isolate(
 ): Fault<Isolation> {
   const name = nameOf(node)
   const whom = peers?.map(nameOf)
-  // As target files are read: whichever case a scenario has them in.
+  // Network names are case-insensitive, as in target files.
   const networks = from?.map(network => network.toLowerCase())
   const where = networks
     ? message('fault.one-network', 'the network {network}', { network: listed(networks) })
@@ -77,7 +78,7 @@ export function isolate(
     out: message('fault.outgoing-only', 'outgoing only'),
   }[direction]
   const manners =
-    manner === 'reject' ? message('step.refusing', '{directions}, refusing', { directions: nested(how) }) : how
+    manner === 'reject' ? message('step.refusing', '{directions}, rejecting packets', { directions: nested(how) }) : how
   return {
     kind: 'isolate',
     node: name,
@@ -92,10 +93,13 @@ export function isolate(
 
 const onNode: LastingKind<Isolation> = {
   name: 'isolate',
-  what: 'A node is cut off from networks or from other nodes.',
+  what: 'Network partition: cuts a node off from networks or from other nodes.',
   details:
-    'Packets are dropped, or refused so that the sender is told. With nft also ARP and raw packets are dropped; iptables lets those two pass. Only our own SSH session goes on, for healing. The links stay up, so the node sees no lost carrier. Where a node has no nft, iptables or root shell, commands of the target cut its ports at the switch: that takes the carrier away, and our session.',
-  // Clients are no peers: they still come in.
+    'Packets are dropped silently, or rejected with an error. nft also drops ARP and raw packets; iptables does ' +
+    "not. Only Haywire's SSH session still passes, for healing. The links keep their carrier. If a node has no " +
+    "nft, iptables or root shell, the target's `network` commands disable its switch ports, which drops the " +
+    'carrier and the SSH session.',
+  // Clients are not peers, so they still reach the node.
   effect: ({ peers }) => (peers ? 'cut-apart' : 'cut-off'),
   drops: ({ direction, peers }) => ({ direction, ...(peers && { peers }) }),
   needs: ['firewall'],
@@ -105,10 +109,10 @@ const onNode: LastingKind<Isolation> = {
     const { direction, manner = 'drop' } = parameters
     const plan = await survey(parameters, node, context)
     requireSessionSurvives(plan, node)
-    // The kernel's own word on whether it can do that, without doing it.
+    // Asks the kernel whether it supports the rules, without applying them.
     await asRoot(node, tool.check({ lease: context.lease, direction, manner, plan }), context).catch((cause: Error) => {
       throw new Error(
-        `${tool.name} on ${node} cannot make that cut${tool === nft ? ' (at the network card that needs Linux 5.16 and nftables 1.0.1 or newer; iptables makes it where the capabilities of the target are nft: false, iptables: true)' : ''}: ${cause.message}`,
+        `${tool.name} on ${node} cannot create this partition${tool === nft ? nftAdvice : ''}: ${cause.message}`,
         { cause },
       )
     })
@@ -119,14 +123,14 @@ const onNode: LastingKind<Isolation> = {
     const { plan, direction, manner, tool } = known(parameters)
     const { lease } = context
     const [apply, undo] = [tool.begin({ lease, direction, manner, plan }), tool.end(lease, manner)]
-    await applyWithRollback(node, { apply, undo, describeUndo: 'the node takes the cut away' }, context)
+    await applyWithRollback(node, { apply, undo, describeUndo: 'the node removes the partition' }, context)
   },
 
   async prove(parameters, node, context) {
     const { plan, tool, direction, manner } = known(parameters)
     const proof = await proofOf(
       eventually(
-        'a packet of our own was counted and lost on every link, in every direction that is cut',
+        'a test packet was dropped on every link, in every blocked direction',
         async () => {
           const counted = tool.counted(await sendAndCount(parameters, node, context))
           const parts = plan.links.map((link, index) => describeLink(link, index, direction, counted))
@@ -146,10 +150,10 @@ const onNode: LastingKind<Isolation> = {
   async inForce(parameters, node, context) {
     const { tool, manner } = known(parameters)
     const said = await unlessOff(node, context, () => asRoot(node, tool.whetherThere(context.lease, manner), context))
-    if (said === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
+    if (said === 'off') return { proven: true, evidence: `${node} is powered off, so no traffic passes` }
     return said.trim() === 'there'
-      ? { proven: true, evidence: `${node} has the cut` }
-      : { proven: false, why: `${node} has no cut ${context.lease} any more` }
+      ? { proven: true, evidence: `${node} is partitioned` }
+      : { proven: false, why: `${node} is no longer partitioned (lease ${context.lease})` }
   },
 
   async heal(parameters, node, context) {
@@ -159,7 +163,7 @@ const onNode: LastingKind<Isolation> = {
   },
 
   async proveHealed(parameters, node, context) {
-    if (!parameters.plan) return { proven: true, evidence: 'it was never done' }
+    if (!parameters.plan) return { proven: true, evidence: 'it was never injected' }
     const { tool, manner, plan } = known(parameters)
     return goneAndPassing(tool.whetherThere(context.lease, manner), plan, node, context)
   },
@@ -173,22 +177,23 @@ export const isolateKind = orByPorts(onNode, {
   networks({ from, peers, direction, manner }, all) {
     if (peers || direction !== 'both' || manner === 'reject')
       throw new Error(
-        'a port loses everything in both directions, silently: half of a network, a single peer or a refusal needs nft or iptables and a root shell',
+        'a switch port can only drop all traffic: a one-way, single-peer or rejecting partition needs nft or ' +
+          'iptables and a root shell',
       )
     return from ?? all
   },
 })
 
-/** What was found before the cut. */
+/** What `prepare` found. */
 function known(
   parameters: Isolation,
 ): Omit<Isolation, 'tool' | 'plan' | 'manner'> & { plan: Plan; manner: Manner; tool: Firewall } {
   const { plan, tool = 'nft', manner = 'drop' } = parameters
-  if (!plan) throw new Error('the links of the node are not known: prepare comes first')
+  if (!plan) throw new Error('the links of the node are not known: call prepare first')
   return { ...parameters, plan, manner, tool: firewalls[tool] }
 }
 
-/** Packets of our own, from everybody to the node and from the node to everybody; then what its counters say. */
+/** Sends test packets to and from the node, then reads its counters. */
 async function sendAndCount(
   parameters: Isolation,
   node: string,
@@ -209,8 +214,8 @@ async function sendAndCount(
           ...(ours && !peers ? [ssh.harness] : []),
         ])
   const incoming = direction === 'out' ? [] : sendTo(there, !peers, { access, signal })
-  // What comes after the count needs another one, which takes longer than this. A peer that is down cannot send, and we are
-  // not on every network; the counters tell whether somebody could.
+  // A packet that arrives after the count costs another round, which takes longer than this sleep. Failed sends are
+  // ignored: a peer may be down, and the counters show whether any packet arrived.
   await Promise.race([Promise.allSettled(incoming), pause(sentWithinMs, undefined, { signal })])
   return asRoot(node, `${packets(outgoing)}; sleep 0.001; ${tool.counters(lease, manner)}`, { access, signal })
 }
@@ -221,16 +226,16 @@ function describeLink(
   direction: Direction,
   counted: Map<string, number>,
 ): { satisfied: boolean; observed: string } {
-  if (!known) return { satisfied: true, observed: `${device}: cut as well, but nobody is known there to send a packet` }
+  if (!known) return { satisfied: true, observed: `${device}: also blocked, but no known peer can send a test packet` }
   const counts = ways(direction).map(way => ({
-    way: way === 'in' ? 'coming in' : 'going out',
+    way: way === 'in' ? 'inbound' : 'outbound',
     packets: counted.get(`packets_${way}_${index}`) ?? 0,
     questions: counted.get(`questions_${way}_${index}`) ?? 0,
   }))
   const dropped = counts.map(({ way, packets, questions }) =>
     packets > 0 || questions === 0
-      ? `${packets} of our packets lost ${way}`
-      : `no packet of ours got as far, but ${questions} questions for its address were lost ${way}`,
+      ? `${packets} test packets dropped ${way}`
+      : `no test packet was sent, but ${questions} address lookups (ARP or NDP) were dropped ${way}`,
   )
   return {
     satisfied: counts.every(({ packets, questions }) => packets > 0 || questions > 0),

@@ -1,5 +1,4 @@
-// A service dies at once: SIGKILL to all its processes, no chance to say goodbye. Whether it comes back is the
-// product's affair.
+// Kills all processes of a service with SIGKILL. Restarting it is up to the product.
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message, nested } from '../message.ts'
@@ -10,24 +9,24 @@ import type { ProcessIdentity } from '../host/process-identity.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
 import { processesOf, runningService, runsAs, sayService, signalAll, stillThere, type Service } from './processes.ts'
 
-/** SIGKILL works when the process is next scheduled; one in uninterruptible sleep takes as long as its disk. */
+/** SIGKILL takes effect when the process is next scheduled; one in uninterruptible sleep waits for its disk. */
 const goneWithin = '5s'
-/** A service that forks faster than it can be killed is no service. */
+/** Give up on a service that forks faster than it can be killed. */
 const roundsMax = 10
-/** The node may have been fenced since the kill; a look that only informs must not hold up the healing. */
+/** The node may have been fenced since the kill. This query is only informative and must not delay healing. */
 const sampleTimeoutMs = 3000
 
 interface KillProcess {
   names: string[]
-  /** of the processes with these names only those that have it among their arguments */
+  /** only the processes that have this among their arguments */
   argument?: string
   /** found on the node before the kill */
   found?: { service: Service; processes: ProcessIdentity[] }
 }
 
 /**
- * One name is a systemd unit (`corosync`, `ssm-guard.service`), or else the exact name of processes; several are names
- * of processes.
+ * Kills a service with SIGKILL. A single name is a systemd unit (`corosync`, `ssm-guard.service`) or, if there is no
+ * such unit, an exact process name. Several names are process names.
  */
 export function killProcess(node: NodeLike, ...names: string[]): Fault<KillProcess> {
   return {
@@ -41,7 +40,7 @@ export function killProcess(node: NodeLike, ...names: string[]): Fault<KillProce
   }
 }
 
-/** Of several processes that are called the same, the one that works on that: a virtual machine is known by its image. */
+/** Like `killProcess`, but only for the processes with this argument, such as the image of one virtual machine. */
 export function killProcessWith(node: NodeLike, argument: string, ...names: string[]): Fault<KillProcess> {
   return {
     kind: 'kill-process',
@@ -57,9 +56,10 @@ export function killProcessWith(node: NodeLike, argument: string, ...names: stri
 
 export const killProcessKind: FaultKind<KillProcess> = {
   name: 'kill-process',
-  what: 'A service on a node is killed (SIGKILL).',
+  what: 'Kills a service on a node with SIGKILL.',
   details:
-    'That is all processes of its systemd unit, or all of certain names. Healing starts a unit that a boot would start, if nobody has started it since; everything else is left to the product.',
+    'Kills all processes of its systemd unit, or all with the given names. Healing starts the unit if it is ' +
+    'enabled at boot and still down. Everything else is left to the product.',
   effect: () => 'hurt',
   needs: ['root-shell'],
 
@@ -70,9 +70,8 @@ export const killProcessKind: FaultKind<KillProcess> = {
   },
 
   async inject({ found }, node, context) {
-    if (!found) throw new Error('the processes are not known: prepare comes first')
-    // In ticks of 10 ms, the unit of start times: whatever began before this is what was to be killed, forks of the
-    // last moment too.
+    if (!found) throw new Error('the processes are not known: call prepare first')
+    // In ticks of 10 ms, like process start times. Every process that started before this must die, late forks too.
     const killedAt = Math.round(Number((await asRoot(node, 'cat /proc/uptime', context)).split(' ')[0]) * 100)
     let left: ProcessIdentity[] = found.processes
     for (let round = 0; left.length > 0; round += 1) {
@@ -121,7 +120,7 @@ export const killProcessKind: FaultKind<KillProcess> = {
   },
 
   async proveHealed({ found }, node, context) {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     const { unit } = found.service
     if (!unit?.enabled) return leftToCluster(found.service, node, context)
     if ((await unlessOff(node, context, () => asRoot(node, ':', context))) === 'off') return goneWithPower
@@ -156,7 +155,7 @@ async function leftToCluster(service: Service, node: string, context: FaultConte
     if (!limit.expired && !(error instanceof AccessError)) throw error
     return {
       proven: true,
-      evidence: `nothing of the kill lasts; ${node} does not answer, so it is unknown what runs there`,
+      evidence: `the kill needs no undo; ${node} does not answer, so it is unknown what runs there`,
     }
   }
 }

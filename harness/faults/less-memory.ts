@@ -1,4 +1,4 @@
-// A neighbour takes a node's memory until little is left. Before anybody else is ended for it, it gives way.
+// Memory pressure: a process takes most of a node's memory. It is the first that the OOM killer ends.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../cluster.ts'
@@ -9,35 +9,35 @@ import { eventually } from '../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from './neighbour.ts'
 import { asRoot, proofOf, type NodeAccess } from './on-node.ts'
 
-/** All of the memory has to be written to once. On an overloaded host 150 MiB took 24 s; in ms. */
+/** In ms. Every page has to be written once; on an overloaded host, 150 MiB took 24 s. */
 const startsMs = 60_000
 const eachGiBMs = 2000
-/** With less the node itself would fail, and with it our way in, and what undoes the fault. */
+/** With less free memory the node itself would fail, including SSH and the undo timer. */
 const leastPercent = 5
 const leastMiB = 48
 /** What the node itself uses changes all the time. */
 const slack = 1.25
 const program = readFileSync(join(import.meta.dirname, 'less-memory.py'), 'utf8')
-/** A shell command that says how much of it is left, and how much there is. */
+/** A shell command that prints the available and the total memory. */
 const script = `${python} - <<'EOF'\n${program}EOF`
-/** A shell command that fails where a node's memory is that of its host. */
+/** A shell command that fails if the node shares its host's memory. */
 export const ownsMemory = `(${script}\n) 2>/dev/null | grep -q ' own$'`
 
 interface MemoryLimit {
-  /** of its memory that is left */
+  /** the share of memory that stays free */
   percent: number
   /** found on the node before */
   totalMiB?: number
 }
 
-/** `limitMemory(node, 10)`: a tenth of its memory is left. */
+/** Creates memory pressure: `limitMemory(node, 10)` leaves 10 % of the node's memory free. */
 export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit> {
   const name = nameOf(node)
   return {
     kind: 'less-memory',
     node: name,
     parameters: { percent },
-    title: message('fault.neighbour-leaves-of-its-memory', 'a neighbour leaves {node} {share} % of its memory', {
+    title: message('fault.neighbour-leaves-of-its-memory', 'leave {node} only {share} % of its memory', {
       node: name,
       share: percent,
     }),
@@ -47,9 +47,11 @@ export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit>
 export const lessMemoryKind: FaultKind<MemoryLimit> = {
   ...neighbour,
   name: 'less-memory',
-  what: 'A neighbour on the node takes its memory, until little is left.',
+  what: "Memory pressure: a process takes most of the node's memory.",
   details:
-    'A process holds it and has written to all of it. It gives back what others need beyond half of what was left, and the kernel would end it first; another one then takes its place. A container without a limit has the memory of its host, which is never taken.',
+    'The process writes to all the memory that it takes, and releases some if less than half of the remainder is ' +
+    'free. The OOM killer ends it first, and another then replaces it. The fault is refused in a container ' +
+    "without a memory limit, where it would take the host's memory.",
   needs: ['root-shell', 'python', 'own-memory'],
 
   async prepare({ percent }, node, context) {
@@ -58,13 +60,13 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     if (unsafe !== undefined) throw new Error(unsafe)
     const { leftMiB, totalMiB, isOwn } = await memoryOf(node, context)
     const toLeave = toLeaveMiB({ percent, totalMiB })
-    if (!isOwn) throw new Error(`${node} is a container without a limit: its memory is that of its host`)
+    if (!isOwn)
+      throw new Error(`${node} is a container without a memory limit, so this fault would take its host's memory`)
     if (!(percent >= leastPercent && toLeave >= leastMiB))
       throw new Error(
-        `${node} needs ${leastPercent} % of its memory, and ${leastMiB} MiB; ${percent} % are ${toLeave} MiB`,
+        `${node} needs ${leastPercent} % of its memory and at least ${leastMiB} MiB; ${percent} % is only ${toLeave} MiB`,
       )
-    if (leftMiB <= toLeave)
-      throw new Error(`${node} has only ${leftMiB} of ${totalMiB} MiB left already, and not by us`)
+    if (leftMiB <= toLeave) throw new Error(`${node} has only ${leftMiB} of ${totalMiB} MiB free before the fault`)
     return { percent, totalMiB }
   },
 
@@ -74,7 +76,7 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     const mostMiB = toLeaveMiB({ percent, totalMiB }) * slack
     return proofOf(
       eventually(
-        `a neighbour of ours leaves ${node} no more than ${percent} % of its memory`,
+        `at most ${percent} % of the memory of ${node} is free`,
         async () => {
           const { leftMiB } = await memoryOf(node, context)
           const [, heldKiB] = /^VmRSS:\s*(\d+) kB$/m.exec(await ofNeighbour('status', node, context)) ?? []
@@ -82,7 +84,7 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
           return {
             value: leftMiB,
             satisfied: heldMiB > 0 && leftMiB <= mostMiB,
-            observed: `${leftMiB} of ${totalMiB} MiB are left on ${node}, and our neighbour holds ${heldMiB} MiB`,
+            observed: `${leftMiB} of ${totalMiB} MiB are free on ${node}, and the load process holds ${heldMiB} MiB`,
           }
         },
         { within: `${startsMs + Math.ceil(totalMiB / 1024) * eachGiBMs}ms`, every: '200ms', signal: context.signal },
@@ -112,6 +114,6 @@ async function memoryOf(
 ): Promise<{ leftMiB: number; totalMiB: number; isOwn: boolean }> {
   const said = await asRoot(node, script, context)
   const [, left, total, whose] = /^(\d+) (\d+) (own|shared)$/m.exec(said) ?? []
-  if (whose === undefined) throw new Error(`${node} does not say how much memory it has: ${said.trim()}`)
+  if (whose === undefined) throw new Error(`${node} did not report its memory size: ${said.trim()}`)
   return { leftMiB: Number(left), totalMiB: Number(total), isOwn: whose === 'own' }
 }

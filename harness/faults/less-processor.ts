@@ -1,4 +1,4 @@
-// The services of a node get little of its processors, as beside a neighbour that takes all it can.
+// CPU throttling: limits the services of a node to a small CPU quota, as a noisy neighbour would.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
@@ -7,31 +7,31 @@ import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from '
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
 
-/** Where systemd runs the services; our own shell is not among them. */
+/** The slice in which systemd runs services. Haywire's own shell is outside it. */
 const slice = 'system.slice'
 const property = 'CPUQuota'
-/** What `set-property --runtime` writes, by the version of systemd. */
+/** The files that `set-property --runtime` writes, depending on the systemd version. */
 const written = `/run/systemd/system.control/${slice}.d/50-${property}.conf /run/systemd/system/${slice}.d/50-${property}.conf`
 const seenWithin = '20s'
-/** Of a larger share a single loop, which takes one processor at most, could not show that it is kept. */
+/** The proof is a busy loop, which uses at most one CPU, so it could not prove a larger quota. */
 const mostPercent = 50
-/** A loop gets more than its share where the kernel counts it late: so many times as much at most. */
+/** The kernel accounts CPU time late, so the loop may exceed its quota by up to this factor. */
 const slack = 1.5
 const loopS = 1
 
 interface CpuThrottle {
-  /** of one processor, for all services together */
+  /** of one CPU, for all services together */
   percent: number
 }
 
-/** `throttleCpu(node, 20)`: all its services share a fifth of one processor. */
+/** Throttles the node's services: with `throttleCpu(node, 20)` they share 20 % of one CPU. */
 export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle> {
   const name = nameOf(node)
   return {
     kind: 'less-processor',
     node: name,
     parameters: { percent },
-    title: message('fault.services-share-of-processor', 'the services of {node} share {share} % of a processor', {
+    title: message('fault.services-share-of-processor', 'throttle the services of {node} to {share} % of one CPU', {
       node: name,
       share: percent,
     }),
@@ -40,21 +40,21 @@ export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle>
 
 export const lessProcessorKind: FaultKind<CpuThrottle> = {
   name: 'less-processor',
-  what: 'The services of a node get little of its processors, as beside a greedy neighbour.',
-  details: `By the quota that systemd gives to ${slice}. Shells and virtual machines have slices of their own, and are not held up.`,
+  what: 'CPU throttling: limits all services of a node to a share of one CPU.',
+  details: `Sets a systemd CPU quota on ${slice}. Shells and virtual machines are in other slices and not affected.`,
   effect: () => 'hurt',
   needs: ['root-shell', 'quotas'],
 
   async prepare(parameters, node, context) {
     const { percent } = parameters
     if (!(percent >= 1 && percent <= mostPercent))
-      throw new Error(`the services of ${node} can be left 1 to ${mostPercent} % of a processor, not ${percent}`)
+      throw new Error(`the services of ${node} can be throttled to 1 to ${mostPercent} % of one CPU, not ${percent}`)
     const quota = await quotaOf(node, context)
     if (quota !== 'infinity')
       throw new Error(
         quota === ''
-          ? `the services of ${node} are not run by systemd, or it knows no quota`
-          : `${slice} of ${node} has a quota already (${quota}), and not by us`,
+          ? `the services of ${node} are not run by systemd, or it does not support CPU quotas`
+          : `${slice} of ${node} already has a quota before the fault (${quota})`,
       )
     const unsafe = await whyNotThrottle(node, context)
     if (unsafe !== undefined) throw new Error(unsafe)
@@ -64,7 +64,7 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
   async inject({ percent }, node, context) {
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: end, afterMs: deadlineMs }), context)
-    context.armed(`the node takes the quota away by itself after ${deadlineMs} ms`)
+    context.armed(`the node removes the quota automatically after ${deadlineMs} ms`)
     await asRoot(
       node,
       `${onlyIfArmed(lease)}\nsystemctl set-property --runtime ${slice} ${property}=${percent}%`,
@@ -75,7 +75,7 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
   prove({ percent }, node, context) {
     return proofOf(
       eventually(
-        `a loop of ours among the services of ${node} got no more than its share`,
+        `a test loop among the services of ${node} stays within the quota`,
         async () => {
           // systemd exits 0 even if the kernel refused the quota, and a loop on a busy node is slow without one.
           if (!(await kernelHasQuota(node, context)))
@@ -86,7 +86,7 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
           return {
             value: got,
             satisfied: tookS >= loopS && got <= percent * slack,
-            observed: `a loop among the services of ${node} got ${got.toFixed(0)} % of a processor in ${tookS} s`,
+            observed: `a loop among the services of ${node} got ${got.toFixed(0)} % of one CPU in ${tookS} s`,
           }
         },
         { within: seenWithin, signal: context.signal },
@@ -98,12 +98,12 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
     const quota = await unlessOff(node, context, () => quotaOf(node, context))
     if (quota === 'off') return goneWithPower
     return quota === 'infinity'
-      ? { proven: false, why: `somebody else has taken the quota of ${node} away` }
-      : { proven: true, evidence: `the services of ${node} share ${percent} % of a processor (${quota})` }
+      ? { proven: false, why: `something else removed the CPU quota of ${node}` }
+      : { proven: true, evidence: `the services of ${node} share ${percent} % of one CPU (${quota})` }
   },
 
   async heal(_parameters, node, context) {
-    // Without our undo nothing was done by us: a quota that is there is somebody else's.
+    // Without the undo file, Haywire has set no quota, so an existing one must stay.
     const ours = `if [ -e ${undoFile(context.lease)} ]; then (${end}) || exit 1; fi`
     await unlessOff(node, context, () => asRoot(node, `${ours}\n${disarm(context.lease)}`, context))
   },
@@ -124,15 +124,15 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
     `as root on ${node}: systemctl set-property --runtime ${slice} ${property}=; ${disarmByHand(lease)}`,
 }
 
-/** What was written is removed, too: nothing but the usual is to be found later. */
+/** Also removes the drop-in files, so that nothing is left behind. */
 const end = `systemctl set-property --runtime ${slice} ${property}=
 ended=$?
 rm -f ${written}
 systemctl daemon-reload && [ $ended = 0 ] || exit 1`
 
-/** A shell command that says it; nothing where there is no systemd, or one that knows none. */
+/** A shell command that prints the quota, or nothing if systemd is missing or too old. */
 const askQuota = `systemctl show ${slice} -p CPUQuotaPerSecUSec 2>/dev/null`
-/** A shell command that fails where none can be given. */
+/** A shell command that fails if no quota can be set. */
 export const hasQuotas = `${askQuota} | grep -q '=.'`
 
 async function quotaOf(node: string, context: Parameters<typeof asRoot>[2]): Promise<string> {
@@ -151,5 +151,5 @@ cat /sys/fs/cgroup$group/cpu.max /sys/fs/cgroup/cpu$group/cpu.cfs_quota_us /sys/
   return /^\d/m.test(said)
 }
 
-/** Says how long it ran by the processor's clock, as user and as system, and by the wall's, in s. */
+/** Runs a busy loop and prints its user, system and wall-clock time, in s. */
 const loop = `systemd-run --quiet --scope --slice=${slice} bash --norc -c "TIMEFORMAT='%U %S %R'; time timeout ${loopS} sh -c 'while :; do :; done'; :" 2>&1`

@@ -1,5 +1,5 @@
-// A network card of a node is switched off (ip link set down): unlike a pulled cable, its routes go as well, and
-// everybody on that node who looks knows.
+// Takes a node's network interface down (`ip link set down`). Unlike a partition, this removes its routes and is
+// visible to every process on the node.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
@@ -11,7 +11,7 @@ import { hasRoot, orByPorts, type ByPorts, type LastingKind } from './cut/ports.
 import { requireSessionSurvives, survey, type Plan } from './cut/survey.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 
-/** A link goes down with the command itself. */
+/** The link is down as soon as the command returns. */
 const downWithin = '5s'
 
 interface LinkDown extends ByPorts {
@@ -20,8 +20,8 @@ interface LinkDown extends ByPorts {
   found?: {
     device: string
     answering: Plan['answering']
-    /** those that nobody puts back by itself when the link comes up */ routes: string[]
-    /** of IPv6, with their prefix lengths: the kernel drops them with the link; in a journal of before that, none */
+    /** those that the kernel does not restore when the link comes up */ routes: string[]
+    /** IPv6 addresses with prefix lengths, which the kernel drops with the link; absent in old journals */
     addresses?: string[]
   }
 }
@@ -31,9 +31,9 @@ export function linkDown(node: NodeLike, network: string): Fault<LinkDown> {
   return {
     kind: 'link-down',
     node: nameOf(node),
-    // As target files are read.
+    // Network names are case-insensitive, as in target files.
     parameters: { network: network.toLowerCase() },
-    title: message('fault.link-to-network-goes-down', "{node}'s link to the network {network} goes down", {
+    title: message('fault.link-to-network-goes-down', 'take down the link of {node} to the network {network}', {
       node: nameOf(node),
       network: nested(network),
     }),
@@ -42,9 +42,11 @@ export function linkDown(node: NodeLike, network: string): Fault<LinkDown> {
 
 const onNode: LastingKind<LinkDown> = {
   name: 'link-down',
-  what: 'A network card of a node is switched off.',
+  what: "Takes one of a node's network interfaces down.",
   details:
-    'The kernel knows at once; it keeps IPv4 addresses and drops IPv6 addresses and routes. Healing puts back what the kernel does not. Never the card by which the node is reached, and not where the product is known not to recover. Without a root shell, commands of the target take the carrier away at the switch.',
+    'The kernel keeps IPv4 addresses, and drops IPv6 addresses and routes; healing restores them. Refused for the ' +
+    'interface that Haywire connects through, and if the product is known not to recover. Without a root shell, ' +
+    "the target's `network` commands disable the switch port instead.",
   effect: () => 'hurt',
   needs: ['root-shell'],
 
@@ -54,13 +56,11 @@ const onNode: LastingKind<LinkDown> = {
     const [link] = plan.links
     if (!link) throw new Error(`${node} has no link to the network ${network}`)
     if (link.ours)
-      throw new Error(
-        `${link.device} of ${node} is the link by which it is reached: when that is down nobody can bring it up again`,
-      )
+      throw new Error(`Haywire reaches ${node} through ${link.device}, and could not bring that link up again`)
     if ((await inspect(link.device, node, context)).down)
-      throw new Error(`${link.device} of ${node} is down already, and not by us`)
+      throw new Error(`${link.device} of ${node} is already down before the fault`)
     await requireNoRoutesAbove(link.device, node, context)
-    // Those that came by themselves (dynamic) do so again.
+    // Dynamic addresses come back by themselves.
     const addresses = await asRoot(node, `ip -6 -o addr show dev ${link.device} scope global permanent`, context)
     return {
       network,
@@ -74,7 +74,7 @@ const onNode: LastingKind<LinkDown> = {
   },
 
   async inject({ found }, node, context) {
-    if (!found) throw new Error('the link is not known: prepare comes first')
+    if (!found) throw new Error('the link is not known: call prepare first')
     const apply = `ip link set dev ${found.device} down`
     await applyWithRollback(node, { apply, undo: up(found), describeUndo: 'the node brings its link up' }, context)
   },
@@ -93,7 +93,7 @@ const onNode: LastingKind<LinkDown> = {
 
   async inForce({ found }, node, context) {
     const sample = await unlessOff(node, context, () => inspect(found?.device ?? '', node, context))
-    if (sample === 'off') return { proven: true, evidence: `${node} has no power: nothing passes` }
+    if (sample === 'off') return { proven: true, evidence: `${node} is powered off, so no traffic passes` }
     return sample.down ? { proven: true, evidence: sample.said } : { proven: false, why: sample.said }
   },
 
@@ -105,7 +105,7 @@ const onNode: LastingKind<LinkDown> = {
   },
 
   async proveHealed({ found }, node, context) {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
     if (armed === 'off') return goneWithPower
     if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
@@ -124,11 +124,11 @@ const onNode: LastingKind<LinkDown> = {
 
 export const linkDownKind = orByPorts(onNode, { able: hasRoot, networks: ({ network }) => [network] })
 
-/** Shell commands; they may be repeated. */
+/** Idempotent shell commands that bring the link up. */
 function up({ device, routes, addresses = [] }: NonNullable<LinkDown['found']>): string {
   return [
     `ip link set dev ${device} up`,
-    // Nobody else has taken them meanwhile: they need not be tried out first.
+    // No other host has taken the addresses meanwhile, so skip duplicate address detection.
     ...addresses.map(address => `ip -6 address replace ${address} dev ${device} nodad`),
     putBackRoutes(device, routes),
   ].join('\n')

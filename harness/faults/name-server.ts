@@ -1,4 +1,4 @@
-// A node's name server is gone, or answers wrongly: whatever it asks, whomever it asks.
+// DNS failure: every DNS query of a node times out or gets a wrong answer, whichever server it goes to.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../access.ts'
@@ -12,12 +12,12 @@ import { deleteTable, ifTable } from './nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 import { endProgram, endProgramByHand, proveProgramEnded, startProgram } from './own-program.ts'
 
-/** `gone`: no answer. The others are those of a server that was set up wrongly, or of somebody in between. */
+/** How DNS fails: queries time out (`gone`), resolve to a wrong address, or return NXDOMAIN (`no such name`). */
 export type DnsFailure = 'gone' | 'wrong address' | 'no such name'
 
-/** An overloaded node takes seconds to start Python, and to ask. */
+/** An overloaded node takes seconds to start Python and send a query. */
 const answersWithin = '20s'
-/** Where wrong answers come from: nobody else listens there. */
+/** The fake DNS server listens here, where no other service does. */
 const port = 48_053
 const program = readFileSync(join(import.meta.dirname, 'name-server.py'), 'utf8')
 
@@ -25,7 +25,10 @@ interface BrokenDns {
   failure: DnsFailure
 }
 
-/** `breakDns(node)`: it has none; `breakDns(node, 'wrong address')`: every name is 192.0.2.1. */
+/**
+ * Breaks DNS on a node. With `breakDns(node)` queries time out; with `breakDns(node, 'wrong address')` every name
+ * resolves to 192.0.2.1.
+ */
 export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<BrokenDns> {
   const name = nameOf(node)
   return {
@@ -33,13 +36,13 @@ export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<Br
     node: name,
     parameters: { failure },
     title: {
-      gone: message('fault.name-server-gone', 'the name server of {node} is gone', { node: name }),
+      gone: message('fault.name-server-gone', 'DNS queries time out on {node}', { node: name }),
       'wrong address': message(
         'fault.name-server-has-wrong-address',
-        'the name server of {node} has a wrong address for every name',
+        'DNS returns a wrong address for every name on {node}',
         { node: name },
       ),
-      'no such name': message('fault.name-server-knows-no-name', 'the name server of {node} knows no name', {
+      'no such name': message('fault.name-server-knows-no-name', 'DNS returns NXDOMAIN for every name on {node}', {
         node: name,
       }),
     }[failure],
@@ -48,9 +51,10 @@ export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<Br
 
 export const nameServerKind: FaultKind<BrokenDns> = {
   name: 'name-server',
-  what: 'A node gets no answer from its name server, or a wrong one.',
+  what: "DNS failure: a node's queries time out or get wrong answers.",
   details:
-    'DNS queries of the node time out, or a small program on the node answers them. Names in /etc/hosts or in a cache still resolve, and containers with a network of their own are not affected.',
+    'Wrong answers come from a small program on the node. Names in /etc/hosts or in a cache still resolve, and ' +
+    'containers with their own network are not affected.',
   effect: () => 'hurt',
   needs: ['root-shell', 'nft', 'python'],
 
@@ -63,7 +67,7 @@ export const nameServerKind: FaultKind<BrokenDns> = {
   async inject({ failure }, node, context) {
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: end(lease), afterMs: deadlineMs }), context)
-    context.armed(`the node reaches its name server again by itself after ${deadlineMs} ms`)
+    context.armed(`the node restores DNS automatically after ${deadlineMs} ms`)
     const answering = failure === 'gone' ? '' : `${startProgram(lease, program, port, failure)}\n`
     await asRoot(node, `${onlyIfArmed(lease)}\n${answering}nft -f - <<'EOF'\n${ruleset(lease, failure)}EOF`, context)
   },
@@ -71,7 +75,7 @@ export const nameServerKind: FaultKind<BrokenDns> = {
   async prove({ failure }, node, context) {
     return proofOf(
       eventually(
-        `a question of ours on ${node} had the answer of a server that is ${failure === 'gone' ? 'gone' : 'wrong'}`,
+        `a test DNS query on ${node} ${failure === 'gone' ? 'times out' : 'gets a wrong answer'}`,
         async () => {
           const [said = '', caught = ''] = (
             await asRoot(node, `${python} -c ${quote(question)}\n${caughtBy(context.lease)}`, context)
@@ -79,7 +83,7 @@ export const nameServerKind: FaultKind<BrokenDns> = {
           return {
             value: said,
             satisfied: said === failure && caught !== '',
-            observed: `${node} asked for a name: ${said}${caught === '' ? ', though nobody had kept the question' : ''}`,
+            observed: `DNS query on ${node}: ${said}${caught === '' ? ', but the fault did not intercept it' : ''}`,
           }
         },
         { within: answersWithin, every: '100ms', signal: context.signal },
@@ -91,8 +95,8 @@ export const nameServerKind: FaultKind<BrokenDns> = {
     const said = await unlessOff(node, context, () => asRoot(node, whetherThere(context.lease), context))
     if (said === 'off') return goneWithPower
     return said.trim() === 'there'
-      ? { proven: true, evidence: `${node} does not reach its name server` }
-      : { proven: false, why: `${node} reaches its name server again` }
+      ? { proven: true, evidence: `${node} cannot reach its DNS server` }
+      : { proven: false, why: `${node} reaches its DNS server again` }
   },
 
   async heal(_parameters, node, context) {
@@ -104,8 +108,8 @@ export const nameServerKind: FaultKind<BrokenDns> = {
   async proveHealed(_parameters, node, context) {
     const said = await unlessOff(node, context, () => asRoot(node, whetherThere(context.lease), context))
     if (said === 'off') return goneWithPower
-    if (said.trim() !== '') return { proven: false, why: `${node} is still kept from its name server` }
-    return proveProgramEnded(node, `nothing stands between ${node} and its name server`, context)
+    if (said.trim() !== '') return { proven: false, why: `DNS is still blocked on ${node}` }
+    return proveProgramEnded(node, `DNS is no longer blocked on ${node}`, context)
   },
 
   undo: (_parameters, node, lease) =>
@@ -116,7 +120,7 @@ const table = (lease: string): string => `inet haywire_${lease}`
 
 const whetherThere = (lease: string): string => ifTable(table(lease), 'echo there')
 
-/** Whether a question was kept from the server: one that is gone anyway gives no answer either. */
+/** Whether the rules intercepted a query. A timeout proves nothing, since the real server may be down. */
 function caughtBy(lease: string): string {
   return `nft list table ${table(lease)} | grep -m 1 -o 'counter packets [1-9][0-9]*' || :`
 }
@@ -125,7 +129,7 @@ function end(lease: string): string {
   return `${deleteTable(table(lease))}\n${endProgram(lease)}`
 }
 
-/** Before anybody else's rules: the server may be one of the node's own, to which they lead the question. */
+/** Runs before all other rules, which may redirect queries to a DNS server on the node itself. */
 function ruleset(lease: string, failure: DnsFailure): string {
   return `table ${table(lease)} {\n${failure === 'gone' ? silence : wrongAnswers}}\n`
 }
@@ -163,10 +167,7 @@ const wrongAnswers = `  chain asked {
   }
 `
 
-/**
- * Asks the node's own name server, as its configuration has it, and says which failure it met. As a resolver does, it takes
- * an answer from that address alone.
- */
+/** Queries the node's configured DNS server and prints the failure. Like a resolver, it ignores other senders. */
 const question = `import re, socket
 try:
     found = re.search(r'^\\s*nameserver\\s+(\\S+)', open('/etc/resolv.conf').read(), re.M)

@@ -1,4 +1,4 @@
-// A process of ours that takes something of a node, as a neighbour would: begun, ended, and proven to have ended.
+// Starts and stops a noisy neighbour: a load process that consumes one of a node's resources.
 import type { FaultContext, FaultKind } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
@@ -12,11 +12,11 @@ export async function beginNeighbour(
 ): Promise<void> {
   const { lease, deadlineMs } = context
   await asRoot(node, arm({ lease, undo: endProgram(lease), afterMs: deadlineMs }), context)
-  context.armed(`the node ends the neighbour by itself after ${deadlineMs} ms`)
+  context.armed(`the node stops the load process automatically after ${deadlineMs} ms`)
   await asRoot(node, `${onlyIfArmed(lease)}\n${startProgram(lease, program, ...words)}`, context)
 }
 
-/** What the kernel says of its process, in a file of /proc; nothing where it does not run. */
+/** Reads a file of the process in /proc; empty if it is not running. */
 export function ofNeighbour(
   file: string,
   node: string,
@@ -29,7 +29,7 @@ export function ofNeighbour(
   )
 }
 
-/** The part of a fault's kind that is the same, whatever the neighbour takes. */
+/** The part of the fault that is the same for every resource. */
 export const neighbour: Pick<FaultKind, 'effect' | 'inForce' | 'heal' | 'proveHealed' | 'undo'> = {
   effect: () => 'hurt',
 
@@ -37,8 +37,8 @@ export const neighbour: Pick<FaultKind, 'effect' | 'inForce' | 'heal' | 'proveHe
     const said = await unlessOff(node, context, () => asRoot(node, findProcessScript(context.lease), context))
     if (said === 'off') return goneWithPower
     return said.trim() === ''
-      ? { proven: false, why: `our neighbour on ${node} was ended by somebody else, or by the kernel` }
-      : { proven: true, evidence: `our neighbour on ${node} is at work` }
+      ? { proven: false, why: `the load process on ${node} was killed by the kernel or something else` }
+      : { proven: true, evidence: `the load process on ${node} is running` }
   },
 
   async heal(_parameters, node, context) {
@@ -47,7 +47,8 @@ export const neighbour: Pick<FaultKind, 'effect' | 'inForce' | 'heal' | 'proveHe
     )
   },
 
-  proveHealed: (_parameters, node, context) => proveProgramEnded(node, `our neighbour on ${node} has ended`, context),
+  proveHealed: (_parameters, node, context) =>
+    proveProgramEnded(node, `the load process on ${node} has ended`, context),
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${endProgramByHand(lease)}; ${disarmByHand(lease)}`,
 }

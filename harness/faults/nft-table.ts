@@ -1,9 +1,6 @@
-// Whether a table of ours is among those of nftables on a node.
+// Shell commands that test for and delete one of Haywire's nftables tables.
 
-/**
- * Shell commands that run `then` where it is, and fail where nft cannot tell. `table`: its family and its name, as in `inet
- * haywire_LEASE`.
- */
+/** Runs `then` if the table exists, and fails if nft cannot tell. `table` is its family and name: `inet haywire_1`. */
 export function ifTable(table: string, then: string): string {
   return `tables=$(nft list tables ${table.split(' ')[0]}) || exit 1
 if printf '%s\\n' "$tables" | grep -qxF 'table ${table}'; then ${then}; fi`

@@ -1,15 +1,15 @@
-// What every fault asks of a node: a root command that must work, and whether the node is there at all.
+// Helpers for all faults: run a root command on a node, and handle a node that is powered off.
 import { AccessError, type Access } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import { NotObserved } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
 
-/** A command that takes longer than this hangs, in ms. */
+/** A command that takes longer than this counts as hung, in ms. */
 const commandLimitMs = 20_000
 
 /** As long as systemd gives a service to start, and to stop, unless its unit says otherwise (DefaultTimeoutStartSec=). */
 export const serviceMs = 90_000
-/** The same, and systemd's own last word. */
+/** The same, plus time for systemd to report the result. */
 export const serviceWithin: Duration = '100s'
 
 /** All that a command on a node needs. */
@@ -18,7 +18,7 @@ export interface NodeAccess {
   signal: AbortSignal
 }
 
-/** Runs it as root, which takes `lastsMs` and little more; throws with what it printed unless it ends with 0. */
+/** Runs a command as root; `lastsMs` is its expected duration. Throws with its output unless it exits 0. */
 export async function asRoot(
   node: string,
   command: string,
@@ -26,14 +26,11 @@ export async function asRoot(
 ): Promise<string> {
   const timeoutMs = commandLimitMs + lastsMs
   const { code, stdout, stderr } = await access.root(node).run(command, { signal, timeoutMs })
-  if (code !== 0) throw new Error(`${node}: ${(stderr || stdout).trim() || `ended with ${code}`}`)
+  if (code !== 0) throw new Error(`${node}: ${(stderr || stdout).trim() || `exited ${code}`}`)
   return stdout
 }
 
-/**
- * Does the work; where that fails because the node has no power, that is what it gives: what lives in memory is gone
- * with the power.
- */
+/** Runs the work. Resolves with `off` if it fails because the node is powered off, which ends in-memory faults. */
 export async function unlessOff<T>(
   node: string,
   { access, signal }: FaultContext,
@@ -54,10 +51,10 @@ export async function unlessOff<T>(
 
 export const goneWithPower: Proof = {
   proven: true,
-  evidence: 'the node has no power; what was in its memory is gone with it',
+  evidence: 'the node is powered off, which has ended the fault',
 }
 
-/** A wait as a proof: what it saw in the end, or what it saw instead. */
+/** Turns a wait into a proof, with its last observation as the evidence or the reason. */
 export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proof> {
   try {
     return { proven: true, evidence: (await wait).observed }
@@ -70,6 +67,6 @@ export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proo
 async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
   if (!access.target.power) return false
   const { status, freezer } = access.power(node)
-  // What is in the memory of a suspended machine comes back with it, whatever its power is called meanwhile.
+  // A suspended machine keeps its memory, even if its driver reports it as off.
   return (await status(signal)) === 'off' && !(await freezer?.frozen(signal).catch(() => false))
 }

@@ -1,4 +1,4 @@
-// A small program of ours that runs on a node for as long as a fault lasts.
+// Runs a small helper program on a node for as long as a fault lasts.
 import { quote } from '../access.ts'
 import type { FaultContext, Proof } from '../fault.ts'
 import { python } from '../python.ts'
@@ -6,24 +6,24 @@ import { eventually, type PollResult } from '../time/eventually.ts'
 import { whetherArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 
-/** What it took is free when it is gone; a busy node takes its time for both. */
+/** A busy node takes a while to end the program and free its resources. */
 const goneWithin = '20s'
 
 const fileOf = (lease: string): string => `/run/haywire-${lease}.py`
 
-/** Shell commands that start it. The file goes when the undo is disarmed. */
+/** Shell commands that start the program. Disarming the undo deletes its file. */
 export function startProgram(lease: string, program: string, ...words: (string | number)[]): string {
   return `cat > ${fileOf(lease)} <<'EOF'
 ${program}EOF
 setsid ${python} ${[fileOf(lease), ...words.map(word => quote(String(word)))].join(' ')} </dev/null >/dev/null 2>&1 &`
 }
 
-/** Shell commands that end it; nothing happens where it does not run. */
+/** Shell commands that end the program, if it is running. */
 export function endProgram(lease: string): string {
   return forEachProcess(lease, 'kill $pid 2>/dev/null || [ ! -e /proc/$pid ] || exit 1')
 }
 
-/** Shell commands that print the number of its newest process; nothing where it does not run. */
+/** Shell commands that print the PID of its newest process, or nothing if it is not running. */
 export function findProcessScript(lease: string): string {
   // The start time is field 22 of the file, and field 20 after the name.
   const keepNewest = `read -r stat 2>/dev/null < /proc/$pid/stat || continue
@@ -45,7 +45,7 @@ export async function proveProgramEnded(node: string, evidence: string, context:
   return proof === 'off' ? goneWithPower : proof
 }
 
-/** For people. */
+/** The command that ends the program by hand. */
 export function endProgramByHand(lease: string): string {
   return `pkill -f ${fileOf(lease)}`
 }

@@ -1,5 +1,4 @@
-// A service hangs: it is there, holds its sockets and its memory, and does nothing (SIGSTOP), until it goes on
-// (SIGCONT).
+// Makes a service hang with SIGSTOP, and resumes it with SIGCONT. It keeps its sockets and its memory.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
@@ -11,20 +10,20 @@ import { processesOf, runningService, sayService, signalAll, stillThere, type Se
 
 /** A process stops when it is next scheduled. */
 const stoppedWithin = '5s'
-/** A service that forks faster than it can be stopped is no service. */
+/** Give up on a service that forks faster than it can be stopped. */
 const roundsMax = 10
 
 interface PauseProcess {
   names: string[]
-  /** of the processes with these names only those that have it among their arguments */
+  /** only the processes that have this among their arguments */
   argument?: string
   /** found on the node before the pause */
   found?: { service: Service; processes: ProcessIdentity[] }
 }
 
 /**
- * One name is a systemd unit (`corosync`, `ssm-guard.service`), or else the exact name of processes; several are names
- * of processes.
+ * Pauses a service with SIGSTOP; healing resumes it. A single name is a systemd unit (`corosync`, `ssm-guard.service`)
+ * or, if there is no such unit, an exact process name. Several names are process names.
  */
 export function pauseProcess(node: NodeLike, ...names: string[]): Fault<PauseProcess> {
   return {
@@ -38,7 +37,7 @@ export function pauseProcess(node: NodeLike, ...names: string[]): Fault<PausePro
   }
 }
 
-/** Of several processes that are called the same, the one that works on that. */
+/** Like `pauseProcess`, but only for the processes with this argument. */
 export function pauseProcessWith(node: NodeLike, argument: string, ...names: string[]): Fault<PauseProcess> {
   return {
     kind: 'pause-process',
@@ -54,9 +53,9 @@ export function pauseProcessWith(node: NodeLike, argument: string, ...names: str
 
 export const pauseProcessKind: FaultKind<PauseProcess> = {
   name: 'pause-process',
-  what: 'A service on a node is stopped (SIGSTOP), and goes on when healed (SIGCONT).',
+  what: 'Pauses a service on a node with SIGSTOP. Healing resumes it with SIGCONT.',
   details:
-    'That is all processes of its systemd unit, or all of certain names. The kernel still accepts connections for it.',
+    'Pauses all processes of its systemd unit, or all with the given names. The kernel still accepts connections.',
   effect: () => 'hurt',
   needs: ['root-shell'],
 
@@ -66,15 +65,15 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
     const stopped = processes.filter(({ state }) => state === 'T')
     if (stopped.length > 0)
       throw new Error(
-        `${sayService({ names })} on ${node} is paused already, and not by us: ${stopped.map(({ pid }) => pid).join(', ')}`,
+        `${sayService({ names })} on ${node} is already paused before the fault: ${stopped.map(({ pid }) => pid).join(', ')}`,
       )
     return { ...wanted, found: { service, processes: processes.map(({ pid, startTime }) => ({ pid, startTime })) } }
   },
 
   async inject({ found }, node, context) {
-    if (!found) throw new Error('the processes are not known: prepare comes first')
+    if (!found) throw new Error('the processes are not known: call prepare first')
     const { lease } = context
-    const describeUndo = `the node lets ${sayService(found.service)} go on`
+    const describeUndo = `the node resumes ${sayService(found.service)}`
     let next: ProcessIdentity[] = found.processes
     for (let round = 0; next.length > 0; round += 1) {
       if (round === roundsMax)
@@ -84,7 +83,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
       if (round === 0) await applyWithRollback(node, { apply, undo: goOn(lease), describeUndo }, context)
       else await asRoot(node, `${onlyIfArmed(lease)}\n${apply}`, context)
       const known = await recorded(lease, node, context)
-      // Whatever was forked while the others were being stopped.
+      // Catch the processes that were forked while the others were being stopped.
       next = (await processesOf(found.service, node, context)).filter(
         ({ pid, startTime }) => !known.some(process => process.pid === pid && process.startTime === startTime),
       )
@@ -104,7 +103,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
 
   async inForce(_parameters, node, context) {
     const { satisfied, gone, observed } = await pauseOf(node, context)
-    // A product that kills what hangs has not been healed by anybody: that is what it should do.
+    // A product may kill a service that hangs. That is correct behaviour, and does not count as an early heal.
     return satisfied || gone ? { proven: true, evidence: observed } : { proven: false, why: observed }
   },
 
@@ -130,7 +129,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
             satisfied: stopped.length === 0,
             observed:
               stopped.length === 0
-                ? 'no process of it is stopped any more'
+                ? 'none of its processes is stopped'
                 : `still stopped: ${stopped.map(({ pid }) => pid).join(', ')}`,
           }
         },
@@ -158,7 +157,7 @@ async function pauseOf(
   }
 }
 
-/** On the node: every process that we stop, one `PID:STARTTIME` a line, written before the signal. */
+/** A file on the node that lists the stopped processes, one `PID:STARTTIME` per line, written before the signal. */
 function pidsFile(lease: string): string {
   return `/run/haywire-${lease}.pids`
 }
@@ -179,7 +178,7 @@ async function recorded(
   })
 }
 
-/** Shell commands that let everything go on that we have stopped. */
+/** Shell commands that resume every process that the fault stopped. */
 function goOn(lease: string): string {
   return `if [ -f ${pidsFile(lease)} ]; then
   while IFS=: read -r pid start; do

@@ -1,5 +1,5 @@
-// A node loses its power: silence on every link, then everything at once. Its disk stays; what the page cache hides
-// cannot be shown.
+// Power loss: a node's links go silent, then all its processes die at once. Loss of the page cache is not simulated in
+// a container.
 import type { Access, Knock, PowerState } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { bootLimitMs } from '../leases/limits.ts'
@@ -8,7 +8,7 @@ import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultKind } from '../fault.ts'
 import { proofOf } from './on-node.ts'
 
-/** A management controller answers "off" some seconds after it was told; an engine at once. */
+/** A BMC reports "off" some seconds after the command; a container engine does at once. */
 const offWithin = '30s'
 /** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
 const silentForMs = 100
@@ -29,15 +29,15 @@ export function powerOff(node: NodeLike): Fault<PowerOff> {
 
 export const powerOffKind: FaultKind<PowerOff> = {
   name: 'power-off',
-  what: 'A node loses its power.',
+  what: "Cuts a node's power without warning.",
   details:
-    'It falls silent on every link, then all its processes end at once; the disk stays. A container keeps its page cache, so lost writes that were never synced cannot be shown.',
+    'Its links go silent, then all its processes die at once; the disk is kept. A container keeps its page cache, ' +
+    'so a twin cannot show the loss of writes that were never synced.',
   effect: () => 'off',
   needs: ['power'],
 
   async prepare(parameters, node, { access, signal }) {
-    if ((await access.power(node).status(signal)) !== 'on')
-      throw new Error(`${node} is off already, so its power cannot be lost`)
+    if ((await access.power(node).status(signal)) !== 'on') throw new Error(`${node} is already powered off`)
     await access.power(node).requireReturn?.(signal)
     return parameters
   },
@@ -50,7 +50,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
     const observe = async (signal: AbortSignal) => {
       const { power, knock, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
       signal.throwIfAborted()
-      // A node that is cut off is silent, too: without its power's own word nothing is proven.
+      // A partitioned node is silent too, so the power driver must confirm that it is off.
       return { value: power, satisfied: power === 'off' && knock === 'silent', observed }
     }
     return proofOf(eventually(`${node} is off and silent`, observe, { within: offWithin, signal }))
@@ -59,7 +59,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
   async inForce(_parameters, node, { access, signal }) {
     const { power, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
     if (power === 'off') return { proven: true, evidence: 'power is off' }
-    return { proven: false, why: power === 'on' ? `somebody else has switched ${node} on` : observed }
+    return { proven: false, why: power === 'on' ? `something else powered ${node} on` : observed }
   },
 
   async heal(_parameters, node, { access, signal }) {
@@ -70,7 +70,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
     const observe = async (signal: AbortSignal) => {
       const { power, knock, observed } = await inspect(node, access, { withinMs: 500, signal })
       signal.throwIfAborted()
-      // It was still going off when it was switched on.
+      // It was still powering off when the command to power on arrived.
       if (power === 'off') await access.power(node).on(signal)
       return { value: power, satisfied: power === 'on' && knock === 'accepts', observed }
     }
@@ -86,7 +86,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
   undo: (_parameters, node) => `switch ${node} on`,
 }
 
-/** What switches a node may have lost its own power with it, as a BMC does; then only the silence is seen. */
+/** A BMC may lose power together with its node. Then only the node's silence can be observed. */
 async function inspect(
   node: string,
   access: Access,

@@ -1,4 +1,4 @@
-// Which processes make up a service: those of its systemd unit, or those with exactly its name, or one of several.
+// Finds the processes of a service: those of its systemd unit, or those with one of the given names.
 import { quote } from '../access.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
@@ -14,17 +14,17 @@ export interface SystemdUnit {
   enabled: boolean
 }
 
-/** What to look for, resolved once: names of processes, or the unit where there is an active one of the only name. */
+/** A resolved service: process names, or a unit if a single name matches an active one. */
 export interface Service {
   names: string[]
-  /** of those with the names only the ones that have this among their arguments */
+  /** only the processes that have this among their arguments */
   argument?: string
   unit?: SystemdUnit
-  /** the PID namespaces in which its processes were found; those of the same name elsewhere are not its own */
+  /** the PID namespaces in which its processes were found; processes of the same name elsewhere are unrelated */
   namespaces?: string[]
 }
 
-/** For people. */
+/** The service's name for messages. */
 export function sayService({ names = [] }: Partial<Pick<Service, 'names'>>): string {
   return names[0] !== undefined && names.length > 1
     ? message('fault.process-and-more', '{process} and {number} more', { process: names[0], number: names.length - 1 })
@@ -40,10 +40,10 @@ export interface SeenProcess extends ProcessIdentity {
   namespace?: string
 }
 
-/** A database that is started anew needs a second, and a look at all processes as long on a crowded machine. */
+/** A database needs a second to restart, and listing all processes takes as long on a busy machine. */
 const startsWithin = '20s'
 
-/** Names of units and processes are put into commands: nothing else gets in. */
+/** Names of units and processes go into shell commands, so only these characters are allowed. */
 const namePattern = /^[A-Za-z0-9@:._-]+(?:\|[A-Za-z0-9@:._-]+)*$/
 
 async function findService(
@@ -53,7 +53,7 @@ async function findService(
 ): Promise<Service> {
   const odd = names.find(name => !namePattern.test(name))
   if (odd !== undefined) throw new Error(`not the name of a unit or a process: ${JSON.stringify(odd)}`)
-  if (argument === '') throw new Error('every process has an empty argument: it tells none apart')
+  if (argument === '') throw new Error('the argument must not be empty: it would match every process')
   // A unit has no arguments.
   if (argument !== undefined) return { names, argument }
   const [name, ...more] = names
@@ -75,8 +75,8 @@ async function findService(
 }
 
 /**
- * The service and its processes; rejects where one of several names has none: the fault would be less than it says. One
- * that is just being started anew is waited for.
+ * Finds the service and its processes, and waits for one that is restarting. Rejects if one of several names has no
+ * process, because the fault would then do less than its title says.
  */
 export async function runningService(
   wanted: Pick<Service, 'names' | 'argument'>,
@@ -118,7 +118,7 @@ export async function signalTargets(
   return processes.length === 0 ? undefined : { service, processes }
 }
 
-/** What can be done to it: an active unit can be stopped, killed and made to hang, a process of that name not stopped. */
+/** The faults that apply to it: a unit can be stopped, killed or paused; a plain process only killed or paused. */
 export async function runsAs(
   wanted: Pick<Service, 'names' | 'argument'>,
   node: string,
@@ -129,12 +129,12 @@ export async function runsAs(
   return (await matching(service, node, context)).processes.length > 0 ? 'process' : undefined
 }
 
-/** By one of several names, `today|before`: releases differ. The kernel keeps the first 15 characters. */
+/** Matches alternatives such as `new|old`, since releases differ. The kernel keeps only the first 15 characters. */
 function isCalled({ name: seen }: Pick<SeenProcess, 'name'>, names: string): boolean {
   return names.split('|').some(name => seen === name.slice(0, 15))
 }
 
-/** The service's processes of this moment. Throws if signalling them would be unsafe or would have no effect. */
+/** The service's current processes. Throws if signalling them would be unsafe or would have no effect. */
 export async function processesOf(service: Service, node: string, context: NodeAccess): Promise<SeenProcess[]> {
   return safeToSignal(service, await matching(service, node, context), node)
 }
@@ -190,7 +190,7 @@ function safeToSignal({ names, unit }: Service, { processes, ourselves }: Matche
   const fatal = processes.find(({ pid }) => ourselves.has(pid))
   if (fatal)
     throw new Error(
-      `${service} is what we reach the node by (process ${fatal.pid}, ${fatal.name}); without it nobody could heal`,
+      `${service} carries Haywire's connection to the node (process ${fatal.pid}, ${fatal.name}), so the fault could not be healed`,
     )
   for (const name of unit ? [] : names) {
     const groups = Map.groupBy(
@@ -249,7 +249,7 @@ function parseListing(text: string): ListedProcess[] {
   return [...processes.values()]
 }
 
-/** The process and all that it descends from. */
+/** The process and all its ancestors. */
 function lineage(all: ListedProcess[], pid: number): Set<number> {
   const found = new Set<number>()
   for (let current = pid; current > 0 && !found.has(current);) {

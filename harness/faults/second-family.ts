@@ -1,4 +1,4 @@
-// A node can be reached by IPv6 as well: products and their certificates then know it by two kinds of address.
+// Makes a node dual-stack, so that the product and its certificates have to handle an IPv6 address too.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { message } from '../message.ts'
@@ -7,11 +7,11 @@ import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
 interface SecondFamily {
   /** with its prefix length */
   address: string
-  /** found on the node before: the network card of its public address, and whether IPv6 was off there */
+  /** found by `prepare`: the network card of the public address, and whether IPv6 was disabled on it */
   found?: { device: string; disabled: string }
 }
 
-/** Of the addresses that are kept for documentation and examples (RFC 9637): nobody answers to it but this node. */
+/** From the range reserved for documentation (RFC 9637), so no other host has it. */
 const ownAddress = '3fff::5/64'
 
 /** Makes the node reachable over IPv6 as well as IPv4. */
@@ -20,7 +20,7 @@ export function addIpv6Address(node: NodeLike): Fault<SecondFamily> {
     kind: 'second-family',
     node: nameOf(node),
     parameters: { address: ownAddress },
-    title: message('fault.has-ipv6-address-beside-its-ipv4', '{node} has an IPv6 address beside its IPv4 address', {
+    title: message('fault.has-ipv6-address-beside-its-ipv4', 'add an IPv6 address to {node}', {
       node: nameOf(node),
     }),
   }
@@ -28,7 +28,7 @@ export function addIpv6Address(node: NodeLike): Fault<SecondFamily> {
 
 export const secondFamilyKind: FaultKind<SecondFamily> = {
   name: 'second-family',
-  what: 'A node gets an IPv6 address beside its IPv4 address on the public network.',
+  what: "Adds an IPv6 address to a node's interface on the public network.",
   details: 'Nothing is routed to it: the product only has to cope with two addresses.',
   effect: () => 'unharmed',
   needs: ['root-shell'],
@@ -42,12 +42,12 @@ export const secondFamilyKind: FaultKind<SecondFamily> = {
     )
     const [device = '', disabled = ''] = said.trim().split(' ')
     if (!/^[\w.@-]+$/.test(device) || !/^[01]$/.test(disabled))
-      throw new Error(`${node} has no network card with the address ${ipv4} that could speak IPv6`)
+      throw new Error(`${node} has no network card with the address ${ipv4} that supports IPv6`)
     return { address, found: { device, disabled } }
   },
 
   async inject({ address, found }, node, context) {
-    if (!found) throw new Error('the network card of the node is not known: prepare comes first')
+    if (!found) throw new Error('the network card of the node is not known: call prepare first')
     await asRoot(
       node,
       `${allow(found.device, '0')}\nip -6 address replace ${address} dev ${found.device} nodad`,
@@ -70,7 +70,7 @@ export const secondFamilyKind: FaultKind<SecondFamily> = {
   },
 
   async proveHealed({ address, found }, node, context) {
-    if (!found) return { proven: true, evidence: 'it was never done' }
+    if (!found) return { proven: true, evidence: 'it was never injected' }
     const left = await unlessOff(node, context, () =>
       asRoot(node, `ip -6 -o address show dev ${found.device} to ${address}`, context),
     )
@@ -84,7 +84,7 @@ export const secondFamilyKind: FaultKind<SecondFamily> = {
     `as root on ${node}: ip -6 address del ${address} dev ${found?.device ?? 'DEVICE'}; sysctl -w net.ipv6.conf.${found?.device ?? 'DEVICE'}.disable_ipv6=${found?.disabled ?? '1'}`,
 }
 
-/** Shell commands; in a container /proc/sys may be read-only until it is mounted anew. */
+/** Shell commands that enable or disable IPv6. In a container, /proc/sys may have to be remounted writable. */
 function allow(device: string, disabled: string): string {
   const file = `/proc/sys/net/ipv6/conf/${device}/disable_ipv6`
   return `[ "$(cat ${file})" = ${disabled} ] || echo ${disabled} 2>/dev/null > ${file} || { mount -o remount,rw /proc/sys && echo ${disabled} > ${file}; }`

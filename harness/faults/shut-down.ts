@@ -1,4 +1,4 @@
-// A node is shut down by its own system and then has no power: the planned way to switch a machine off.
+// Shuts a node down gracefully through its operating system, and leaves it powered off.
 import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultKind } from '../fault.ts'
@@ -27,8 +27,8 @@ export function shutDown(node: NodeLike): Fault<ShutDown> {
 export const shutDownKind: FaultKind<ShutDown> = {
   ...powerOffKind,
   name: 'shut-down',
-  what: 'A node is shut down in good order (systemctl poweroff).',
-  details: 'It then has no power; healing switches it on.',
+  what: 'Shuts a node down gracefully (systemctl poweroff).',
+  details: 'The node stays off until healing powers it on.',
   needs: ['power', 'root-shell'],
 
   async inject(_parameters, node, { access, signal }) {
@@ -50,7 +50,7 @@ export const shutDownKind: FaultKind<ShutDown> = {
         const state = await power.status(signal)
         return { value: state, satisfied: state === 'off', observed: `power is ${state}, its SSH port ${knock}` }
       },
-      // As long as to start: each service may take 90 s to stop, by systemd's own limit.
+      // Allow as long as for a boot: systemd gives each service 90 s to stop.
       { within: `${bootLimitMs(access.target)}ms`, every: '200ms', signal },
     )
   },

@@ -1,5 +1,4 @@
-// A service is stopped in good order by its administrator, and started again: unlike one that died, nobody starts it
-// meanwhile.
+// Stops a service gracefully, as an administrator would. Unlike after a crash, systemd does not restart it.
 import { quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
@@ -11,11 +10,11 @@ import { processesOf } from './processes.ts'
 
 interface StopService {
   unit: string
-  /** A start by the product is what is tried. */
+  /** The scenario tests whether the product starts the service by itself. */
   untilStarted?: true
 }
 
-/** `consul`, `z.service`: a unit of systemd that is active. */
+/** Stops an active systemd unit gracefully, such as `consul` or `z.service`. Healing starts it again. */
 export function stopService(
   node: NodeLike,
   unit: string,
@@ -31,15 +30,15 @@ export function stopService(
 
 export const stopServiceKind: FaultKind<StopService> = {
   name: 'stop-service',
-  what: 'A service on a node is stopped by its administrator (systemctl stop).',
-  details: 'Nothing starts it again until it is healed (systemctl start). It may say goodbye to the other nodes.',
+  what: 'Stops a service on a node gracefully (systemctl stop).',
+  details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
   needs: ['root-shell'],
 
   async prepare({ unit, ...options }, node, context) {
     const { id, state, controlGroup } = await inspect(unit, node, context)
     if (state !== 'active') throw new Error(`${unit} on ${node} is ${state}, so it cannot be stopped`)
-    // Throws where we reach the node by it.
+    // Throws if Haywire's connection to the node depends on the unit.
     await processesOf({ names: [id], unit: { id, controlGroup, enabled: true } }, node, context)
     return { unit: id, ...options }
   },
@@ -47,7 +46,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   async inject({ unit }, node, context) {
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: `systemctl start ${quote(unit)}`, afterMs: deadlineMs }), context)
-    context.armed(`the node starts ${unit} by itself after ${deadlineMs} ms`)
+    context.armed(`the node starts ${unit} automatically after ${deadlineMs} ms`)
     await asRoot(node, `${onlyIfArmed(lease)}\nsystemctl stop --no-block ${quote(unit)}`, context)
   },
 
@@ -58,7 +57,7 @@ export const stopServiceKind: FaultKind<StopService> = {
     if (untilStarted) return { proven: true, evidence: `${unit} is ${state}: the product may start it` }
     return ['inactive', 'failed'].includes(state)
       ? { proven: true, evidence: `${unit} is ${state}` }
-      : { proven: false, why: `somebody else has started ${unit}: it is ${state}` }
+      : { proven: false, why: `something else started ${unit}: it is ${state}` }
   },
 
   async heal({ unit }, node, context) {

@@ -1,10 +1,10 @@
-// A virtual machine resumes with the clock that it had when it was suspended; healing gives it the lost time back.
+// A virtual machine resumes with the time at which it was suspended, so healing advances its clock.
 import { readFileSync } from 'node:fs'
 import { asRoot, type NodeAccess } from './on-node.ts'
 
 /** Half of what `nothing-left-behind` accepts. A time daemon slews away less than this. */
 const negligibleLagMs = 250
-/** The quickest counts: the first may have to open the connection, and a node that has just resumed is busy. */
+/** The fastest sample counts: the first may have to open the connection, and a node that has just resumed is busy. */
 const readingsEach = 5
 
 /** A node's wall clock against this machine's monotonic clock, which nobody can set. */
@@ -42,7 +42,7 @@ export async function clockLagMs(before: ClockReading, node: string, context: No
   const now = await readClock(node, context)
   if (now?.harnessBoot !== before.harnessBoot) return undefined
   const lagMs = before.offsetMs - now.offsetMs
-  // More than the time since then was not lost in the freeze: somebody has set the clock, and it is left alone.
+  // A lag longer than the freeze means that something else set the clock, so it is not corrected.
   if (lagMs > monotonicMs() - (before.atMs ?? -Infinity) + negligibleLagMs) return undefined
   return lagMs > negligibleLagMs + before.errorMs + now.errorMs ? Math.round(lagMs) : 0
 }
@@ -51,7 +51,7 @@ export async function clockLagMs(before: ClockReading, node: string, context: No
 export async function catchUpClock(before: ClockReading, node: string, context: NodeAccess): Promise<void> {
   const lagMs = await clockLagMs(before, node, context)
   if (!lagMs) return
-  // The node looks again, so that a correction by somebody else in the meantime is not added to ours.
+  // The node compares again, so that a correction made meanwhile is not applied twice.
   const step = `now=$(($(date +%s%N) / 1000000))
 [ $now -lt ${Math.floor(before.offsetMs + monotonicMs() - negligibleLagMs / 2)} ] || exit 0
 now=$((now + ${lagMs}))

@@ -1,4 +1,4 @@
-// A node gets another version of what it runs, by the user's own command, while the others serve.
+// Upgrades or rolls back one node with the user's own command, while the others serve.
 import { AccessError, quote } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
@@ -9,16 +9,16 @@ import type { OwnCommand, OwnUpgrade } from '../target.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
 import { proofOf } from './on-node.ts'
 
-/** Some gigabytes are loaded and unpacked, and a database is converted. In ms. */
+/** In ms. An upgrade may download and unpack gigabytes, and migrate a database. */
 export const upgradeLimitMs = 3_600_000
 
 /** A service that has just started may have to be asked for its version again. */
 const toldWithin = '60s'
 
 interface Upgrade extends OwnUpgrade {
-  /** the other way round: the node gets its former version */
+  /** a rollback: the node gets its former version */
   backwards?: true
-  /** what it ran before, from `prepare` on */
+  /** the version before the change, set by `prepare` */
   former?: string
 }
 
@@ -36,15 +36,17 @@ export function downgrade(node: NodeLike, how: OwnUpgrade): Fault<Upgrade> {
     kind: 'upgrade',
     node: nameOf(node),
     parameters: { ...how, backwards: true },
-    title: message('fault.give-its-former-version-back', 'give {node} its former version back', { node: nameOf(node) }),
+    title: message('fault.give-its-former-version-back', 'roll {node} back to its former version', {
+      node: nameOf(node),
+    }),
   }
 }
 
 export const upgradeKind: FaultKind<Upgrade> = {
   name: 'upgrade',
-  what: 'A node gets another version of what it runs, by the command of the target file.',
+  what: 'Upgrades a node with the command from the target file.',
   details:
-    'It is proven when the node says that it runs another version than before. The node keeps that: its former version comes back by a command of its own, if there is one.',
+    'Proven when the node reports a different version. Healing does not undo it; `upgrade.rollback` does, if set.',
   effect: () => 'upgraded',
   needs: ['upgrade'],
   lastsMs: upgradeLimitMs,
@@ -61,7 +63,7 @@ export const upgradeKind: FaultKind<Upgrade> = {
   prove: ({ version, former }, node, context) =>
     proofOf(
       eventually(
-        `${node} runs another version than before`,
+        `${node} runs a different version`,
         async signal => {
           const is = await versionOf(node, version, { ...context, signal })
           const observed = is === former ? `it runs ${is}, as before` : `it runs ${is}; before: ${former}`
@@ -95,13 +97,13 @@ export async function install(
   { called, command, version }: { called: string; command: OwnCommand; version: OwnCommand },
   context: FaultContext,
 ): Promise<void> {
-  // By the lease's name among its arguments it is found in the list of processes.
+  // The lease's name among the arguments identifies the command in the process list.
   const findable = changed(command, text => `sh -c ${quote(`${text}\nexit $?`)} haywire-upgrade-${context.lease}`)
   try {
     await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs })
   } catch (error) {
     if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
-    // It boots into its new version, and has taken the connection with it.
+    // The node is rebooting into its new version, which closed the connection.
     const answers = async (signal: AbortSignal): Promise<PollResult<string>> => {
       const is = await versionOf(node, version, { ...context, signal })
       return { value: is, satisfied: true, observed: is }
@@ -111,9 +113,9 @@ export async function install(
   }
 }
 
-/** That lease's command outlives the process that waited for it: nothing else may be installed meanwhile. */
+/** The lease's command may outlive the run that started it. Nothing else may be installed until it ends. */
 export async function untilInstalled(node: string, command: OwnCommand, context: FaultContext): Promise<void> {
-  // Written so, the pattern does not find itself.
+  // In this form, the pattern does not match its own command line.
   const pattern = `haywire-upgrade[-]${context.lease}`
   const waits = changed(command, () => `while grep -qsa ${quote(pattern)} /proc/[0-9]*/cmdline; do sleep 0.2; done`)
   await runFor(node, 'upgrade', waits, { ...context, limitMs: upgradeLimitMs })
@@ -123,7 +125,7 @@ function changed(command: OwnCommand, change: (text: string) => string): OwnComm
   return typeof command === 'string' ? change(command) : { ...command, here: change(command.here) }
 }
 
-/** What the node says of itself; rejects where it says nothing. */
+/** The version that the node reports. Rejects if it reports none. */
 export async function versionOf(
   node: string,
   command: OwnCommand,

@@ -6,7 +6,7 @@ export interface Capability<T extends Target = Target> {
   /** completes the sentence `the target lab has no …`; default: the capability's id */
   called?: string | ((target: Target) => string)
   /** absent if only a twin can have it, or if a general remedy provides it */
-  remedy?: Remedy<T>
+  remedy?: Remedy<T> | undefined
 }
 
 /** What a user can add to the target file. */

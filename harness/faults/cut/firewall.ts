@@ -1,10 +1,9 @@
-// How a node is told to lose packets: by which tool and in which manner; a cut is the same to whoever makes it.
+// The interface of the packet filters that partition a node, so that nft and iptables are interchangeable.
 import { isIPv6 } from 'node:net'
 import type { Direction, Plan } from './survey.ts'
 
 /**
- * `drop`: as a pulled cable, nobody is told. `reject`: as a firewall that says no: whoever sends is told at once, and
- * ARP passes.
+ * `drop` discards packets silently, like a pulled cable. `reject` returns an error to the sender, and lets ARP pass.
  */
 export type Manner = 'drop' | 'reject'
 
@@ -18,29 +17,29 @@ export interface Cut {
 /** Shell commands for a root shell on the node. */
 export interface Firewall {
   name: 'nft' | 'iptables'
-  /** what it cannot do, for people; undefined where it can do all that is said of the fault */
+  /** the tool's limitations, for messages; undefined if it has none */
   shortOf(manner: Manner): string | undefined
-  /** fails with why it cannot be done there; changes nothing */
+  /** fails with the reason if the node cannot apply the rules; changes nothing */
   check(cut: Cut): string
   begin(cut: Cut): string
-  /** takes away what is there of it; nothing happens where nothing is */
+  /** removes whatever exists of the rules */
   end(lease: string, manner: Manner): string
-  /** prints `there` while it is in force, and fails where it cannot tell */
+  /** prints `there` while the rules are in force, and fails if it cannot tell */
   whetherThere(lease: string, manner: Manner): string
-  /** prints what it counted, for `counted` */
+  /** prints the counters, for `counted` */
   counters(lease: string, manner: Manner): string
-  /** how many packets of ours each counter has seen, by its name: `packets_in_0`, and `questions_in_0` for ARP */
+  /** test packets by counter name: `packets_in_0`, and `questions_in_0` for ARP */
   counted(text: string): Map<string, number>
-  /** one command for people */
+  /** the command that undoes it by hand */
   undo(lease: string, manner: Manner): string
 }
 
 export const ways = (direction: Direction): ('in' | 'out')[] => (direction === 'both' ? ['in', 'out'] : [direction])
 
-/** A network card to be cut, with every address that the target knows there, of both families. */
+/** A network card to block, with all IPv4 and IPv6 addresses that the target knows on it. */
 export interface Card {
   device: string
-  /** where frames are to be caught: itself, or the cards under a bridge */
+  /** the devices that get the rules: the card itself, or the cards under a bridge */
   cards: string[]
   /** our SSH session passes here */
   ours: boolean
@@ -72,7 +71,7 @@ export function isBridge({ device, cards }: Card): boolean {
   return !cards.includes(device)
 }
 
-/** As nft calls it. */
+/** The address family, as nft names it. */
 export function familyOf(address: string): 'ip' | 'ip6' {
   return isIPv6(address) ? 'ip6' : 'ip'
 }
@@ -84,10 +83,10 @@ export function byFamily(addresses: string[]): Record<'ip' | 'ip6', string[]> {
   }
 }
 
-/** These addresses, and where each is asked for: IPv6 asks by multicast, to a group made of the last 24 bits. */
+/** These addresses and their solicited-node multicast groups, which IPv6 derives from the last 24 bits. */
 export function withQuestions(addresses: string[]): string[] {
   return addresses.flatMap(address => {
-    // The address in its usual form, in groups of 16 bits; an empty one is of the zeros that are left out.
+    // The address in canonical form, in groups of 16 bits; an empty group stands for omitted zeros.
     const groups = isIPv6(address) ? new URL(`http://[${address}]`).hostname.slice(1, -1).split(':') : []
     const [high, low] = groups.slice(-2).map(group => Number(`0x${group || 0}`))
     return high === undefined || low === undefined

@@ -1,5 +1,5 @@
-// Cuts by iptables, for nodes without nft: chains of our own, jumped to before any other rule, and nothing of anybody
-// else's touched.
+// Partitions with iptables, for nodes without nft. It adds its own chains before all other rules and changes no
+// existing rule.
 import {
   byFamily,
   cardsOf,
@@ -13,23 +13,18 @@ import {
   type Firewall,
 } from './firewall.ts'
 
-/** One for each family, alike but for the names of what IPv4 leaves to ARP. */
+/** One program for each address family. Their rules differ only in neighbour discovery, for which IPv4 uses ARP. */
 const programs = { ip: 'iptables', ip6: 'ip6tables' } as const
 type Family = keyof typeof programs
 
-/**
- * A packet that goes out and is dropped is refused to its sender (EPERM). One that is put into a queue which nobody
- * reads is gone, and its sender is told nothing.
- */
+/** Dropping an outgoing packet returns EPERM to its sender. A queue without a reader discards it silently. */
 const unreadQueue = 50_009
 const lose = { in: 'DROP', out: `NFQUEUE --queue-num ${unreadQueue}` }
 
 export const iptables: Firewall = {
   name: 'iptables',
   shortOf: manner =>
-    manner === 'drop'
-      ? 'ARP, raw packets, and what a bridge passes on to virtual machines get through: iptables sees none of it'
-      : undefined,
+    manner === 'drop' ? 'iptables does not block ARP, raw packets, or bridged traffic to virtual machines' : undefined,
   check: cut =>
     [
       `if grep -qs '^ *${unreadQueue} ' /proc/net/netfilter/nfnetlink_queue; then echo 'somebody reads the queue ${unreadQueue}' >&2; exit 1; fi`,
@@ -53,7 +48,7 @@ export const iptables: Firewall = {
     return [
       'set -e',
       ...chains('ip'),
-      // Where the target knows no IPv6 address nobody proves anything, but nothing is to pass either.
+      // Block IPv6 even if the target knows no IPv6 address with which to prove it.
       ...(named.includes('ip6') || cut.plan.peers
         ? chains('ip6')
         : ['if command -v ip6tables >/dev/null && ip6tables -w -nL >/dev/null 2>&1; then', ...chains('ip6'), 'fi']),
@@ -76,7 +71,7 @@ if printf '%s\\n' "$rules" | grep -qE '^-A (INPUT|OUTPUT|FORWARD) -j HAYWIRE_${l
   counters: lease =>
     `for tool in iptables ip6tables; do $tool -w -nvxL 2>/dev/null | sed -n '/^Chain HAYWIRE_${lease}_/,/^$/p'; done`,
   counted: text => {
-    // A rule with several addresses has become several.
+    // iptables expands a rule with several addresses into several rules.
     const counts = new Map<string, number>()
     for (const [, count, name = ''] of text.matchAll(/^\s*(\d+)\s.*\/\* ((?:packets|questions)_\w+) \*\//gm))
       counts.set(name, (counts.get(name) ?? 0) + Number(count))
@@ -94,7 +89,7 @@ function chain(lease: string, way: 'in' | 'out' | 'check'): string {
   return `HAYWIRE_${lease}_${way.toUpperCase()}`
 }
 
-/** The kernel is asked in a chain of its own that nothing jumps to. */
+/** Tests the kernel's support in a separate chain that nothing jumps to. */
 function whetherAble(cut: Cut, program: string): string {
   const probe = chain(cut.lease, 'check')
   const asked = ways(cut.direction).map(
@@ -107,7 +102,7 @@ ${program} -w -F ${probe}; ${program} -w -X ${probe}
 [ $able = 0 ] || exit $able`
 }
 
-/** IPv4 always; IPv6 where the target has an address of it that is to be cut. */
+/** Always IPv4, and IPv6 if the target has an IPv6 address to block. */
 function namedFamilies({ plan: { links, peers } }: Cut): Family[] {
   const addresses = [...links.flatMap(({ known }) => known?.own ?? []), ...(peers?.addresses ?? [])]
   return byFamily(addresses).ip6.length > 0 ? ['ip', 'ip6'] : ['ip']
@@ -124,7 +119,7 @@ function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): strin
     .filter(({ own }) => familyOf(own) === family)
     .flatMap(({ index, own, neighbours }) => [
       `${here} ${own} -p udp --dport 9${peers ? ` ${there} ${neighbours.join(',')}` : ''} -m comment --comment packets_${way}_${index} ${lost}`,
-      // Who has forgotten a neighbour's hardware address asks for it before our packet; IPv4 asks by ARP.
+      // A host without the neighbour's MAC address looks it up before sending the test packet. IPv4 uses ARP.
       ...(family === 'ip6' && cut.manner === 'drop' && neighbours.length > 0
         ? [
             `-s ${(way === 'in' ? neighbours : [own]).join(',')} -d ${withQuestions(way === 'in' ? [own] : neighbours).join(',')} -p icmpv6 --icmpv6-type neighbour-solicitation -m comment --comment questions_${way}_${index} ${lost}`,
@@ -139,7 +134,7 @@ function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): strin
   return [
     ...(sshPasses ? ownSsh : []),
     ...(isBridge(card) ? [`${way === 'in' ? '-o' : '-i'} ${device} -j RETURN`] : []),
-    // What says no to the others goes out here as well.
+    // The ICMP errors of a rejection must still get out.
     ...(cut.manner === 'reject' && way === 'out' ? [`${unreachable[family]} -j RETURN`] : []),
     ...(family === 'ip6' && (cut.manner === 'reject' || sshPasses) ? discovery : []),
     ...proofs,
@@ -151,7 +146,7 @@ const unreachable = {
   ip: '-p icmp --icmp-type destination-unreachable',
   ip6: '-p icmpv6 --icmpv6-type destination-unreachable',
 }
-/** What ARP is to IPv4. */
+/** Neighbour discovery, the IPv6 equivalent of ARP. */
 const discovery = [
   'router-solicitation',
   'router-advertisement',

@@ -1,5 +1,5 @@
-// Cuts by nftables: silent ones at the network card, where raw sockets and ARP pass as well; refusing ones where
-// packets come in and go out.
+// Partitions with nftables. Packets are dropped at the network card, which also catches raw sockets and ARP, or
+// rejected in the input and output hooks.
 import { deleteTable, ifTable } from '../nft-table.ts'
 import {
   byFamily,
@@ -37,7 +37,7 @@ export function nftTable(lease: string, manner: Manner): string {
   return `${family[manner]} haywire_${lease}`
 }
 
-/** What is cut, as one nft transaction: a chain per network card and direction. */
+/** The partition as one nft transaction: a chain per network card and direction. */
 export function ruleset(cut: Cut): string {
   const { lease, direction, manner, plan } = cut
   const chains = cardsOf(plan).flatMap((card, index) =>
@@ -50,13 +50,12 @@ function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: numb
   const { priority, ssh, peers } = plan
   const { cards, known } = card
   const [hook, there] = way === 'in' ? ['ingress', 'saddr'] : ['egress', 'daddr']
-  // A drop on the way out is not silent: the sender gets ENOBUFS, and corosync then tries that packet for ever. What is
-  // sent to the loopback device instead is thrown away there, as a pulled cable would.
+  // An outgoing drop is not silent: the sender gets ENOBUFS, and corosync then retries forever. A packet that is
+  // forwarded to the loopback device is discarded silently.
   const lose = way === 'in' ? 'drop' : 'fwd to "lo"'
   const proofs = known.flatMap(({ index, own, neighbours }) => [
     `${packetOfOurs(way, { own, neighbours, peers })} counter name "packets_${way}_${index}" ${lose}`,
-    // Where an earlier cut has made the peers forget each other's hardware address, our packet is preceded by a question
-    // for it.
+    // After an earlier partition the peers may have forgotten each other's MAC address, so a lookup comes first.
     ...(neighbours.length > 0
       ? [`${question(way, own, neighbours)} counter name "questions_${way}_${index}" ${lose}`]
       : []),
@@ -100,11 +99,11 @@ function rejectingChains({ plan }: Cut, way: 'in' | 'out', card: Card, index: nu
     : ['counter reject']
   const rules = [
     ...(sparesSession(plan, card) ? [ownSsh(way, ssh)] : []),
-    // What says no to the others goes out here as well.
+    // The ICMP errors of a rejection must still get out.
     ...(way === 'out'
       ? ['icmp type destination-unreachable accept', 'icmpv6 type destination-unreachable accept']
       : []),
-    // What ARP is to IPv4.
+    // Neighbour discovery, the IPv6 equivalent of ARP.
     'icmpv6 type { nd-router-solicit, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept',
     ...known.map(
       ({ index, ...addresses }) =>
@@ -122,7 +121,7 @@ function rejectingChains({ plan }: Cut, way: 'in' | 'out', card: Card, index: nu
   return chain(`${way}_${index}`, hook, rules) + chain(`routed_${way}_${index}`, 'forward', [...bridged, ...rejections])
 }
 
-/** Nobody else sends to the discard port. */
+/** Matches test packets: nothing else sends to the discard port. */
 function packetOfOurs(
   way: 'in' | 'out',
   { own, neighbours, peers }: { own: string; neighbours: string[]; peers: Plan['peers'] },
@@ -132,7 +131,7 @@ function packetOfOurs(
   return `${ip} ${here} ${own}${peers ? ` ${ip} ${there} ${set(neighbours)}` : ''} udp dport 9`
 }
 
-/** By which neighbours ask for the node's hardware address, or the node for theirs. */
+/** Matches lookups of the node's MAC address by its neighbours, or of theirs by the node. */
 function question(way: 'in' | 'out', own: string, neighbours: string[]): string {
   const [here, there] = way === 'in' ? ['daddr', 'saddr'] : ['saddr', 'daddr']
   if (familyOf(own) === 'ip') return `arp ${here} ip ${own} arp ${there} ip ${set(neighbours)}`
@@ -140,14 +139,14 @@ function question(way: 'in' | 'out', own: string, neighbours: string[]): string 
   return `ip6 saddr ${set(asking)} ip6 daddr ${set(withQuestions(asked))} icmpv6 type nd-neighbor-solicit`
 }
 
-/** No connection tracking: an accept for established connections would let the product's own live on. */
+/** No connection tracking: accepting established connections would keep the product's connections alive. */
 function ownSsh(way: 'in' | 'out', { own, harness, ports }: Plan['ssh']): string {
   const [here, there, port] = way === 'in' ? ['daddr', 'saddr', 'dport'] : ['saddr', 'daddr', 'sport']
   const ip = familyOf(own)
   return `${ip} ${here} ${own} ${ip} ${there} ${harness} tcp ${port} ${set(ports.map(String))} accept`
 }
 
-/** Only for the node's own address: an answer for the VIP must not get out, nor a question for it in. */
+/** Only for the node's own address: lookups of the VIP must stay blocked in both directions. */
 function questionsForSsh(way: 'in' | 'out', { own, nextHop }: Plan['ssh']): string[] {
   const [here, there] = way === 'in' ? ['daddr', 'saddr'] : ['saddr', 'daddr']
   if (familyOf(own) === 'ip') return [`arp ${here} ip ${own} arp ${there} ip ${nextHop} accept`]

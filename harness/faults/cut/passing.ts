@@ -1,4 +1,4 @@
-// After a cut: whether packets pass again, or why that is not ours to bring about.
+// Proves that packets pass again after a partition, or that something else explains why they do not.
 import { AccessError, quote } from '../../access.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
@@ -7,16 +7,16 @@ import { proofOf } from '../on-node.ts'
 import type { Plan } from './survey.ts'
 
 /**
- * After a cut, peers look for each other's addresses once a second, and a switch that runs the spanning tree protocol lets
- * nothing pass for 30 s after a link has come up. Nothing but the proof waits for it.
+ * After a partition, peers look up each other's addresses once a second, and a switch with spanning tree blocks a port
+ * for 30 s after it comes up. Only the proof waits for this.
  */
 const passesWithin = '60s'
-/** Longest that one question to a node may take, in ms. */
+/** Timeout for one command on a node, in ms. */
 const askLimitMs = 10_000
 
 /**
- * `gone` says what is no longer there; everybody who answered before answers again, unless they are down or cut off by
- * another fault.
+ * Waits until every peer that answered before answers again, unless it is down or partitioned by another fault. `gone`
+ * describes what was removed.
  */
 export async function passing(
   gone: string,
@@ -58,7 +58,7 @@ async function passes(
     : { satisfied: false, observed: `${address} does not answer` }
 }
 
-/** Why nothing can pass at that node for reasons that are not ours to heal here. */
+/** Why the node is unreachable, if the cause is not this fault. */
 async function cutStill(node: string, { access, signal }: FaultContext): Promise<string | undefined> {
   try {
     const { stdout } = await access
@@ -68,7 +68,7 @@ async function cutStill(node: string, { access, signal }: FaultContext): Promise
         timeoutMs: askLimitMs,
       })
     const other = /^(?:table (?:netdev|inet) haywire_|:HAYWIRE_)/m.exec(stdout)
-    return other ? `${node} is cut by another fault` : undefined
+    return other ? `${node} is partitioned by another fault` : undefined
   } catch (error) {
     if (error instanceof AccessError && error.kind !== 'refused-login') return `${node} cannot be reached`
     throw error

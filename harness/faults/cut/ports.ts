@@ -1,5 +1,5 @@
-// A node that cannot cut itself off is cut off from outside, where it is plugged in: a port takes everything, in both
-// directions, and whoever heals needs nothing of the node.
+// Partitions a node that has no packet filter by disabling its switch ports. That blocks all traffic in both
+// directions, and healing needs no access to the node.
 import type { FaultContext, FaultKind } from '../../fault.ts'
 import type { Target } from '../../target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
@@ -7,20 +7,20 @@ import { proofOf } from '../on-node.ts'
 
 /** How long an address must not answer to count as silent, in ms: a hundred times what a LAN needs. */
 const silentForMs = 500
-/** The port itself says already that it is cut: a hypervisor and a switch act at once. */
+/** The port already reports that it is disabled, and hypervisors and switches act at once. */
 const silentWithin = '10s'
 /** A switch that looks for loops (spanning tree) forwards nothing for 30 s after a port has come up. */
 const answersWithin = '60s'
 
-/** A network of the node, as found before it was cut. */
+/** One of the node's networks, as found before the partition. */
 interface Port {
   network: string
   address: string
-  /** to us; an address that did not answer before says nothing by its silence */
+  /** whether it answered this host before; if not, its silence proves nothing */
   answered: boolean
 }
 
-/** What the journal has of it; absent where the node cuts itself off. */
+/** The ports as the journal stores them; absent if the node uses its own packet filter. */
 export interface ByPorts {
   ports?: Port[]
 }
@@ -30,15 +30,15 @@ export function hasRoot({ nodes }: Pick<Target, 'nodes'>): boolean {
   return nodes.every(({ root }) => root !== undefined)
 }
 
-/** Rules of ours can cut there: also half of a network, or one peer. */
+/** Whether the nodes have a packet filter, which also allows one-way and single-peer partitions. */
 export function hasFirewall({ nodes, capabilities: { nft, iptables } }: Target): boolean {
   return (nft || iptables) && hasRoot({ nodes })
 }
 
-/** A fault that is looked for before it is done, and before it is undone. */
+/** A fault that inspects the node before it is injected, and before it is undone. */
 export type LastingKind<P> = FaultKind<P> & Required<Pick<FaultKind<P>, 'prepare' | 'inForce'>>
 
-/** The same kind of fault, done by the nodes' ports where the target has commands for them and its nodes are not able. */
+/** Makes the fault use switch ports if the target has commands for them and its nodes have no packet filter. */
 export function orByPorts<P extends ByPorts>(
   kind: LastingKind<P>,
   {
@@ -46,7 +46,7 @@ export function orByPorts<P extends ByPorts>(
     networks,
   }: {
     able: (target: Target) => boolean
-    /** names of those to be cut, of all; throws where a port cannot do what is asked */
+    /** selects the networks to block; throws if a switch port cannot do what is asked */
     networks: (parameters: P, all: string[]) => string[]
   },
 ): LastingKind<P> {
@@ -81,7 +81,7 @@ async function findPort(
 ): Promise<Port> {
   if (address === undefined) throw new Error(`${node} has no address on the network ${network}`)
   if (await context.access.ports(node).isCut(network, context.signal))
-    throw new Error(`${node} is cut off from the network ${network} already, and not by us`)
+    throw new Error(`${node} is already cut off from the network ${network} before the fault`)
   return { network, address, answered: await answers(address, node, context) }
 }
 
@@ -123,7 +123,7 @@ const byPorts: Pick<FaultKind<Required<ByPorts>>, 'inject' | 'prove' | 'inForce'
     `here, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${ports?.map(({ network }) => network).join(', then ') ?? 'each that was cut'}: the command \`reconnect\` that the target file has under \`network\``,
 }
 
-/** All at the same moment; none is left running behind one that has failed. */
+/** Runs all at the same time, and waits for all of them even if one fails. */
 async function onEach(ports: Port[], order: (port: Port) => Promise<void>): Promise<void> {
   const outcomes = await Promise.allSettled(ports.map(order))
   const failed = outcomes.flatMap(outcome => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
@@ -131,7 +131,7 @@ async function onEach(ports: Port[], order: (port: Port) => Promise<void>): Prom
     throw failed.length === 1 ? failed[0] : new AggregateError(failed, failed.map(({ message }) => message).join('\n'))
 }
 
-/** What the ports say of themselves, and whether the node answers on them. */
+/** The state that the ports report, and whether the node answers on them. */
 async function inspect(
   ports: Port[],
   { cut }: { cut: boolean },
@@ -146,7 +146,7 @@ async function inspect(
       ])
       return {
         satisfied: isCut === cut && (!answered || speaks !== cut),
-        observed: `${network} is ${isCut ? 'cut' : 'up'} by its own word, ${answered ? `and ${address} ${speaks ? 'answers' : 'is silent'}` : `and nobody here can tell whether ${address} answers`}`,
+        observed: `${network} is reported ${isCut ? 'down' : 'up'}, and ${address} ${answered ? (speaks ? 'answers' : 'is silent') : 'cannot be tested from this host'}`,
       }
     }),
   )

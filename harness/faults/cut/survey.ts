@@ -1,4 +1,4 @@
-// Where a node is on its networks, by which of them we reach it, and who is there: what a cut is made from.
+// Plans a partition: finds a node's links, the one that Haywire connects through, and the peers on each.
 import { isIPv6, SocketAddress } from 'node:net'
 import { quote, type Access } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
@@ -6,17 +6,14 @@ import type { TargetNode } from '../../target.ts'
 import { asRoot, type NodeAccess } from '../on-node.ts'
 import { showTopology, Topology } from './topology.ts'
 
-/**
- * Before everything else at a network card. A further cut of the same node comes before the earlier ones, so that each
- * counts its packets.
- */
+/** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
 const firstPriority = -500
-/** Longest that a peer may take to send one packet, in ms: one that is down must not hold up the proof. */
+/** Timeout for a peer to send one packet, in ms: one that is down must not delay the proof. */
 const peerLimitMs = 2000
 
 export type Direction = 'both' | 'in' | 'out'
 
-/** What is to be cut off: networks by name (all unless given), from these nodes (everybody unless given). */
+/** What to block: networks by name (default: all), and peers (default: every host). */
 export interface PartitionScope {
   from?: string[]
   peers?: string[]
@@ -25,30 +22,27 @@ export interface PartitionScope {
 export interface Plan {
   priority: number
   links: Link[]
-  /** our own SSH, by which we heal: its two addresses, its ports, and who passes its packets on */
+  /** Haywire's SSH session, which healing needs: its two addresses, its ports, and its gateway */
   ssh: { harness: string; own: string; ports: number[]; nextHop: string }
   /** the tunnel that our SSH session runs through, if a link that is to be cut may carry it */
   tunnelAtRisk?: string
-  /** of the peers that it is cut off from; absent when it is cut off from everybody */
+  /** the addresses of the blocked peers; absent if all hosts are blocked */
   peers?: { addresses: string[]; macs: string[] }
-  /** others that answered a ping on these links before the cut: they have to again */
+  /** hosts that answered a ping on these links before the partition, and must do so again after it */
   answering: { node: string; address: string }[]
 }
 
 export interface Link {
   device: string
-  /** where that is a bridge: the cards by which it leads out of the node. Virtual machines are behind it as well */
+  /** for a bridge: the cards that lead out of the node, as opposed to those of its virtual machines */
   cards?: string[]
   /** our SSH session passes here */
   ours: boolean
-  /** where the target knows it: only there somebody can send a packet to prove the cut */
+  /** present if the target knows the link; only then can a test packet prove the partition on it */
   known?: { network: string; own: string; /** other nodes on it */ peers: { node: string; address: string }[] }
 }
 
-/**
- * Looks at the node: its links, by which of them we reach it, and who is there. The pings also make everybody learn
- * everybody's hardware address.
- */
+/** Inspects the node's links and pings its peers. The pings also fill the ARP caches. */
 export async function survey({ from, peers }: PartitionScope, node: string, context: FaultContext): Promise<Plan> {
   const { access, signal } = context
   const [{ facts, topology, sessionDevices, tunnel }, macs] = await Promise.all([
@@ -90,8 +84,7 @@ export async function survey({ from, peers }: PartitionScope, node: string, cont
   const pings = candidates
     .map(({ address }) => `{ ping -n -q -c1 -W1 ${quote(address)} >/dev/null 2>&1 && echo ${quote(address)}; } &`)
     .join('\n')
-  // Whoever is to send a packet into the cut does it once before: the way there is then open, and its addresses are
-  // known.
+  // Each sender sends one test packet in advance, which opens its connection and resolves its addresses.
   await Promise.allSettled(
     sendTo(
       known.flatMap(({ known }) => known ?? []),
@@ -152,13 +145,12 @@ async function networkOf(
 
 function targetNode({ target }: Access, name: string): TargetNode {
   const found = target.nodes.find(node => node.name === name)
-  if (!found)
-    throw new Error(`no node is called ${name}; there are: ${target.nodes.map(({ name }) => name).join(', ')}`)
+  if (!found) throw new Error(`unknown node ${name}; valid nodes: ${target.nodes.map(({ name }) => name).join(', ')}`)
   return found
 }
 
 interface Survey {
-  /** how many cuts of ours the node has already */
+  /** how many partitions Haywire already has on the node */
   cuts: number
   ssh: { harness: string; own: string; port: number }
   nextHop: string
@@ -166,7 +158,7 @@ interface Survey {
   /** every link with an address that others can reach */
   devices: string[]
   deviceOf: Map<string, string>
-  /** by bridge, its ports that are no virtual machine's */
+  /** by bridge, the ports that do not belong to a virtual machine */
   cardsOf: Map<string, string[]>
 }
 
@@ -175,16 +167,16 @@ const showPorts =
   'for port in /sys/class/net/*/brport; do card=${port%/brport}; if [ -e $port ] && [ ! -e $card/tun_flags ]; then echo "port ${card##*/} $(basename "$(readlink $port/bridge)")"; fi; done;'
 
 export function parseSurvey(text: string, node: string): Survey {
-  // The address of a link alone, fe80::1%eth0, is none that rules can name.
+  // Rules cannot name a link-local address such as fe80::1%eth0.
   const [, harness, own, port] = /^ssh ([0-9a-f.:]+) \d+ ([0-9a-f.:]+) (\d+)$/m.exec(text) ?? []
   if (!harness || !own || !port)
     throw new Error(
-      `${node} has to be reached by SSH at an address of its own, so that this session can be kept; it says: ${/^ssh.*$/m.exec(text)?.[0] ?? text}`,
+      `${node} must be reached by SSH at one of its own addresses, so that the partition can spare that session; it reports: ${/^ssh.*$/m.exec(text)?.[0] ?? text}`,
     )
   const route = /^route (.*)$/m.exec(text)?.[1] ?? ''
   const sshDevice = / dev (\S+)/.exec(route)?.[1]
   if (!sshDevice || sshDevice === 'lo')
-    throw new Error(`${node} says no link by which it reaches us at ${harness}: ${route || text}`)
+    throw new Error(`${node} reports no route to this host at ${harness}: ${route || text}`)
   const addresses = [...text.matchAll(/^\d+: (\S+?)(?:@\S+)?\s+inet6? ([0-9a-f.:]+)(?:\/\d+)? /gm)].map(
     ([, device = '', address = '']) => ({ device, address }),
   )
@@ -208,7 +200,7 @@ function asTheKernelSays(address: string): string {
   return isIPv6(address) ? new SocketAddress({ address, family: 'ipv6' }).address : address
 }
 
-/** To the node, on each link: from everybody there, and from here unless only peers are cut off. */
+/** Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked. */
 export function sendTo(
   links: NonNullable<Link['known']>[],
   fromHere: boolean,
@@ -222,11 +214,11 @@ export function sendTo(
   return fromHere ? [...fromPeers, ...links.map(({ own }) => access.sendPacket(own))] : fromPeers
 }
 
-/** One UDP datagram to the discard port of each. That it cannot be delivered is the point, so no error counts. */
+/** Sends one UDP datagram to the discard port of each address. Errors are ignored: delivery is meant to fail. */
 export function packets(addresses: string[]): string {
   if (addresses.length === 0) return ':'
   const send = 'echo haywire > /dev/udp/$address/9'
   const all = addresses.map(quote).join(' ')
-  // Without its rc file, which bash reads where its input is a socket, and which may take its time.
+  // Skip the rc file, which bash reads if its input is a socket, and which may be slow.
   return `{ if [ -n "$BASH_VERSION" ]; then for address in ${all}; do ${send}; done; else bash --norc -c 'for address; do ${send}; done' - ${all}; fi; } 2>/dev/null || :`
 }

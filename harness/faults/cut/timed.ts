@@ -1,12 +1,11 @@
-// Short cuts one after the other, timed and measured on the node itself: no command that has to come over SSH is exact
-// to the millisecond.
+// The script that flaps links. It runs and is timed on the node, because SSH commands are not exact to the millisecond.
 import { undoFile } from '../armed-undo.ts'
 import { nft, ruleset, nftTable } from './nft.ts'
 import { packets, type Plan } from './survey.ts'
 
 /**
- * One nft is kept for all of it, since starting one takes longer than the narrowest cut: it is fed line by line, and
- * what it prints after each line says when that was done.
+ * A single nft process serves all flaps, since starting one takes longer than the shortest flap. It is fed line by
+ * line, and its output shows when each line took effect.
  */
 export function timedCuts({
   lease,
@@ -71,20 +70,17 @@ export function lockFile(lease: string): string {
   return `/run/haywire-${lease}.lock`
 }
 
-/**
- * One line for each cut: `blip WIDTH_MS LEAST_US MOST_US` and what the table had counted. Goes with the undo's own
- * file.
- */
+/** One line per flap: `blip WIDTH_MS LEAST_US MOST_US` and the table's counters. It is deleted with the undo file. */
 export function resultFile(lease: string): string {
   return `/run/haywire-${lease}.blips`
 }
 
 export interface Blip {
-  /** asked for */
+  /** the requested length */
   widthMs: number
-  /** it surely lasted that long: from when the table was in to when its removal began */
+  /** the minimum actual length: from when the table was loaded until its removal began */
   leastMs: number
-  /** and no longer than that */
+  /** the maximum actual length */
   mostMs: number
   counted: Map<string, number>
 }

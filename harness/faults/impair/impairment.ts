@@ -1,19 +1,18 @@
-// How a node is told to send its packets late, out of order, at a limited rate, or not at all: by which tool, with the same
-// result.
+// The interface of the tools that add latency and packet loss, so that netem and the relay are interchangeable.
 import { byFamily, cardsOf, type Card } from '../cut/firewall.ts'
 import type { Plan } from '../cut/survey.ts'
 
-/** What becomes of each packet that the node sends; what comes in is left alone, but its answers are not. */
+/** What happens to the packets that a node sends. Incoming packets are not affected. */
 export interface Impairment {
-  /** so much later, in ms */
+  /** The added latency, in ms. */
   delayMs?: number
-  /** that much more or less than `delayMs`, at random, in ms */
+  /** The random variation of `delayMs` in either direction, in ms. */
   jitterMs?: number
-  /** so many of a hundred are lost */
+  /** The percentage of packets that are dropped. */
   lossPercent?: number
-  /** so many of a hundred are not delayed, and overtake the others */
+  /** The percentage of packets that are not delayed, and so overtake the others. */
   reorderPercent?: number
-  /** no more than that is sent, in kbit/s */
+  /** The bandwidth limit, in kbit/s. */
   kbitPerSecond?: number
 }
 
@@ -26,18 +25,18 @@ export interface ImpairedLinks {
 /** Shell commands for a root shell on the node. */
 export interface Impairer {
   name: 'netem' | 'relay'
-  /** fails with why it cannot be done there; changes nothing */
+  /** fails with the reason if the node does not support it; changes nothing */
   check(links: ImpairedLinks): string
   begin(links: ImpairedLinks): string
-  /** takes away what is there of it; nothing happens where nothing is */
+  /** removes whatever exists of the impairment */
   end(links: Pick<ImpairedLinks, 'lease' | 'plan'>): string
   /** prints `there` while it is in force */
   whetherThere(links: Pick<ImpairedLinks, 'lease' | 'plan'>): string
-  /** prints what it counted, for `counted` */
+  /** prints the counters, for `counted` */
   counters(links: Pick<ImpairedLinks, 'lease' | 'plan'>): string
-  /** what it took, and how much of it was lost, by the name of the card */
+  /** the packets handled and dropped, by network card */
   counted(text: string): Map<string, { packets: number; lost: number }>
-  /** one command for people */
+  /** the command that undoes it by hand */
   undo(lease: string, cards: string[]): string
 }
 
@@ -46,7 +45,7 @@ export function outgoing(plan: Plan): (Card & { card: string })[] {
   return cardsOf(plan).flatMap(link => link.cards.map(card => ({ ...link, card })))
 }
 
-/** By family, whom packets are for that are impaired; undefined where that is everybody. */
+/** The destinations of the impaired packets, by address family; undefined for all destinations. */
 export function impairedPeers({ peers }: Plan): ReturnType<typeof byFamily> | undefined {
   return peers && byFamily(peers.addresses)
 }

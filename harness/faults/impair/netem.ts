@@ -1,10 +1,10 @@
-// By the kernel's own emulator of bad networks, behind a queue that lets our SSH session pass.
+// Impairs links with the kernel's netem, behind a queue that lets Haywire's SSH session pass.
 import { quote } from '../../access.ts'
 import { familyOf } from '../cut/firewall.ts'
 import type { Plan } from '../cut/survey.ts'
 import { impairedPeers, outgoing, type Impairer, type Impairment } from './impairment.ts'
 
-/** By which our queues are known among others; numbers of queues are hexadecimal. */
+/** The handle that identifies Haywire's queues. Handles are hexadecimal. */
 const root = '4861:'
 const emulator = '4862:'
 /** Packets that may wait at once: at 1 Gbit/s, those of 0.1 s. */
@@ -12,8 +12,7 @@ const limit = 10_000
 
 export const netem: Impairer = {
   name: 'netem',
-  // In a network of its own, which ends with the command. A queue that somebody has set up has a number; the kernel's own has
-  // none.
+  // Test in a temporary network namespace. A configured queue has a handle; the kernel's default queue has none.
   check: ({ impairment, plan }) =>
     [
       `unshare --net sh -c ${quote(queues('lo', impairment, 0).join(' && '))} || exit 1`,
@@ -67,7 +66,7 @@ export const netem: Impairer = {
 
 const cards = (plan: Plan): string[] => outgoing(plan).map(({ card }) => card)
 
-/** Fails where tc cannot tell; a card that is gone has taken its queues along. */
+/** Fails if tc cannot tell. The queues of a card that no longer exists are gone with it. */
 function ifOurs(plan: Plan, then: (card: string) => string): string {
   return cards(plan)
     .map(
@@ -83,7 +82,7 @@ const remove = (card: string): string => `tc qdisc del dev ${card} root`
 
 const field = (address: string): string => (familyOf(address) === 'ip' ? 'ip' : 'ip6')
 
-/** Band 1 is clean, band 2 impaired; `usual`: where a packet goes that no filter names, counted from 0. */
+/** Band 1 is clean, band 2 impaired. `usual` is the band, counted from 0, for packets that match no filter. */
 function queues(card: string, impairment: Impairment, usual: 0 | 1): string[] {
   return [
     `tc qdisc add dev ${card} root handle ${root} prio bands 2 priomap ${Array<number>(16).fill(usual).join(' ')}`,

@@ -1,5 +1,5 @@
-// By a program of ours on the node, for kernels without netem: it takes each packet before it leaves, and sends it on as it
-// is told.
+// Impairs links on kernels without netem: a relay program on the node intercepts outgoing packets, and delays or drops
+// them.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../../access.ts'
@@ -9,10 +9,10 @@ import type { Plan } from '../cut/survey.ts'
 import { ifTable } from '../nft-table.ts'
 import { impairedPeers, outgoing, type Impairer } from './impairment.ts'
 
-/** Of what was sent on, so that it passes our rule. */
+/** Marks relayed packets, so that they are not intercepted again. */
 const mark = 0x4861
 const program = readFileSync(join(import.meta.dirname, 'relay.py'), 'utf8')
-/** Longest until it runs, in tenths of a second: an overloaded node starts Python in some seconds. */
+/** Timeout for the relay's start, in tenths of a second: an overloaded node takes seconds to start Python. */
 const startTenths = 100
 
 export const relay: Impairer = {
@@ -32,7 +32,7 @@ ${ruleset(lease, plan, () => 'lo')}EOF`,
 ${outgoing(plan)
   .map((_link, index) => {
     const { entry, exit } = pair(lease, index)
-    // Whole segments pass, and nobody on the node is to talk by these cards.
+    // The large MTU lets whole segments pass. Nothing else on the node may use these cards.
     return `ip link add ${entry} mtu 65535 type veth peer name ${exit} mtu 65535
 for card in ${entry} ${exit}; do ip link set $card addrgenmode none 2>/dev/null || :; ip link set $card up; done`
   })
@@ -64,7 +64,7 @@ ${ruleset(lease, plan, index => pair(lease, index).entry)}EOF`
     ].join('; '),
 }
 
-/** What enters one comes out of the other. */
+/** A veth pair: what enters one end comes out of the other. */
 const pair = (lease: string, index: number): { entry: string; exit: string } => ({
   entry: `hw${lease}-${index}i`,
   exit: `hw${lease}-${index}o`,
@@ -74,7 +74,7 @@ const programFile = (lease: string): string => `/run/haywire-${lease}.py`
 const countsFile = (lease: string): string => `/run/haywire-${lease}.counts`
 const logFile = (lease: string): string => `/run/haywire-${lease}.relay`
 
-/** The relay ends when its cards are gone, and may end at the same time by itself: then it does the same. */
+/** The relay exits when its cards are gone. It may be running the same cleanup at this moment. */
 function end(lease: string, plan: Plan): string {
   return `nft delete table ${table(lease)} 2>/dev/null
 ${outgoing(plan)

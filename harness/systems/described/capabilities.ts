@@ -5,9 +5,15 @@ import { guaranteeNames, statusCommandKeys, type DescribedTarget, type Guarantee
 
 type Described = Capability<DescribedTarget>
 
+const primary = onNodes('holds', 'command that identifies the primary')
+const healthCheck = onNodes('whole', 'health check')
+
 export const capabilities: Record<string, Described> = {
-  holder: onNodes('holds', 'command that identifies the primary'),
-  whole: onNodes('whole', 'health check'),
+  primary,
+  'health-check': healthCheck,
+  // The earlier names, which histories store. They have no remedy, so that it is suggested only once.
+  holder: { ...primary, remedy: undefined },
+  whole: { ...healthCheck, remedy: undefined },
   workload: {
     has: ({ workload, onThisHost }) => workload !== undefined && onThisHost.write !== undefined,
     called: 'workload (add `clientCommands.write` and `workload`)',
