@@ -120,13 +120,13 @@ const kinds = {
     async read({ node, pages, target, signal }) {
       const page = await pages.clusteringLayout(signal, documentedFields)
       const missing = documentedFields.filter(label => !page.labels.includes(label))
-      const told = peersResult(inTouchBy(page.peers, node, target), node, target)
-      const unfinished = missing.length > 0 ? `it has no ${missing.join(', no ')}` : told.differs
+      const peers = peersResult(inTouchBy(page.peers, node, target), node, target)
+      const unfinished = missing.length > 0 ? `it has no ${missing.join(', no ')}` : peers.differs
       return {
-        told: `${told.told}; the database is ${page.database}`,
+        told: `${peers.told}; the database is ${page.database}`,
         ...(unfinished === undefined ? {} : { differs: unfinished }),
         ...(missing.length > 0 ? { instead: insteadOf(missing, page.names) } : {}),
-        facts: { ...told.facts, database: page.database, ...page.values },
+        facts: { ...peers.facts, database: page.database, ...page.values },
       }
     },
   },
@@ -162,8 +162,8 @@ const kinds = {
     source: xml,
     factless: true,
     async read({ node, target, signal }) {
-      const told = await xmlAt('/Configuration/Alternates', node, target, signal)
-      const number = /<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(told)?.[1]
+      const text = await xmlAt('/Configuration/Alternates', node, target, signal)
+      const number = /<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(text)?.[1]
       if (number === undefined) throw new Error('it does not say which peer is the configuration primary')
       return { told: `peer ${number} is the configuration primary` }
     },
@@ -173,8 +173,8 @@ const kinds = {
     source: xml,
     factless: true,
     async read({ node, console, target, signal }) {
-      const told = await xmlAt(deniedLocation, node, target, signal)
-      const missing = (await deniedOn(console, node, signal)).find(({ name }) => !isDeniedIn(told, name))
+      const text = await xmlAt(deniedLocation, node, target, signal)
+      const missing = (await deniedOn(console, node, signal)).find(({ name }) => !isDeniedIn(text, name))
       return { told: 'matches the console', ...(missing ? { differs: `${missing.name} is missing` } : {}) }
     },
   },
