@@ -229,7 +229,11 @@ test('a script says it all by flags; what it has not said is named, and host key
 })
 
 test.each([
-  ['another host key than the given one', { hostKey: ['a=ssh-ed25519 AAAA'] }, /no host key of the expected type ssh-ed25519/],
+  [
+    'another host key than the given one',
+    { hostKey: ['a=ssh-ed25519 AAAA'] },
+    /no host key of the expected type ssh-ed25519/,
+  ],
   ['a console of another product', {}, /admin can log in to a, but gets no zstack console: .*\n.* with --console$/],
 ])('%s: nothing is written', async (_, more, message) => {
   await using pair = await startPair()

@@ -12,7 +12,7 @@ test.each([
   [
     'a power switch that does not answer',
     { status: 'exit 1', off: 'true' },
-    /^the power of \S+ cannot be read \(broken\): the power command for \S+ ended with 1: exit 1\nWithout `power`/,
+    /^the power of \S+ cannot be read \(broken\): the power command for \S+ exited with 1: exit 1\nWithout `power`/,
   ],
   [
     'a machine that is gone once it is off',
