@@ -66,7 +66,7 @@ test('one fails: exit 1, with what was expected and seen', async () => {
     {
       "code": 1,
       "message": "FAILED: 1 check failed
-      no-acknowledged-account-lost: expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 2 s by primary-node, before any fault); read back through vip at 6 s, primary-node at 6 s, secondary-node at 6 s",
+      No data loss (no-acknowledged-account-lost): expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 2 s by primary-node, before any fault); read back through vip at 6 s, primary-node at 6 s, secondary-node at 6 s",
       "verdicts": [
         {
           "at": [
@@ -88,7 +88,7 @@ test('one is unknown and none fails: exit 4', async () => {
       {
         "code": 4,
         "message": "INCONCLUSIVE: 1 check inconclusive, 1 passed
-        every-fault-proven-and-healed: cut on primary-node, requested at 2 s: it was never proven; cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
+        Faults took effect and were healed (every-fault-proven-and-healed): cut on primary-node, requested at 2 s: it was never proven; cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
         "verdicts": [
           {
             "at": [

@@ -101,7 +101,7 @@ test('a result', () => {
       "start": 1795184708001,
       "status": "failed",
       "statusDetails": {
-        "message": "One active at a time (one-active-at-a-time): no flight record",
+        "message": "No split brain (one-active-at-a-time): no flight record",
       },
       "steps": [
         {
@@ -180,7 +180,7 @@ test('a result', () => {
           "steps": [
             {
               "attachments": [],
-              "name": "One active at a time (one-active-at-a-time)",
+              "name": "No split brain (one-active-at-a-time)",
               "parameters": [
                 {
                   "name": "statement",
