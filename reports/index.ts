@@ -58,7 +58,7 @@ export async function writeReports(
 }
 
 /** Writes the reports again for a run that has several parts, so that they show the verdict of all parts together. */
-export async function tellConclusion(runDir: string, glossary: Glossary): Promise<void> {
+export async function writeConcludedReports(runDir: string, glossary: Glossary): Promise<void> {
   const allureReport = existsSync(join(runDir, 'allure-report'))
   const { allure } = await writeReports(runDir, { secrets: [], glossary, allureReport })
   // CI servers look for all files of that name, and would count each part twice.

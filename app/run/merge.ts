@@ -1,6 +1,6 @@
 // Merges the runs of several machines into one folder, one verdict and one report.
 import { cpSync } from 'node:fs'
-import { isRunFolder, tellConclusion } from '../../reports/index.ts'
+import { isRunFolder, writeConcludedReports } from '../../reports/index.ts'
 import { openConcluded } from '../../reports/verdict/open-run.ts'
 import { gravestEnding } from '../../reports/verdict/overall.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -27,7 +27,7 @@ export async function mergeRuns(
   const atBest = gravestEnding(runs.map(({ result }) => result.verdict))
   const { shard: _, ...concluded } = conclude([first, ...others], false, { strict, atBest })
   writeConclusion(runDir, concluded)
-  await tellConclusion(runDir, glossary())
+  await writeConcludedReports(runDir, glossary())
   return { runDir, concluded }
 }
 

@@ -66,7 +66,7 @@ const english = {
     'The tests ran on a twin: a cluster simulated in containers. The results must be confirmed on the delivered machines.',
   'tests-ran-in-containers': 'The tests ran in containers. The results must be confirmed on the delivered machines.',
   'runs-in-containers': 'In containers: {runs}. These results must be confirmed on the delivered machines.',
-  'scenarios-passed': '{passed} of {all} scenarios passed.',
+  'scenarios-passed': '{passed} of {all, plural, one {# scenario} other {# scenarios}} passed.',
   'checks-passed-failed-undecided-not-checked':
     'Checks: {checks} passed, {failed} failed, {undecided} inconclusive, {notChecked} not checked.',
   'record-of-run-incomplete': 'The record of a run is incomplete, so that run cannot pass.',
@@ -241,9 +241,9 @@ const english = {
   active: 'active',
   standby: 'standby',
   down: 'down',
-  good: 'good',
+  good: 'OK',
   warning: 'warning',
-  bad: 'bad',
+  bad: 'failing',
 }
 
 export type AcceptancePhrase = keyof typeof english

@@ -19,7 +19,7 @@ import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
 
-export interface Storyteller extends Pick<Presentation, 'present' | 'allWrites'> {
+export interface DashboardSystem extends Pick<Presentation, 'present' | 'allWrites'> {
   checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
 }
 
@@ -39,9 +39,9 @@ const measureEveryMs = 3000
 const mostShare = 50
 
 export class ChangeBuilder {
-  readonly #of: (system: string) => Storyteller | undefined
+  readonly #of: (system: string) => DashboardSystem | undefined
   readonly #measured: LiveMeasures
-  #system: Storyteller | undefined
+  #system: DashboardSystem | undefined
   #run: RunEvent | undefined
   #begin: ScenarioEvent | undefined
   /** the events of the current scenario */
@@ -64,7 +64,7 @@ export class ChangeBuilder {
   /** by outage, the value that was sent last */
   readonly #told = new Map<string, string>()
 
-  constructor(of: (system: string) => Storyteller | undefined, measured: LiveMeasures) {
+  constructor(of: (system: string) => DashboardSystem | undefined, measured: LiveMeasures) {
     this.#of = of
     this.#measured = measured
   }

@@ -747,7 +747,7 @@
   function legendOf({ faults }) {
     const used = new Set(rows.flatMap(({ stretches = [] }) => stretches.flatMap(([, , style]) => style.split('+'))))
     const usual = { active: 'active', standby: 'standby', down: 'down', marked: 'marked' }
-    const words = { ...usual, good: 'good', warning: 'degraded', bad: 'no response', ...data.legend }
+    const words = { ...usual, good: 'OK', warning: 'degraded', bad: 'no response', ...data.legend }
     return [
       ...(faults.length > 0
         ? [

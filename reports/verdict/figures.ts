@@ -81,5 +81,7 @@ export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'erro
       .slice(0, 1),
   )
   const differ = longest.some(a => longest.some(b => a.ms - a.errorMs > b.ms + b.errorMs))
-  return differ ? longest.map(({ affects, ms }) => `${affects} ${ms === 0 ? 'no outage' : precise(ms)}`).join(', ') : ''
+  return differ
+    ? longest.map(({ affects, ms }) => `${affects} ${ms === 0 ? 'not interrupted' : precise(ms)}`).join(', ')
+    : ''
 }

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { endText } from '../../../reports/terminal/end-text.ts'
-import { tellConclusion } from '../../../reports/index.ts'
+import { writeConcludedReports } from '../../../reports/index.ts'
 import { labelled, openScreen, type Screen } from '../../../reports/terminal/screen.ts'
 import { repeatSummary } from '../../../reports/trends/summary.ts'
 import { whileWaiting } from '../../../reports/terminal/waiting.ts'
@@ -150,7 +150,7 @@ export async function runRepeatedly(
         writeConclusion(attempts[0].runDir, concluded)
         // Allure may still be reading the results that are about to be rewritten.
         await allureDone()
-        await tellConclusion(attempts[0].runDir, glossary())
+        await writeConcludedReports(attempts[0].runDir, glossary())
       }
       say(endText(attempts[0].runDir, concluded))
     }

@@ -12,7 +12,7 @@ const badFirst = ['bad', 'down', 'warning', 'active', 'standby', 'good']
 
 /** @param {HTMLElement} place @param {Moment} moment */
 export function drawCluster(place, moment) {
-  const doors = moment.about('door').map(door => doorNow(moment, door))
+  const doors = moment.about('door').map(door => endpointNow(moment, door))
   const moving = doors.filter(({ node }) => node === undefined)
   // The primary is not serving while no endpoint responds.
   const answers = moving.length === 0 || moving.some(({ silent }) => !silent)
@@ -25,17 +25,17 @@ export function drawCluster(place, moment) {
     .map(fact => ({ name: fact.name, ...weightiest(fact) }))
   redraw(place, { nodes, doors, facts }, () => {
     if (nodes.length === 0) return []
-    const holderAt = nodes.findIndex(({ holds }) => holds)
+    const primaryAt = nodes.findIndex(({ holds }) => holds)
     const drawing = element(
       'div.drawing',
       element('p.clients', say('clients')),
       ...(moving.length > 0
         ? [
-            row('doors', moving.map(doorCard)),
+            row('doors', moving.map(endpointCard)),
             links(
               moving.map(({ silent }, index) => ({
                 from: middle(index, moving.length),
-                to: holderAt < 0 ? undefined : middle(holderAt, nodes.length),
+                to: primaryAt < 0 ? undefined : middle(primaryAt, nodes.length),
                 cut: silent,
               })),
             ),
@@ -45,7 +45,7 @@ export function drawCluster(place, moment) {
         ? [
             row(
               'doors',
-              own.map(door => (door ? doorCard(door) : element('div'))),
+              own.map(door => (door ? endpointCard(door) : element('div'))),
             ),
             links(
               own.flatMap((door, index) =>
@@ -92,7 +92,7 @@ function nodeNow(moment, { name, address }) {
 }
 
 /** @param {Moment} moment @param {ThingChange} door */
-function doorNow(moment, door) {
+function endpointNow(moment, door) {
   return {
     name: door.name,
     node: door.node,
@@ -143,8 +143,8 @@ function nodeCard({ name, address, effect, holds, answers, style, text }) {
   return card
 }
 
-/** @param {ReturnType<typeof doorNow>} door */
-function doorCard({ name, silent, stalled, excused, text }) {
+/** @param {ReturnType<typeof endpointNow>} door */
+function endpointCard({ name, silent, stalled, excused, text }) {
   const pulse = svg(
     'svg',
     { class: 'pulse', viewBox: '0 0 200 40', preserveAspectRatio: 'none', 'aria-hidden': 'true' },

@@ -14,7 +14,7 @@ const stepMs = 5000
 /** @typedef {{ clock: Clock, tape: Tape, presents: boolean }} Page */
 
 /** @param {Page} page */
-export function listenToPeople(page) {
+export function listenToControls(page) {
   const { clock } = page
   const faster = (/** @type {number} */ by) => {
     clock.speed = speeds[Math.min(speeds.length - 1, Math.max(0, speeds.indexOf(clock.speed) + by))] ?? 1

@@ -3,7 +3,7 @@
 import { Clock } from './clock.js'
 import { drawCluster } from './cluster.js'
 import { follow } from './connection.js'
-import { drawControls, listenToPeople } from './controls.js'
+import { drawControls, listenToControls } from './controls.js'
 import { byId, write } from './dom.js'
 import { drawEvidence } from './evidence.js'
 import { drawMade, drawOutage } from './figures.js'
@@ -26,7 +26,7 @@ const page = { clock: new Clock(), tape: new Tape(), presents: false }
 let drawing = 0
 let begun = false
 
-listenToPeople(page)
+listenToControls(page)
 void follow(
   (event, data) => {
     if (event === 'hello') {

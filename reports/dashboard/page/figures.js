@@ -11,14 +11,14 @@ import { say, sayCount, sayMs } from './words.js'
  * @param {Moment} moment
  * @returns {{ state: string, ms: number, countedFrom?: string, limitMs?: number }}
  */
-export function outageNow({ nowT: t, outages, faults, silentDoors, silenceCounts, scenario, stalledT }) {
+export function outageNow({ nowT: t, outages, faults, silentEndpoints, silenceCounts, scenario, stalledT }) {
   const counted = [...outages.values()].filter(({ id, fromT, ms }) => faults.has(id) && fromT <= t && ms > 0)
   const lasting = counted.find(({ toT }) => toT === undefined || toT > t)
-  if (stalledT !== undefined && silentDoors.length === 0)
+  if (stalledT !== undefined && silentEndpoints.length === 0)
     return { ...lasting, state: 'stalled', ms: t - (lasting?.fromT ?? stalledT) }
   if (lasting) return { ...lasting, state: 'lasts', ms: t - lasting.fromT }
-  if (silentDoors.length > 0) {
-    const ms = t - Math.min(...silentDoors.map(({ silentT = t }) => silentT))
+  if (silentEndpoints.length > 0) {
+    const ms = t - Math.min(...silentEndpoints.map(({ silentT = t }) => silentT))
     if (!silenceCounts) return { state: 'uncounted', ms: Math.max(0, ms) }
     return { state: 'lasts', ms: Math.max(0, ms), limitMs: scenario?.limitMs }
   }

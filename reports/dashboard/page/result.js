@@ -22,7 +22,7 @@ export function drawResult({ scenario, verdicts, end }) {
             ),
           ),
         ]
-      : promises(verdicts),
+      : checkLists(verdicts),
   )
   if (isNew) fit(place)
 }
@@ -37,7 +37,7 @@ function fit(place) {
 }
 
 /** @param {Moment['verdicts']} verdicts */
-function promises(verdicts) {
+function checkLists(verdicts) {
   const of = (/** @type {string} */ outcome) =>
     verdicts.filter(({ verdict, undecided }) => verdict === outcome && undecided === undefined)
   const wrong = [...of('fail'), ...of('unknown')].map(one => checkLine(one, `${one.check}: ${one.why}`))

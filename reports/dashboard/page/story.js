@@ -19,7 +19,7 @@ const begins = /** @type {const} */ ({ requested: 'it-begins', proven: 'in-effec
 const ends = /** @type {const} */ ({ healed: 'undoing', 'proven-healed': 'undone-and-proven' })
 
 /**
- * @typedef {object} Telling
+ * @typedef {object} Narration
  * @property {string} question
  * @property {string} sentence
  * @property {string} [detail]
@@ -37,7 +37,7 @@ export function drawStory(moment) {
       return item
     }),
   )
-  const { question, sentence, detail = '', mood = '' } = tell(moment, stage ? say(arc[stage][1]) : '')
+  const { question, sentence, detail = '', mood = '' } = describe(moment, stage ? say(arc[stage][1]) : '')
   write(byId('question'), question)
   write(byId('sentence'), sentence)
   write(byId('detail'), detail)
@@ -58,15 +58,15 @@ function speakSoon(text) {
   speaking = window.setTimeout(() => write(byId('spoken'), text), spokenAfterMs)
 }
 
-/** @param {Moment} moment @param {string} question @returns {Telling} */
-function tell(moment, question) {
+/** @param {Moment} moment @param {string} question @returns {Narration} */
+function describe(moment, question) {
   const { last, scenario, end, pause, steps, nowT } = moment
-  if (pause) return tellPause(pause, moment)
-  if (end) return tellRun(end, moment)
+  if (pause) return describePause(pause, moment)
+  if (end) return describeRun(end, moment)
   if (!scenario) return { question: say('run-begins'), sentence: say('we-wait-until-cluster-healthy') }
-  if (scenario.phase === 'end') return { question: say('were-all-checks-kept'), ...tellEnd(moment) }
+  if (scenario.phase === 'end') return { question: say('were-all-checks-kept'), ...describeEnd(moment) }
   if (!last) return { question: say('what-we-about-to-show'), sentence: scenario.title }
-  if (last.of === 'fault') return { question, ...tellFault(last, moment), mood: 'fault' }
+  if (last.of === 'fault') return { question, ...describeFault(last, moment), mood: 'fault' }
   const [step = last] = steps.values()
   const lastsMs = nowT - step.t
   if (step.phase === 'begin')
@@ -100,7 +100,7 @@ function tell(moment, question) {
 }
 
 /** @param {import('../change.ts').FaultChange} fault @param {Moment} moment */
-function tellFault({ id, phase, title, blow }, { faults }) {
+function describeFault({ id, phase, title, blow }, { faults }) {
   const others = [...faults.values()].filter(other => other.id !== id && other.blow === blow)
   const begun = phase === 'requested' || phase === 'proven'
   return {
@@ -115,17 +115,17 @@ function sayMore(count) {
 }
 
 /** More would not be readable on a projector. */
-const mostPromises = 2
+const mostRequirements = 2
 
-/** @param {import('./tape.js').Pause} pause @param {Moment} moment @returns {Telling} */
-function tellPause({ at, title = '', undoes = '', promised = [], t, limitMs }, { faults, nowT }) {
+/** @param {import('./tape.js').Pause} pause @param {Moment} moment @returns {Narration} */
+function describePause({ at, title = '', undoes = '', promised = [], t, limitMs }, { faults, nowT }) {
   const undone = faults.get(undoes)
   return {
     question: at === 'fault' ? say('run-waits-next') : say('run-waits-you-have-just-seen'),
     sentence: title,
     detail: [
       undone ? say('next-this-undone', { fault: undone.title }) : '',
-      ...promised.slice(0, mostPromises).map(promise => `${say('requirement')} ${promise}`),
+      ...promised.slice(0, mostRequirements).map(requirement => `${say('requirement')} ${requirement}`),
       limitMs === undefined ? '' : say('it-goes-on-by-itself', { time: sayClock(t + limitMs - nowT) }),
     ]
       .filter(Boolean)
@@ -170,8 +170,8 @@ function meaningOf({ ending, decision, vetoed }, twin) {
   return decision === 'accepted' ? 'nothing-shown-here-speaks-against-going' : 'review-them-before-going-live'
 }
 
-/** @param {import('../change.ts').EndChange} end @param {Moment} moment @returns {Telling} */
-function tellRun(end, moment) {
+/** @param {import('../change.ts').EndChange} end @param {Moment} moment @returns {Narration} */
+function describeRun(end, moment) {
   const { ending, decision, scenarios, checks, reasons } = end
   const passed = scenarios.filter(one => one.ending === 'pass').length
   const counts = [
@@ -200,8 +200,8 @@ function sayCounts({ passed, failed, undecided, notChecked }) {
     .join(' · ')
 }
 
-/** By the checks only. @param {Moment} moment @returns {Pick<Telling, 'sentence' | 'detail' | 'mood'>} */
-function tellEnd({ verdicts, scenario }) {
+/** By the checks only. @param {Moment} moment @returns {Pick<Narration, 'sentence' | 'detail' | 'mood'>} */
+function describeEnd({ verdicts, scenario }) {
   if (verdicts.length === 0) return { sentence: say('record-being-judged'), detail: scenario?.title }
   const count = (/** @type {string} */ outcome) => verdicts.filter(({ verdict }) => verdict === outcome).length
   const ending =

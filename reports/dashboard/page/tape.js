@@ -163,7 +163,7 @@ export class Moment {
   }
 
   /** The endpoints that should respond but do not. */
-  get silentDoors() {
+  get silentEndpoints() {
     return this.about('door').filter(({ silentT, node }) => silentT !== undefined && !this.isAway(node))
   }
 

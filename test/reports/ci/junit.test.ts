@@ -2,7 +2,7 @@
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { tellConclusion } from '../../../reports/index.ts'
+import { writeConcludedReports } from '../../../reports/index.ts'
 import { junitXml } from '../../../reports/ci/junit.ts'
 import type { Ending } from '../../../reports/run-file.ts'
 import { begin, ended, glossary, report, run, steps, temporaryFolder, verdict } from '../literal.ts'
@@ -113,7 +113,7 @@ test('after a rerun, CI servers see one file, with the attempt that counts', asy
   })
   writeFileSync(join(folder, 'conclusion.json'), JSON.stringify(concluded))
 
-  await tellConclusion(folder, glossary)
+  await writeConcludedReports(folder, glossary)
   const junit = readFileSync(join(folder, 'junit.xml'), 'utf8')
   expect(junit).toMatch(/^<testsuites .* tests="3" failures="0" errors="1"/m)
   const cases = [...junit.matchAll(/<testcase name="([^"]+)"[^>]*?(\/?)>/g)]
