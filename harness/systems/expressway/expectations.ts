@@ -286,10 +286,14 @@ export class Expressway {
     await this.bySurface(nodes, {
       title: node =>
         isThere
-          ? message('step.has-changes', '{node} has {count, plural, one {the change} other {all # changes}}', {
-              node,
-              count,
-            })
+          ? message(
+              'step.has-changes',
+              '{node} has {count, plural, one {the change} =2 {both changes} other {all # changes}}',
+              {
+                node,
+                count,
+              },
+            )
           : message(
               'step.lacks-changes',
               '{node} {count, plural, one {does not have the change} other {has none of the # changes}}',
