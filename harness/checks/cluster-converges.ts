@@ -4,9 +4,9 @@ import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, targetNodes, type ProbeReading } from './analysis/evidence.ts'
 import { faultFreePeriods, ended, faultsOf, isUnsettled, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
-import { atTime, limitOf, fromTo, listed, margin, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { atTime, limitOf, listed, margin, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
 
 export interface ConvergenceFacts<T> {
@@ -50,11 +50,11 @@ type FaultFreePeriod = { from: number; to: number }
 const shortInterval: Tolerance = {
   name: 'short-fault-free-period',
   allows: 'no evidence of recovery if the next fault comes less than 5 s after a heal',
-  reason: 'Consoles are asked every 5 s, so a shorter period may have no sample.',
+  reason: 'Consoles are polled every 5 s, so a shorter period may have no sample.',
 }
 const overlappingFaults: Tolerance = {
   name: 'fault-before-recovery',
-  allows: 'a fault that comes before the cluster has recovered, within convergenceMs, if the scenario says so',
+  allows: 'a fault that comes before the cluster has recovered, within `limits.convergence`, if the scenario says so',
   reason: 'Such a scenario tests what a second fault does to a cluster that is still recovering.',
 }
 const statusTimeout: Tolerance = {
@@ -90,6 +90,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
           ),
         )
       const slowest = due.flatMap(({ tookMs }) => tookMs ?? []).sort((a, b) => b - a)[0] ?? 0
+      const heals = healed.length === 1 ? 'the heal' : `each of ${healed.length} heals`
       return conclude({
         broken: judged.flatMap(({ broken }) => broken),
         tolerated: [
@@ -106,15 +107,16 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
           ...(nodes.size < 2 && targetNodes(view).length !== 1
             ? [finding(`${facts.probe} samples of at least two nodes are needed`)]
             : []),
-          ...(healed.length === 0 ? [finding('no heal was seen, so there was nothing to converge after')] : []),
+          ...(healed.length === 0 ? [finding('no fault was healed, so there was no recovery to check')] : []),
           ...others
             .filter(({ places, limitMs }) => !places.some(readings => sampledAtTheEnd(readings, limitMs)))
-            .map(({ absent }) => finding(`${absent} at the end of each time without a fault`)),
+            .map(({ absent }) => finding(`${absent} at the end of each fault-free period`)),
           ...due.flatMap(({ missing }) => missing),
         ],
         seen: () =>
           finding(
-            `whole again at most ${sayMs(slowest)} after ${healed.length === 1 ? 'the heal' : `each of ${healed.length} heals`}; allowed are ${limit.said}: ${margin(slowest, limit.limit)}`,
+            `healthy again at most ${sayMs(slowest)} after ${heals}; limit ${limit.said}, ` +
+              `${margin(slowest, limit.limit)}`,
             ...healed.map(({ from }) => from),
           ),
       })
@@ -182,7 +184,8 @@ function judgeFaultFreePeriods<T>(view: ScenarioView, facts: ConvergenceFacts<T>
           broken: [],
           missing: [
             finding(
-              `there is no ${facts.probe} of ${listed(unheard)} just before ${atTime(calm.to).slice(3)}, so it is not known whether the cluster was whole after the heal ${atTime(calm.from)}`,
+              `the cluster's health after the heal ${atTime(calm.from)} is unknown: ` +
+                `there is no ${facts.probe} sample of ${listed(unheard)} just before ${sayMs(calm.to)}`,
               calm.from,
               calm.to,
             ),
@@ -238,8 +241,9 @@ function converged(
   const lastedMs = (last?.t ?? from) - from
   if (lastedMs > limit.limit) {
     const until = last?.t ?? from
-    const found = finding(
-      `expected a whole cluster within ${limit.said} of ${heal}; ${last?.why} still ${atTime(until)}, ${sayMs(lastedMs)} after it (${sinceFault(view, until)})`,
+    const found = violation(
+      `a healthy cluster within ${limit.said} of the heal`,
+      `${sayMs(lastedMs)} after ${heal}, ${last?.why} (${atTime(until)}, ${sinceFault(view, until)})`,
       from,
       until,
     )
@@ -254,7 +258,8 @@ function converged(
       broken: [],
       missing: [
         finding(
-          `the cluster was not whole again when the watch of ${heal} ended ${atTime(to)}: ${last?.why ?? 'nothing was seen'}; allowed are ${limit.said}, and the watch lasted ${sayMs(to - from)}, ${fromTo(from, to)}`,
+          `the cluster was not yet healthy when the watch ended ${atTime(to)}, ` +
+            `${sayMs(to - from)} after ${heal}: ${last?.why ?? 'no sample'}; limit ${limit.said}`,
           from,
           to,
         ),

@@ -3,7 +3,7 @@ import type { Check, ScenarioView } from '../check.ts'
 import { commandOperation } from '../history/console-commands.ts'
 import { sayMs } from '../time/duration.ts'
 import type { ProbeReading } from './analysis/evidence.ts'
-import { conclude, finding } from './analysis/findings.ts'
+import { conclude, finding, violation } from './analysis/findings.ts'
 import { operationsOf, type Operation } from './analysis/ledger.ts'
 import { clockSkew } from './analysis/node-state.ts'
 import { atTime, listed } from './analysis/say.ts'
@@ -45,26 +45,29 @@ export function commandsReturnWhenDone({ statement, done, withinMs }: CommandFac
         broken: seen
           .filter(({ first }) => first?.value === false)
           .map(({ command, node, completed, says, first, soon }) =>
-            finding(
-              `expected ${command} on ${node} to return once ${says}; it returned ${atTime(completed)}, and that was ${soon ? `so ${sayMs(soon.t - completed)} later` : 'never so'}`,
+            violation(
+              `${command} to return only once ${says}`,
+              `on ${node} it returned ${atTime(completed)}, ` +
+                `${soon ? `${sayMs(soon.t - completed)} too early` : 'but that never happened'}`,
               completed,
               first?.t ?? completed,
             ),
           ),
         missing: [
-          ...(judged.length === 0 ? [finding('no such command was entered')] : []),
+          ...(judged.length === 0 ? [finding('none of these commands was run')] : []),
           ...judged
             .filter(each => !seen.includes(each))
             .map(({ command, node, completed }) =>
               finding(
-                `nobody looked at ${node} within ${sayMs(withinMs)} after ${command} returned there, ${atTime(completed)}`,
+                `${node} was not sampled within ${sayMs(withinMs)} after ${command} returned ${atTime(completed)}`,
                 completed,
               ),
             ),
         ],
         seen: () =>
           finding(
-            `what they say was done when they returned: ${listed(judged.map(({ command, node }) => `${command} on ${node}`))}`,
+            'each command had finished its work when it returned: ' +
+              `${listed(judged.map(({ command, node }) => `${command} on ${node}`))}`,
             ...judged.map(({ completed }) => completed),
           ),
       })

@@ -3,7 +3,7 @@ import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { ProbeReading } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { limitOf, fromTo, listed, missingLimit } from './analysis/say.ts'
 import { mergeWindows, type TimeWindow } from './analysis/watch.ts'
 
@@ -36,17 +36,18 @@ export function consoleAnswersInTime({ statement, consoles }: ConsoleFacts): Che
         broken: slow.map(({ surface, t, end }) =>
           tooLate(
             { byMs: end - t - limit.limit, from: t, to: end },
-            finding(
-              `expected an answer of ${surface} within ${limit.said}; it took ${sayMs(end - t)}, ${fromTo(t, end)} (${sinceFault(view, t)})`,
+            violation(
+              `an answer within ${limit.said}`,
+              `${surface} took ${sayMs(end - t)}, ${fromTo(t, end)} (${sinceFault(view, t)})`,
               t,
             ),
           ),
         ),
-        missing: silent.length > 0 ? [finding(`nobody asked ${listed(silent)}`)] : [],
-        seen: () =>
-          finding(
-            `every answer came within ${sayMs(Math.max(...asked.flatMap(({ looks: samples }) => samples.map(({ t, end }) => end - t))))}`,
-          ),
+        missing: silent.length > 0 ? [finding(`there are no samples of ${listed(silent)}`)] : [],
+        seen: () => {
+          const timesMs = asked.flatMap(({ looks: samples }) => samples.map(({ t, end }) => end - t))
+          return finding(`every answer came within ${sayMs(Math.max(...timesMs))}`)
+        },
       })
     },
   }

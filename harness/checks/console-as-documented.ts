@@ -4,5 +4,5 @@ import { assertedCheck } from './analysis/steps.ts'
 export const consoleAsDocumented = assertedCheck({
   name: 'console-as-documented',
   title: 'Console as documented',
-  statement: 'The console prints at each step what the document prints.',
+  statement: 'At each step, the console prints what the documentation says.',
 })

@@ -3,7 +3,7 @@ import type { Check, ScenarioView } from '../check.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { finalReads } from './analysis/final-reads.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, type Ledger } from './analysis/ledger.ts'
 import { atTime, listed } from './analysis/say.ts'
 
@@ -24,7 +24,7 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
   return {
     name: 'content-is-intact',
     title: 'No data corruption',
-    statement: `Every ${thing} holds exactly the text that was written, wherever it is read in the end.`,
+    statement: `At the end, every ${thing} has exactly the text that was written, wherever it is read.`,
     bounds: [],
     needs: ['workload'],
     ...(unlisted && { tolerances: [unlisted] }),
@@ -42,12 +42,9 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
         const [first] = damaged
         if (first)
           broken.push(
-            finding(
-              `expected every ${thing} as written; ${damaged.length} of ${compared} differ ${where}: ${first}`,
-              t,
-            ),
+            violation(`every ${thing} as written`, `${damaged.length} of ${compared} differ ${where}: ${first}`, t),
           )
-        if (compared === 0) missing.push(finding(`the content of no ${thing} was read ${where}`, t))
+        if (compared === 0) missing.push(finding(`no ${thing} content was read ${where}`, t))
         else if (unread > 0 && !unlisted)
           missing.push(finding(`the content of ${unread} ${thing}s was not read ${where}`, t))
       }
@@ -57,7 +54,7 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
         missing: [...ledger.odd, ...missing],
         tolerated: [results.some(({ compared, unread }) => compared > 0 && unread > 0) && unlisted],
         seen: () =>
-          finding(`the ${thing}s hold exactly what was written: ${listed(counts)}`, ...results.map(({ t }) => t)),
+          finding(`the ${thing}s contain exactly what was written: ${listed(counts)}`, ...results.map(({ t }) => t)),
       })
     },
   }

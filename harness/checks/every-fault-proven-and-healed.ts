@@ -3,7 +3,7 @@ import type { Check, ScenarioView } from '../check.ts'
 import type { FaultPhase } from '../history/history.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { faultsOf, named, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding } from './analysis/findings.ts'
+import { conclude, finding, violation } from './analysis/findings.ts'
 import { atTime } from './analysis/say.ts'
 
 const order: FaultPhase[] = ['requested', 'proven', 'healed', 'proven-healed']
@@ -16,12 +16,15 @@ export const everyFaultProvenAndHealed: Check = {
   applies: view => evidenceOf(view).faults.length > 0,
   judge(view) {
     const faults = faultsOf(view)
+    const all = faults.length === 1 ? 'the fault was' : `all ${faults.length} faults were`
+    const proofs = faults.map(fault => `${named(fault)} (${said(fault, 'proven')}, ${said(fault, 'proven-healed')})`)
     return conclude({
       broken: faults
         .filter(fault => unhealed(view, fault))
         .map(fault =>
-          finding(
-            `expected ${named(fault)} to be healed before the scenario ended; it was not: requested ${said(fault, 'requested')}, proven ${said(fault, 'proven')}`,
+          violation(
+            'every fault to be healed before the scenario ended',
+            `${named(fault)} was not: requested ${said(fault, 'requested')}, proven ${said(fault, 'proven')}`,
             fault.began,
           ),
         ),
@@ -37,7 +40,7 @@ export const everyFaultProvenAndHealed: Check = {
       ],
       seen: () =>
         finding(
-          `${faults.length === 1 ? 'the fault was' : `all ${faults.length} faults were`} proven and proven healed: ${faults.map(fault => `${named(fault)} (${said(fault, 'proven')}, ${said(fault, 'proven-healed')})`).join(', ')}`,
+          `${all} proven and proven healed: ${proofs.join(', ')}`,
           ...faults.flatMap(({ phases }) => order.flatMap(phase => phases[phase] ?? [])),
         ),
     })
@@ -58,7 +61,8 @@ function gapsOf({ phases }: FaultTimeline): string[] {
     const before = present[index] as { phase: FaultPhase; t: number }
     return t < before.t
       ? [
-          `it was ${phase.replace('-', ' ')} ${atTime(t)}, before it was ${before.phase.replace('-', ' ')} ${atTime(before.t)}`,
+          `it was ${phase.replace('-', ' ')} ${atTime(t)}, ` +
+            `before it was ${before.phase.replace('-', ' ')} ${atTime(before.t)}`,
         ]
       : []
   })

@@ -4,14 +4,14 @@ import type { Writes } from '../presentation.ts'
 import { repeats, worthRepeating } from '../workload/repeats.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, operationsOf, type Operation } from './analysis/ledger.ts'
 import { atTime } from './analysis/say.ts'
 
 const storedWithoutAnswer: Tolerance = {
   name: 'stored-without-answer',
   allows:
-    'a repeated write that is not acknowledged, if one of the two attempts had no clear answer and the record exists',
+    'a retried write that is not acknowledged, if one of the two attempts had no clear answer and the record exists',
   reason: 'An attempt whose answer was lost may still take effect, and the product then refuses a duplicate.',
 }
 
@@ -20,7 +20,7 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
   return {
     name: repeats.check,
     title: 'Retried writes succeed',
-    statement: 'A write that failed and left nothing succeeds when it is repeated on the recovered cluster.',
+    statement: 'A write that failed and stored nothing succeeds when it is retried on the recovered cluster.',
     bounds: [],
     needs: ['workload'],
     tolerances: [storedWithoutAnswer],
@@ -42,8 +42,8 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
         const mayBeStored = outcome === 'info' || (outcome === 'fail' && first?.outcome === 'info')
         if (mayBeStored && isStored) unanswered = true
         else if (t === Infinity || (mayBeStored && read && !stored))
-          missing.push(finding(`nobody knows what became of ${String(value)} when it was repeated`, repeat.invoked))
-        else broken.push(finding(`expected the ${thing} ${sayRepeat(view, repeat, first)}`, t))
+          missing.push(finding(`the result of retrying ${String(value)} is unknown`, repeat.invoked))
+        else broken.push(violation(`every retried ${thing} to be stored`, sayRepeat(view, repeat, first), t))
       }
       return conclude({
         broken,
@@ -51,9 +51,9 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
         tolerated: [unanswered && storedWithoutAnswer],
         seen: () =>
           repeated.length === 0
-            ? finding(`none of ${attempts.length} writes failed without leaving its ${thing}, so none was repeated`)
+            ? finding(`none of ${attempts.length} writes failed without storing its ${thing}, so none was retried`)
             : finding(
-                `${repeated.length} of the ${failed.length} failed writes were repeated, and each one worked`,
+                `${repeated.length} of the ${failed.length} failed writes were retried, and each retry succeeded`,
                 ...repeated.map(({ completed }) => completed),
               ),
       })
@@ -71,23 +71,25 @@ function missingEvidence(view: ScenarioView, writes: Writes, failed: Operation[]
   if (repeatsIn(view).length > 0) {
     const read = operationsOf(view).findLast(({ f }) => f === repeats.read)
     const canRead = reads.length + unread.length > 0
-    const why = read?.error ?? 'nobody read them'
-    return canRead && read?.outcome !== 'ok' ? [finding(`the repeated writes were not read back: ${why}`)] : []
+    const why = read?.error ?? 'no read was attempted'
+    return canRead && read?.outcome !== 'ok' ? [finding(`the retried writes were not read back: ${why}`)] : []
   }
   const due = worthRepeating(
     failed.map(({ value, outcome }) => ({ name: String(value), refused: outcome === 'fail' })),
     reads.map(({ names }) => names),
   )
   const isUnknown = due.length > 0 || (failed.length > 0 && reads.length === 0 && unread.length > 0)
-  return isUnknown ? [finding(`${failed.length} writes failed, and none was repeated`)] : []
+  return isUnknown ? [finding(`${failed.length} writes failed, and none was retried`)] : []
 }
 
 function sayRepeat(view: ScenarioView, repeat: Operation, first: Operation | undefined): string {
-  const before = first ? `, which failed ${atTime(first.invoked)} (${sinceFault(view, first.invoked)}),` : ''
+  const before = first
+    ? ` failed ${atTime(first.invoked)} (${sinceFault(view, first.invoked)}), and its retry`
+    : ': the retry'
   const result = {
     ok: 'was acknowledged, but is not stored',
     fail: `was refused: ${repeat.error}`,
     info: `failed again: ${repeat.error}`,
   }[repeat.outcome]
-  return `${String(repeat.value)}${before} to be written when repeated; ${atTime(repeat.completed)} it ${result}`
+  return `${String(repeat.value)}${before} ${atTime(repeat.completed)} ${result}`
 }

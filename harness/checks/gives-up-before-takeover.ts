@@ -4,7 +4,7 @@ import { sayMs } from '../time/duration.ts'
 import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
 import { clockSkew } from './analysis/node-state.ts'
@@ -66,15 +66,12 @@ export function givesUpBeforeTakeover({
         missing: [
           ...wrongBy(0).map(({ why, at }) => finding(`${why}; but clocks may be off by ${sayMs(skewMs)}`, ...at)),
           ...missing,
-          ...(takeovers.length === 0 ? [finding('nobody took over, so the order could not be seen')] : []),
+          ...(takeovers.length === 0 ? [finding('no node took over, so the order could not be checked')] : []),
         ],
         seen: () =>
           finding(
             ordered
-              .map(
-                ({ takeover: { from, to }, last, acknowledged }) =>
-                  `${from.node} last held ${atTime(last.t)}, ${sinceFault(view, last.t)}; ${to.node} first did ${relative(to.first.t - last.t)}${acknowledged ? `, and acknowledged first ${relative(acknowledged.completed - last.t)}` : ''}`,
-              )
+              .map(({ takeover, last, acknowledged }) => sayOrder(view, takeover, last.t, acknowledged))
               .join('; '),
             ...ordered.flatMap(({ takeover, last }) => [last.t, takeover.to.first.t]),
           ),
@@ -112,8 +109,10 @@ function late(
   const began = to.first.end
   if (last.t > began + skewMs) {
     return [
-      finding(
-        `expected ${from.node} to have let go before ${to.node} began; by the flight records ${from.node} still held ${atTime(last.t)}, ${sayMs(last.t - began)} after ${to.node} did (${sinceFault(view, last.t)})`,
+      violation(
+        `${from.node} to step down before ${to.node} took over`,
+        `by the flight records it was still primary ${sayMs(last.t - began)} later, ` +
+          `${atTime(last.t)} (${sinceFault(view, last.t)})`,
         began,
         last.t,
       ),
@@ -121,8 +120,10 @@ function late(
   }
   if (acknowledged && last.t > acknowledged.completed + skewMs) {
     return [
-      finding(
-        `expected ${from.node} to have let go before ${to.node} acknowledged; by its flight record ${from.node} still held ${atTime(last.t)}, ${sayMs(last.t - acknowledged.completed)} after that (${sinceFault(view, last.t)})`,
+      violation(
+        `${from.node} to step down before ${to.node} acknowledged a write`,
+        `by its flight record it was still primary ${sayMs(last.t - acknowledged.completed)} later, ` +
+          `${atTime(last.t)} (${sinceFault(view, last.t)})`,
         acknowledged.completed,
         last.t,
       ),
@@ -152,8 +153,9 @@ function againstTimers(
     findings.push(
       tooLate(
         { byMs: heldMs - giveUp.limit, from: fault.began, to: last.t },
-        finding(
-          `expected ${from.node} to let go within ${giveUp.said}; it still held ${sayMs(heldMs)} after ${named(fault)} was proven, ${atTime(last.t)}`,
+        violation(
+          `${from.node} to step down within ${giveUp.said}`,
+          `it was still primary ${atTime(last.t)}, ${sayMs(heldMs)} after ${named(fault)} was proven`,
           last.t,
         ),
       ),
@@ -167,8 +169,9 @@ function againstTimers(
     findings.push(
       tooLate(
         { byMs: takeOver.limit - waitedMs, from: fault.began, to: to.first.t },
-        finding(
-          `expected ${to.node} to wait for ${takeOver.said}; it took over ${sayMs(waitedMs)} after ${named(fault)} was requested, ${atTime(to.first.t)}`,
+        violation(
+          `${to.node} to wait for ${takeOver.said}`,
+          `it took over ${atTime(to.first.t)}, ${sayMs(waitedMs)} after ${named(fault)} was requested`,
           to.first.t,
         ),
       ),
@@ -178,6 +181,14 @@ function againstTimers(
 
 function lastHeld(held: RoleSamples, node: string, before: number): ProbeReading<boolean> | undefined {
   return held.get(node)?.findLast(({ t, value }) => t < before && value)
+}
+
+function sayOrder(view: ScenarioView, { from, to }: Takeover, last: number, write: Operation | undefined): string {
+  return (
+    `${from.node} was last primary ${atTime(last)} (${sinceFault(view, last)}); ` +
+    `${to.node} took over ${relative(to.first.t - last)}` +
+    (write ? ` and acknowledged its first write ${relative(write.completed - last)}` : '')
+  )
 }
 
 function relative(ms: number): string {

@@ -4,5 +4,5 @@ import { assertedCheck } from './analysis/steps.ts'
 export const guiAsDocumented = assertedCheck({
   name: 'gui-as-documented',
   title: 'Web UI as documented',
-  statement: 'The GUI shows at each step what the document shows.',
+  statement: 'At each step, the web UI shows what the documentation says.',
 })

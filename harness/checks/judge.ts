@@ -64,13 +64,13 @@ function doubted(view: ScenarioView, verdict: Verdict): Verdict {
     )
   if (end?.error !== undefined)
     return {
-      ...unknown(`the scenario ended early, ${atTime(end.t)}: ${end.error}; until then ${verdict.why}`, ...verdict.at),
+      ...unknown(`the scenario ended early ${atTime(end.t)}: ${end.error}; until then ${verdict.why}`, ...verdict.at),
       undecided: 'ended early',
       told: verdict.why,
     }
   const [odd] = evidenceOf(view).odd
   return odd
-    ? unknown(`the history holds lines that are not understood: ${odd.why}; by the rest ${verdict.why}`, ...odd.at)
+    ? unknown(`the history has invalid lines: ${odd.why}; by the other lines, ${verdict.why}`, ...odd.at)
     : verdict
 }
 

@@ -5,7 +5,7 @@ import type { Tolerance } from '../tolerance.ts'
 import { outages, type EndpointAnalysis } from './analysis/availability.ts'
 import { isRecord, nodesOf, readingsOf } from './analysis/evidence.ts'
 import { faultsOf } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { limitOf } from './analysis/say.ts'
 
 /** Fewer turns do not tell a trend from the roles that the nodes take in turn. */
@@ -17,12 +17,18 @@ const more = { memoryFactor: 1.3, memoryMb: 100, processes: 5, diskMb: 64 }
 
 const failoverVariation: Tolerance = {
   name: 'failover-time-variation',
-  allows: `last failovers that take up to ${longer.factor} times as long as the first ones, or ${sayMs(longer.byMs)} longer`,
+  allows:
+    `last failovers that take up to ${longer.factor} times as long as the first ones, ` +
+    `or ${sayMs(longer.byMs)} longer`,
   reason: "How soon a loss is noticed depends on when it falls between two of the cluster's heartbeats.",
 }
 const resourceVariation: Tolerance = {
   name: 'resource-variation',
-  allows: `after the last failovers, ${more.processes} more processes, ${more.memoryFactor} times the memory or ${more.memoryMb} MiB more, ${more.diskMb} MiB more on a disk or half of diskGrowthMb, and fewer than one new temporary file for each failover`,
+  allows:
+    `after the last failovers, ${more.processes} more processes, ` +
+    `${more.memoryFactor} times the memory or ${more.memoryMb} MiB more, ` +
+    `${more.diskMb} MiB more on a disk or half of \`limits.diskGrowth\`, ` +
+    'and fewer than one new temporary file for each failover',
   reason: 'Logs, caches and sessions grow while clients work.',
 }
 
@@ -35,7 +41,8 @@ export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: Endpoi
     name: 'last-failover-is-like-the-first',
     title: 'Repeated failovers do not degrade',
     statement:
-      'When the cluster fails over again and again, the last times take no longer than the first, and leave no more on disks, in memory and among the processes.',
+      'In repeated failovers, the last ones take no longer than the first, and disk use, ' +
+      'memory and processes do not grow.',
     bounds: ['diskGrowthMb'],
     tolerances: [failoverVariation, resourceVariation],
     needs: ['root-shell'],
@@ -55,10 +62,10 @@ export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: Endpoi
         missing: [
           ...nodes.flatMap(({ odd }) => odd),
           ...(turns < fewestTurns
-            ? [finding(`there were ${turns} turns; ${fewestTurns} are needed to tell whether something adds up`)]
+            ? [finding(`there were ${turns} rounds; ${fewestTurns} are needed to see a trend`)]
             : []),
         ],
-        seen: () => finding(`nothing added up in ${turns} turns on ${nodes.length} nodes`),
+        seen: () => finding(`nothing degraded in ${turns} rounds on ${nodes.length} nodes`),
       })
     },
   }
@@ -114,8 +121,9 @@ function slowing(view: ScenarioView, endpoints: EndpointAnalysis): Increase[] {
   if (now <= before) return []
   const byMs = now - Math.max(before * longer.factor, before + longer.byMs)
   const starts = compared.last.map(({ from }) => from)
-  const slow = finding(
-    `expected the last failovers to take as long as the first; those took ${sayMs(before)} at most, and now each takes ${sayMs(now)} or more`,
+  const slow = violation(
+    'the last failovers to take no longer than the first',
+    `the first took at most ${sayMs(before)}, the last at least ${sayMs(now)} each`,
     ...starts,
   )
   const measuredTime = { from: Math.min(...starts), to: Math.max(...compared.last.map(({ to }) => to)) }
@@ -130,8 +138,9 @@ function growing({ node, looks: samples }: { node: string; looks: Wear[] }, grow
     const before = Math.max(...compared.first.map(amount))
     const now = Math.min(...compared.last.map(amount))
     if (now <= before) return []
-    const why = `expected ${node} to need no more after the last failovers than after the first; ${what}: ${before} at most then, ${now} or more now`
-    return [{ tooMuch: now > allowed(before) ? finding(why, ...compared.last.map(({ t }) => t)) : undefined }]
+    const observed = `${what} on ${node}: at most ${before} after the first, at least ${now} after the last`
+    const found = violation('no growth over repeated failovers', observed, ...compared.last.map(({ t }) => t))
+    return [{ tooMuch: now > allowed(before) ? found : undefined }]
   }
   const disks = [...new Set(samples.flatMap(({ usedMb }) => Object.keys(usedMb)))]
   // From the last of the first turns to the first of the last ones.

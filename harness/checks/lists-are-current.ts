@@ -4,7 +4,7 @@ import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, isRecord, readingsOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { isDown, lossesOf } from './analysis/losses.ts'
 import { atTime } from './analysis/say.ts'
 
@@ -40,7 +40,7 @@ export const listsAreCurrent: Check = {
         ...failed
           .filter(list => !refused.includes(list))
           .map(({ t, error }) =>
-            finding(`expected a list of records ${atTime(t)} (${sinceFault(view, t)}); got: ${error}`, t),
+            violation('a list of records', `listing failed ${atTime(t)} (${sinceFault(view, t)}): ${error}`, t),
           ),
         ...lags.flatMap(({ list, agesMs }) => stale(view, list.t, agesMs)),
       ],
@@ -85,7 +85,8 @@ function stale(view: ScenarioView, t: number, agesMs: number[]): Finding[] {
   if (oldestMs <= lagMs) return []
   return [
     finding(
-      `stale read ${atTime(t)} (${sinceFault(view, t)}): the list lacked ${agesMs.length} acknowledged records, the oldest from ${sayMs(oldestMs)} earlier`,
+      `stale read ${atTime(t)} (${sinceFault(view, t)}): the list lacked ${agesMs.length} acknowledged records, ` +
+        `the oldest from ${sayMs(oldestMs)} earlier`,
       t,
     ),
   ]

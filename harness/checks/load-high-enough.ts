@@ -51,15 +51,18 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
       const count = acknowledged.filter(t => steady.some(({ from, to }) => t >= from && t <= to)).length
       const rate = lengthMs > 0 ? count / (lengthMs / 1000) : 0
       const missing: Finding[] = []
-      if (attempts.length === 0) missing.push(finding(`nobody tried to ${writes.create} ${one(thing)}`))
+      if (attempts.length === 0) missing.push(finding(`no client tried to ${writes.create} ${one(thing)}`))
       else if (lengthMs < steadyMs)
         missing.push(
-          finding(`there were only ${sayMs(lengthMs)} of load without a fault or an outage, too few to tell its rate`),
+          finding(
+            `there were only ${sayMs(lengthMs)} of load without a fault or an outage, too little to measure its rate`,
+          ),
         )
       else if (rate < limit.limit)
         missing.push(
           finding(
-            `expected at least ${limit.said} ${thing}s acknowledged per second while nothing was broken; there were ${rate.toFixed(1)} (${count} in ${sayMs(lengthMs)})`,
+            `expected at least ${limit.said} ${thing}s acknowledged per second without a fault; ` +
+              `observed ${rate.toFixed(1)} (${count} in ${sayMs(lengthMs)})`,
           ),
         )
       for (const fault of faults) {
@@ -79,7 +82,8 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
         if (attempts.length > 0 && lastOver <= justBefore && !isRecovering && !wasAcknowledged(justBefore)) {
           missing.push(
             finding(
-              `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${named(fault)}, so it did not hit a cluster under load`,
+              `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${named(fault)}, ` +
+                'so it did not hit a cluster under load',
               fault.began,
             ),
           )
@@ -91,7 +95,8 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
         missing: [...missing, ...hostUnseen(view), ...(late ? [late] : [])],
         seen: () =>
           finding(
-            `${rate.toFixed(1)} ${thing}s were acknowledged per second while nothing was broken (${count} in ${sayMs(lengthMs)}); needed are ${limit.said}`,
+            `${rate.toFixed(1)} ${thing}s were acknowledged per second without a fault (${count} in ` +
+              `${sayMs(lengthMs)}); minimum ${limit.said}`,
           ),
       })
     },

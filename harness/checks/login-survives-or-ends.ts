@@ -22,7 +22,7 @@ export const loginWorksOrEnds: Check = {
   ...common,
   name: loginChecks.worksOrEnds,
   title: 'Sessions survive or end cleanly',
-  statement: 'A login from before the first fault still works in the end, or has ended so that a new one works.',
+  statement: 'A login from before the first fault still works at the end, or has ended cleanly and a new one works.',
   judge: view => judgeLogin(view, { mayEnd: true }),
 }
 
@@ -30,7 +30,7 @@ export const loginSurvives: Check = {
   ...common,
   name: loginChecks.survives,
   title: 'Sessions survive',
-  statement: 'A login from before the first fault still works in the end.',
+  statement: 'A login from before the first fault still works at the end.',
   tolerances: [expiredLogin],
   judge: view => judgeLogin(view, { mayEnd: false }),
 }
@@ -52,7 +52,7 @@ function judgeLogin(view: ScenarioView, { mayEnd }: { mayEnd: boolean }): Verdic
     } else if (state === 'ended') broken.push(finding(`expected ${login} to survive; it had ended ${answer}`, t))
     else if (state === 'broken')
       broken.push(finding(`expected ${login} to work${mayEnd ? ' or to end cleanly' : ''}; it failed ${answer}`, t))
-    else missing.push(finding(`the history does not say what became of ${login}`, t))
+    else missing.push(finding(`the history does not say what happened to ${login}`, t))
   }
   return conclude({
     broken,

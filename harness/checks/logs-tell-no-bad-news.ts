@@ -10,7 +10,7 @@ import { conclude, finding, type Finding } from './analysis/findings.ts'
 import { explainedBy, explainedByHost } from './tolerances/overloaded-host.ts'
 import { floodsIn, logVolume } from './analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from './analysis/logs.ts'
-import { atTime } from './analysis/say.ts'
+import { atTime, fromTo } from './analysis/say.ts'
 
 /**
  * A log that begins so soon after the scenario, or after its machine was started, has missed nothing, in ms: a boot
@@ -26,7 +26,7 @@ const lateStart: Tolerance = {
 const expectedLines: Tolerance = {
   name: 'expected-log-lines',
   allows: 'an error that the system or the scenario lists as expected',
-  reason: "The neighbours of a lost node log errors about it. The scenario's begin lists each with its reason.",
+  reason: 'The peers of a lost node log errors about it. The history lists each expected line with its reason.',
 }
 const kernelErrors: Tolerance = {
   name: 'kernel-errors',
@@ -42,18 +42,14 @@ const errorUnderOverload: Tolerance = {
 export const noFatalLogLines: Check = {
   name: 'logs-tell-no-bad-news',
   title: 'No unexpected errors in logs',
-  statement:
-    'The product logs nothing that is bad news, and no error but those that somebody has looked at and expects.',
+  statement: 'The product logs no fatal line, and no error that is not listed as expected.',
   bounds: [],
   tolerances: [lateStart, expectedLines, kernelErrors, errorUnderOverload, logVolume],
   needs: ['root-shell', 'python'],
   applies: view => evidenceOf(view).samples.has('logs'),
   judge(view) {
     const lists = listsOf(view)
-    if (!lists)
-      return unknown(
-        "the scenario's begin carries no lists of bad news and expected lines, so there is nothing to judge by",
-      )
+    if (!lists) return unknown('the history has no lists of fatal and expected log lines')
     const nodes = nodesOf(view).map(node => {
       const { readings, odd } = readingsOf(view, { probe: 'logs', node }, parseLogs)
       return { node, last: readings.at(-1), odd }
@@ -71,19 +67,19 @@ export const noFatalLogLines: Check = {
             : [
                 last
                   ? finding(
-                      `the logs of ${node} could not be read: ${last.error ?? 'no answer'} (${atTime(last.t)})`,
+                      `the logs of ${node} could not be read ${atTime(last.t)}: ${last.error ?? 'no answer'}`,
                       last.t,
                     )
                   : finding(`the logs of ${node} were never read`),
               ],
         ),
         ...judged.flatMap(({ missing }) => missing),
-        ...(nodes.length === 0 ? [finding('no node is known whose logs could be read')] : []),
+        ...(nodes.length === 0 ? [finding('the history names no node, so no logs were read')] : []),
       ],
       tolerated: judged.flatMap(({ tolerated }) => tolerated),
       seen: () =>
         finding(
-          `no bad news and no unexpected error in the logs of ${judged.map(({ seen }) => seen).join('; ')}`,
+          `no fatal line and no unexpected error in the logs of ${judged.map(({ seen }) => seen).join('; ')}`,
           ...nodes.flatMap(({ last }) => last?.t ?? []),
         ),
     })
@@ -110,12 +106,13 @@ function judge(
   const tolerated = floods.tolerated ? [logVolume] : []
   const spans = logs.map(({ log, from, to, dropped, error }) => {
     if (error !== undefined) missing.push(finding(`${node}: ${log} could not be read: ${error}`, to))
-    if (dropped > 0) missing.push(finding(`${node}: ${dropped} lines of ${log} were too many to be kept`, to))
+    if (dropped > 0)
+      missing.push(finding(`${node}: ${dropped} lines of ${log} were dropped because there were too many`, to))
     if (from > since && (from - since <= soonMs || (anew && from - startedAt <= soonMs))) tolerated.push(lateStart)
     if (from - since <= soonMs) return log
     // What was in memory only went with the power; that is told, and is nobody's fault.
     if (!anew || from - startedAt > soonMs)
-      missing.push(finding(`${node}: what ${log} held from ${sayMs(since)} to ${sayMs(from)} is gone`, from))
+      missing.push(finding(`${node}: the lines of ${log} ${fromTo(since, from)} are missing`, from))
     return `${log} from ${sayMs(from)} on`
   })
   const { broken } = floods
@@ -125,9 +122,11 @@ function judge(
       tolerated.push(known ? expectedLines : kernelErrors)
       continue
     }
-    const what = bad ? `bad news (${bad.why})` : 'an error that nobody expects'
+    const what = bad ? `a fatal line (${bad.why})` : 'an unexpected error'
+    const times = line.times > 1 ? `, ${line.times} times` : ''
     const told = finding(
-      `${node}: ${line.program} told ${what} in ${line.log} ${atTime(line.t)}${line.times > 1 ? `, ${line.times} times` : ''} (${sinceFault(view, line.t)}): ${inOneLine(line.text)}`,
+      `${node}: ${line.program} logged ${what} in ${line.log} ${atTime(line.t)}${times} ` +
+        `(${sinceFault(view, line.t)}): ${inOneLine(line.text)}`,
       line.t,
     )
     const moments = [line.t, line.last ?? (line.times > 1 ? Infinity : line.t)]
@@ -142,12 +141,13 @@ function judge(
       tolerated.push(errorUnderOverload)
     } else broken.push(told)
   }
+  // The last seconds of a log may not have reached the disk before the power loss.
+  const reboot = anew ? ` (rebooted ${atTime(startedAt)}, so its last lines before that may be missing)` : ''
   return {
     broken,
     missing,
     tolerated,
-    // A disk gets what is logged seconds later.
-    seen: `${node}: ${spans.join(', ')}${anew ? ` (started anew ${atTime(startedAt)}: its last words before may be gone)` : ''}${told.length > 0 ? `; ${told.length} expected` : ''}`,
+    seen: `${node}: ${spans.join(', ')}${reboot}${told.length > 0 ? `; ${told.length} expected` : ''}`,
   }
 }
 

@@ -4,9 +4,10 @@ import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, named, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { isDown, lossesOf } from './analysis/losses.ts'
 import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { limitName } from '../limit-names.ts'
 
 /** A surface is asked every few seconds, and may have to wait, in ms. */
 const unaskedMs = 30_000
@@ -15,7 +16,7 @@ const unnoticedMs = 20_000
 
 const timeToNotice: Tolerance = {
   name: 'time-to-notice',
-  allows: `a node shown as working for its whole loss, if that is shorter than the limit (unstated: ${sayMs(unnoticedMs)})`,
+  allows: `a node shown as working throughout a loss shorter than the limit (default: ${sayMs(unnoticedMs)})`,
   reason: 'A cluster needs time to tell a lost node from a slow one.',
 }
 
@@ -107,8 +108,11 @@ function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedL
   const to = (more.at(-1) ?? first).t
   return tooLate(
     { byMs: to - loss.began - limit.limit, from: loss.began, to },
-    finding(
-      `expected ${surface} to miss ${loss.node} within ${limit.said} of ${named(loss)}; it said that the node is there ${atTime(first.t)}, ${sayMs(first.t - loss.began)} after it${more.length > 0 ? `, and ${more.length} times more` : ''}`,
+    violation(
+      `${loss.node} to be shown as lost within ${limit.said} of ${named(loss)}`,
+      `${surface} still showed it as working ${atTime(first.t)}, ` +
+        `${sayMs(first.t - loss.began)} after the ` +
+        `fault${more.length > 0 ? `, and in ${more.length} later samples` : ''}`,
       first.t,
     ),
   )
@@ -120,7 +124,8 @@ function shownAgain({ loss, surface, looks: samples }: Account): Finding | undef
   const again = missed && isDown(loss.effect) && samples.find(({ t, working }) => working && t > missed.t)
   if (!again) return undefined
   return finding(
-    `${surface} showed ${loss.node} as lost ${atTime(missed.t)} and as working again ${atTime(again.t)}, during ${named(loss)}`,
+    `${surface} showed ${loss.node} as lost ${atTime(missed.t)} and as working again ${atTime(again.t)}, ` +
+      `during ${named(loss)}`,
     again.t,
   )
 }
@@ -144,8 +149,8 @@ function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): 
   const afterMs = longestMs > limit.limit + unaskedMs ? limit.limit : 0
   const asked = accounts.some(({ loss, looks: samples }) => samples.some(({ t }) => t > loss.began + afterMs))
   if (asked) return []
-  const when = afterMs > 0 ? `later than ${limit.said} after` : 'after'
-  return [finding(`nobody was asked ${when} a node was lost, and one was for ${sayMs(longestMs)}`)]
+  const when = afterMs > 0 ? `more than ${limit.said} after` : 'after'
+  return [finding(`no status was sampled ${when} a node was lost; the longest loss lasted ${sayMs(longestMs)}`)]
 }
 
 function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): Finding[] {
@@ -154,7 +159,8 @@ function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): 
   if (last - loss.began <= unnoticedMs || samples.some(({ working }) => !working)) return []
   return [
     finding(
-      `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. Set bounds.${limit} to the time that the cluster may take to notice`,
+      `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. ` +
+        `Set \`limits.${limitName(limit)}\` to the time that the cluster may take to notice`,
       last,
     ),
   ]

@@ -5,7 +5,7 @@ import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { named } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import { attemptsOf } from './analysis/ledger.ts'
 import { withoutMajority } from './analysis/majority.ts'
@@ -28,9 +28,9 @@ export interface MinorityFacts {
 const timeToGiveUp: Tolerance = {
   name: 'time-to-give-up',
   allows:
-    'a primary that keeps its role after it has lost its majority: for giveUpMs; ' +
-    'without that limit, if it gives up before the majority returns',
-  reason: 'A node learns only by a timeout that the others no longer hear it.',
+    'a primary that keeps its role for `limits.demotion` after it has lost its majority; ' +
+    'without that limit, if it steps down before the majority returns',
+  reason: 'A node learns only by a timeout that the others can no longer reach it.',
 }
 
 /** Without `giveUpMs`, a primary that outlasts so long a time without a majority does not give up at all. In ms. */
@@ -80,11 +80,11 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
           ...missing,
           ...conducts.flatMap(conduct => conduct.unclear ?? (tested(conduct) ? undefined : conduct.tooShort) ?? []),
           ...(minorities.length === 0
-            ? [finding('there was a majority all the time, so nothing was put to the test')]
+            ? [finding('no node ever lost its majority, so there was nothing to check')]
             : []),
         ],
         tolerated: [...tolerated, conducts.some(({ gaveUp, tooShort }) => gaveUp ?? tooShort) && timeToGiveUp],
-        seen: () => finding(`nobody held ${what} ${periods.join(', ')}, without a majority`),
+        seen: () => finding(`no node held ${what} without a majority, ${periods.join(', ')}`),
       })
     },
   }
@@ -123,9 +123,9 @@ function conductOf(
   const last = active.at(-1)
   if (!last) return {}
   const wrong = (first: ProbeReading<boolean>, how: string): Finding =>
-    finding(
-      `expected no primary without a majority (${listed(minority.faults.map(named))}); ` +
-        `${who} ${did} ${fromTo(first.t, last.end)}, ${how}`,
+    violation(
+      `no primary without a majority (${listed(minority.faults.map(named))})`,
+      `${who} ${did} ${fromTo(first.t, last.end)}, ${how}`,
       first.t,
     )
   const toTheEnd = last === during.at(-1) && until >= to && last.end > to - atTheEndMs
@@ -134,7 +134,7 @@ function conductOf(
     const byMs = last.t - from - limit.limit - clockSkew(view)
     const found = late && wrong(late, `until ${sayMs(last.t - from)} after the majority was lost; limit ${limit.said}`)
     if (found && byMs <= 0)
-      return { unclear: { ...found, why: `${found.why}, but clocks may be off by ${sayMs(clockSkew(view))}` } }
+      return { unclear: finding(`${found.why}, but clocks may be off by ${sayMs(clockSkew(view))}`, ...found.at) }
     if (found) return { broken: toTheEnd ? found : tooLate({ byMs, from, to: last.t }, found) }
   } else {
     const standby = during.find(({ t, value }) => !value && t > minority.proven)
@@ -152,7 +152,7 @@ function conductOf(
   return {
     isRole,
     tooShort: finding(
-      `${who} still ${did} ${atTime(last.t)}, but the majority was away for only ${sayMs(to - from)}: ` +
+      `${who} still ${did} ${atTime(last.t)}, but the majority was lost for only ${sayMs(to - from)}: ` +
         `too short to see whether that stops`,
       last.t,
     ),
@@ -174,9 +174,9 @@ function acknowledged(view: ScenarioView, minority: Minority, held: RoleHistory[
   )
   if (!first) return []
   return [
-    finding(
-      `expected no acknowledged write without a majority (${listed(minority.faults.map(named))}); ` +
-        `${first.node ?? 'the minority'} acknowledged ${more.length + 1} ` +
+    violation(
+      `no acknowledged write without a majority (${listed(minority.faults.map(named))})`,
+      `${first.node ?? 'the minority'} acknowledged ${more.length + 1} ` +
         `${fromTo(first.completed, (more.at(-1) ?? first).completed)}, while it was not primary`,
       first.completed,
     ),

@@ -3,7 +3,7 @@ import type { ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import type { Interval, PrimaryCheck } from './analysis/intervals.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
@@ -80,14 +80,14 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
         missing: [
           ...missing,
           ...watchedTooBriefly(view),
-          ...(faults.length === 0 ? [finding('no fault was injected, so nothing could come back')] : []),
+          ...(faults.length === 0 ? [finding('no fault was injected, so there could be no failback')] : []),
           ...(spans.length === 0 ? [finding(`by the flight records no ${node} ever held ${what}`)] : []),
         ],
         seen: () =>
           finding(
             takeovers.length === 0
-              ? `${spans[0]?.node ?? 'nobody'} held ${what} all the time`
-              : `each change of the ${primary} followed a fault: ${explained.map(({ takeover: { from, to }, fault }) => `${from.node} → ${to.node} ${atTime(to.first.t)} (${fault ? named(fault) : 'after a time in which nobody could'})`).join(', ')}`,
+              ? `${spans[0]?.node ?? 'no node'} held ${what} all the time`
+              : `each change of the ${primary} followed a fault: ${explained.map(sayTakeover).join(', ')}`,
             ...takeovers.map(({ to }) => to.first.t),
           ),
       })
@@ -185,8 +185,14 @@ function recovered({ node, notYet, first, last }: Span, { began }: FaultTimeline
 }
 
 function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }: FailbackFacts): Finding {
-  return finding(
-    `expected ${from.node} to stay ${stays}: nothing of ours had hit it, or it had recovered; ${to.node} took ${what} ${atTime(to.first.t)}, ${sinceFault(view, to.first.t)}`,
+  return violation(
+    `${from.node} to stay ${stays}, since it had no fault or had recovered`,
+    `${to.node} took ${what} ${atTime(to.first.t)} (${sinceFault(view, to.first.t)})`,
     to.first.t,
   )
+}
+
+function sayTakeover({ takeover: { from, to }, fault }: ReturnType<typeof explain>[number]): string {
+  const cause = fault ? named(fault) : 'after a period in which no node could serve'
+  return `${from.node} → ${to.node} ${atTime(to.first.t)} (${cause})`
 }

@@ -14,7 +14,7 @@ import {
 } from './analysis/availability.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { asFastAsBefore, latencyOf, slowerAfterFailover, warmingUp } from './analysis/latency.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
 import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
@@ -33,7 +33,9 @@ const lost = { share: 0.01, always: 3 }
 
 const oneInterruption: Tolerance = {
   name: 'one-interruption',
-  allows: `one interruption when a fault begins and one when it ends, with failed attempts up to ${sayMs(settlesMs)} around each`,
+  allows:
+    'one interruption when a fault begins and one when it ends, ' +
+    `with failed attempts up to ${sayMs(settlesMs)} around each`,
   reason:
     'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
 }
@@ -46,13 +48,17 @@ const linkFlaps: Tolerance = {
 
 const lostPacket: Tolerance = {
   name: 'lost-packet',
-  allows: `silences of up to ${sayMs(packetMs)}, for at most ${lost.share * 100} % of the attempts or ${lost.always} times; never a refusal`,
+  allows:
+    `gaps of up to ${sayMs(packetMs)}, for at most ${lost.share * 100} % of the attempts or ${lost.always} times; ` +
+    'never a refusal',
   reason: 'Networks lose packets, and TCP sends a lost one again after 1 s (RFC 6298).',
 }
 
 const lateAnswer: Tolerance = {
   name: 'late-answer',
-  allows: `answers that take longer than ${sayMs(promptMs)}, unless no other request is answered for ${sayMs(packetMs)} meanwhile`,
+  allows:
+    `answers that take longer than ${sayMs(promptMs)}, ` +
+    `unless no other request is answered for ${sayMs(packetMs)} meanwhile`,
   reason: 'A single slow request does not keep other clients from working.',
 }
 
@@ -67,7 +73,11 @@ export function noReadRefusedInService({
   return {
     name: 'no-read-refused-in-service',
     title: 'No failed reads outside an outage',
-    statement: `A fault interrupts clients at most once when it begins and once when it ends. Otherwise nothing at ${endpoint} is refused, broken off or answered with an error, no silence is longer than ${sayMs(packetMs)}, and at most ${lost.share * 100} % of the attempts, or ${lost.always}, get no answer; and ${asFastAsBefore}.`,
+    statement:
+      'A fault interrupts clients at most once when it begins and once when it ends. ' +
+      `At other times no request to ${endpoint} is refused, reset or answered with an error. ` +
+      `No gap exceeds ${sayMs(packetMs)}, and at most ${lost.share * 100} % of the requests, or ${lost.always}, ` +
+      `go unanswered. ${asFastAsBefore}.`,
     bounds: ['outageMs', 'readGapMs', 'recoveryGapMs'],
     tolerances: [
       oneInterruption,
@@ -82,10 +92,11 @@ export function noReadRefusedInService({
     applies: view => faultsOf(view).length > 0 && anybodyAsked(view, endpoints),
     judge(view) {
       const [first] = faultsOf(view)
-      if (!first) return unknown('no fault was injected, so there was nothing to serve through')
+      if (!first) return unknown('no fault was injected')
       const services = endpoints.surfacesOf(view).map(surface => serviceOf(view, endpoints, surface, first.began))
       const wire = services.filter(({ surface }) => surface.kind !== 'ping')
       const silent = services.reduce((sum, { unanswered }) => sum + unanswered.length, 0)
+      const attempted = services.reduce((sum, { attempts }) => sum + attempts, 0)
       const latency = latencyOf(view, endpoints)
       return conclude({
         tolerated: [
@@ -100,24 +111,25 @@ export function noReadRefusedInService({
           ...unasked(
             view,
             endpoints,
-            () => 'nobody looked whether all are answered',
+            () => 'failed reads may have been missed',
             () => true,
           ),
           ...wire
             .filter(({ attempts }) => attempts === 0)
             .map(({ surface }) =>
-              finding(`${surface.name} never asked while ${surface.door.called} served after the first fault`),
+              finding(`${surface.name} has no samples from when ${surface.door.called} served after the first fault`),
             ),
           ...wire
             .flatMap(({ unasked }) => unasked)
             .map(({ surface, after, before }) =>
-              finding(`${surface.name} did not ask ${fromTo(after, before)}`, after, before),
+              finding(`${surface.name} has no samples ${fromTo(after, before)}`, after, before),
             ),
           ...services.flatMap(({ surface, lossy }) =>
             lossy
               ? [
                   finding(
-                    `${surface.name} got no answer ${fromTo(lossy.failed?.first ?? lossy.after, lossy.before)}, before any fault: the way there loses answers, so it is not known whether the cluster does`,
+                    `${surface.name} got no answer ${fromTo(lossy.failed?.first ?? lossy.after, lossy.before)}, ` +
+                      'before any fault: the network path loses answers, so the cluster cannot be judged',
                     lossy.after,
                     lossy.before,
                   ),
@@ -128,7 +140,8 @@ export function noReadRefusedInService({
         ],
         seen: () =>
           finding(
-            `none of ${services.reduce((sum, { attempts }) => sum + attempts, 0)} attempts in service was refused; ${silent === 0 ? 'all were answered' : `${silent} silences were as short as a lost packet`}`,
+            `none of ${attempted} attempts outside an outage was refused; ` +
+              `${silent === 0 ? 'all were answered' : `${silent} gaps were as short as a lost packet`}`,
           ),
       })
     },
@@ -273,12 +286,16 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
   const [refusal] = refused
   const long = unanswered.filter(({ provenMs }) => provenMs > packetMs)
   const [interruption] = long.length > 0 ? long : unanswered
-  const expected = `expected ${surface.name} to be answered all the time once ${surface.door.called} serves`
+  const expected = `${surface.door.called} to answer every request outside an outage`
+  const longOnes = long.length > 0 ? `${times(long.length)} for longer than a lost packet explains, ` : ''
   return [
     ...(refusal
       ? [
-          finding(
-            `${expected}; ${times(refused.length)} it was refused, first ${fromTo(refusal.failed?.first ?? 0, refusal.before)} (${wordOf(refusal)}; ${sinceFault(view, refusal.after)})`,
+          violation(
+            expected,
+            `${surface.name} was refused ${times(refused.length)}, ` +
+              `first ${fromTo(refusal.failed?.first ?? 0, refusal.before)} (${sinceFault(view, refusal.after)}): ` +
+              `${errorOf(refusal)}`,
             refusal.after,
             refusal.before,
           ),
@@ -292,8 +309,11 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
               from: unanswered[0]?.after ?? 0,
               to: unanswered.at(-1)?.before ?? 0,
             },
-            finding(
-              `${expected}; ${times(unanswered.length)} in ${attempts} attempts it got no answer, ${long.length > 0 ? `${times(long.length)} for longer than a lost packet takes, ` : ''}first ${fromTo(interruption.failed?.first ?? 0, interruption.before)} (${sinceFault(view, interruption.after)})`,
+            violation(
+              expected,
+              `${surface.name} got no answer ${times(unanswered.length)} in ${attempts} attempts, ` +
+                `${longOnes}first ${fromTo(interruption.failed?.first ?? 0, interruption.before)} ` +
+                `(${sinceFault(view, interruption.after)})`,
               interruption.after,
               interruption.before,
             ),
@@ -303,7 +323,7 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
   ]
 }
 
-function wordOf(interruption: Interruption): string {
+function errorOf(interruption: Interruption): string {
   const { value, error } = refusalIn(interruption) ?? {}
   return error ?? (value?.status === undefined ? 'not connected' : `http ${value.status}`)
 }

@@ -4,7 +4,7 @@ import type { Check } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
 import { waitOf } from './analysis/refusals.ts'
 import { limitOf, fromTo, one } from './analysis/say.ts'
@@ -21,8 +21,7 @@ export function noWriteFails(writes: Writes): Check {
   return {
     name: 'no-write-fails',
     title: 'No failed writes',
-    statement:
-      'No attempt to write is refused or broken off, and none is left waiting while later ones are acknowledged.',
+    statement: 'No write is refused or aborted, and none is left waiting while later ones are acknowledged.',
     bounds: [],
     needs: ['workload'],
     tolerances: [writesMayWait],
@@ -43,9 +42,11 @@ export function noWriteFails(writes: Writes): Check {
           attempt.outcome === 'info' &&
           acknowledged.some(other => other.invoked > attempt.invoked && other.completed < attempt.completed),
       )
-      const said = ({ outcome, error, invoked, completed }: Operation, how: string): ReturnType<typeof finding> =>
-        finding(
-          `expected every attempt to ${writes.create} ${one(writes.thing)} to be acknowledged, late perhaps; one ${how} ${fromTo(invoked, completed)}: ${outcome === 'fail' ? 'refused' : 'nobody knows what became of it'} (${error ?? 'no reason'}; ${sinceFault(view, completed)})`,
+      const said = ({ outcome, error = 'no reason given', invoked, completed }: Operation, how: string): Finding =>
+        violation(
+          `every attempt to ${writes.create} ${one(writes.thing)} to be acknowledged`,
+          `one ${how} ${fromTo(invoked, completed)} (${sinceFault(view, completed)}), ` +
+            `${outcome === 'fail' ? 'refused' : 'result unknown'}: ${error}`,
           invoked,
           completed,
         )
@@ -53,7 +54,7 @@ export function noWriteFails(writes: Writes): Check {
         tolerated: [gaveUp.length > leftBehind.length && writesMayWait],
         broken: [
           ...refused.map(attempt => said(attempt, 'failed')),
-          ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'waited in vain while others got on'))),
+          ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'timed out while later ones succeeded'))),
         ],
         missing: [
           ...(acknowledged.length === 0
@@ -65,18 +66,17 @@ export function noWriteFails(writes: Writes): Check {
                 ),
               ]
             : []),
-          ...(faultsOf(view).length === 0 ? [finding('no fault was injected, so there was nothing to fail for')] : []),
+          ...(faultsOf(view).length === 0 ? [finding('no fault was injected')] : []),
           ...unfinished.map(({ invoked }) =>
-            finding(
-              `what became of the attempt ${fromTo(invoked, view.events.at(-1)?.t ?? invoked)} was never told`,
-              invoked,
-            ),
+            finding(`the attempt ${fromTo(invoked, view.events.at(-1)?.t ?? invoked)} has no recorded result`, invoked),
           ),
         ],
         seen: () => {
           const slowest = acknowledged.reduce((most, { invoked, completed }) => Math.max(most, completed - invoked), 0)
           return finding(
-            `none of ${attempts.length} attempts failed${gaveUp.length > 0 ? `; ${gaveUp.length} gave up waiting while nobody got on` : ''}; the slowest was acknowledged after ${sayMs(slowest)}`,
+            `none of ${attempts.length} attempts ` +
+              `failed${gaveUp.length > 0 ? `; ${gaveUp.length} timed out while all writes were stalled` : ''}; ` +
+              `the slowest was acknowledged after ${sayMs(slowest)}`,
           )
         },
       })

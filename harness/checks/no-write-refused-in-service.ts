@@ -3,7 +3,7 @@
 import type { Check, ScenarioView } from '../check.ts'
 import type { EndpointAnalysis } from './analysis/availability.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
 import { waitOf } from './analysis/refusals.ts'
 import { limitOf, fromTo } from './analysis/say.ts'
@@ -26,7 +26,10 @@ const settlesMs = 3000
 
 const aroundAnOutage: Tolerance = {
   name: 'writes-around-an-outage',
-  allows: `writes that fail during an outage, or within ${edgeMs} ms of one; all writes may be refused once when a fault begins and once when it ends, and for ${settlesMs / 1000} s around that`,
+  allows:
+    `writes that fail during an outage, or within ${edgeMs} ms of one; ` +
+    'all writes may be refused once when a fault begins and once when it ends, ' +
+    `and for ${settlesMs / 1000} s around that`,
   reason: 'Requests are in flight when the service moves. Other checks limit the outage and the stall.',
 }
 
@@ -62,8 +65,11 @@ export function noWriteRefusedInService({ statement, allWrites, doors: endpoints
           ...services.flatMap(service => refusedAgain(view, service, endpoints)),
           ...services.flatMap(({ writes: { thing }, within, refused }) =>
             refused.slice(0, 1).map(first => {
-              const found = finding(
-                `expected every ${thing} that is asked for while others are acknowledged to be acknowledged, too; ${refused.length} of ${within} were not, the first one ${fromTo(first.invoked, first.completed)} (${first.error ?? 'no reason'}; ${sinceFault(view, first.completed)})`,
+              const found = violation(
+                `every ${thing} to be acknowledged while others are`,
+                `${refused.length} of ${within} were not, ` +
+                  `the first ${fromTo(first.invoked, first.completed)} (${sinceFault(view, first.completed)}): ` +
+                  `${first.error ?? 'no reason given'}`,
                 first.invoked,
                 first.completed,
               )
@@ -73,7 +79,7 @@ export function noWriteRefusedInService({ statement, allWrites, doors: endpoints
         ],
         missing:
           services.length === 0
-            ? [finding('nobody asked for anything')]
+            ? [finding('no write was attempted')]
             : services
                 .filter(({ stretches }) => stretches.length === 0)
                 .map(({ writes: { thing } }) =>
@@ -84,7 +90,9 @@ export function noWriteRefusedInService({ statement, allWrites, doors: endpoints
             services
               .map(
                 ({ writes: { thing }, within, stretches }) =>
-                  `none of ${within} ${thing}s was refused in ${(stretches.reduce((sum, { from, to }) => sum + to - from, 0) / 1000).toFixed(1)} s of service`,
+                  `none of ${within} ${thing}s was refused in ` +
+                  `${(stretches.reduce((sum, { from, to }) => sum + to - from, 0) / 1000).toFixed(1)} s of ` +
+                  'service',
               )
               .join('; '),
           ),
@@ -110,8 +118,10 @@ function refusedAgain(view: ScenarioView, { writes, attempts }: Service, endpoin
   return again
     .slice(0, 1)
     .map(({ from, to }) =>
-      finding(
-        `expected a fault to interrupt ${writes.thing}s only when it begins and when it ends; further interruptions with refusals: ${again.length}, the first ${fromTo(from, to)} (${sinceFault(view, from)})`,
+      violation(
+        `a fault to interrupt ${writes.thing}s only when it begins and when it ends`,
+        `further interruptions with refusals: ${again.length}, ` +
+          `the first ${fromTo(from, to)} (${sinceFault(view, from)})`,
         from,
         to,
       ),

@@ -87,7 +87,8 @@ export function nothingAcknowledgedLost({
         ...wrong(
           there => acknowledged.filter(({ name }) => !there.has(name)),
           lost =>
-            `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}`,
+            `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
+            `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}`,
         ),
         ...wrong(
           there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),
@@ -95,7 +96,7 @@ export function nothingAcknowledgedLost({
         ),
         ...wrong(
           there => tried.filter(({ name, refused }) => refused && there.has(name)),
-          refused => `expected no refused ${thing}; found all the same: ${names(refused)}`,
+          refused => `expected no refused ${thing}; found anyway: ${names(refused)}`,
         ),
         ...wrong(
           there => somewhere.filter(({ name }) => !there.has(name)),
@@ -105,7 +106,8 @@ export function nothingAcknowledgedLost({
       if (twice.length > 0)
         broken.push(
           finding(
-            `expected each ${thing} to be acknowledged once; acknowledged again, so the first was lost on the way: ${names(twice)}`,
+            `expected each ${thing} to be acknowledged once; acknowledged twice, so the first write was lost: ` +
+              `${names(twice)}`,
             ...twice.slice(0, spelled).map(last),
           ),
         )
@@ -116,7 +118,10 @@ export function nothingAcknowledgedLost({
         tolerated: [unclear.length > 0 && unansweredWrite],
         seen: () =>
           finding(
-            `every acknowledged ${thing} is there${mayListTwice ? '' : ' once'} (${acknowledged.length}), through ${surfaces.map(({ surface }) => surface).join(', ')}, and no refused one (${tried.filter(({ refused }) => refused).length}); those of unknown fate may be there or not (${unclear.length})`,
+            `all ${acknowledged.length} acknowledged ${thing}s are stored${mayListTwice ? '' : ' once'}, ` +
+              `and none of the ${tried.filter(({ refused }) => refused).length} refused; ` +
+              `${unclear.length} without a clear answer may be stored or not; ` +
+              `read back through ${surfaces.map(({ surface }) => surface).join(', ')}`,
             ...surfaces.map(({ read }) => read.completed),
           ),
       })

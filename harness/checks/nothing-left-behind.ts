@@ -4,7 +4,7 @@ import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, isRecord } from './analysis/evidence.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { auditsOf, type Audit } from './analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
@@ -52,13 +52,14 @@ export function nothingLeftBehind(facts: LeakedStateFacts): Check {
         broken: [...judged.flatMap(({ broken }) => broken), ...(facts.together?.(audits) ?? [])],
         missing: [
           ...audits.flatMap(({ odd }) => odd),
-          ...(audits.length === 0 ? [finding('no node was looked at')] : []),
+          ...(audits.length === 0 ? [finding('no snapshot of any node was taken')] : []),
           ...judged.flatMap(({ missing }) => missing),
           ...audits.flatMap(({ node, after }) =>
             after && after.t < healed
               ? [
                   finding(
-                    `${node} was looked at ${atTime(after.t)}, before the last fault was over (${atTime(healed)})`,
+                    `the last snapshot of ${node} was taken ${atTime(after.t)}, ` +
+                      `before the last fault ended ${atTime(healed)}`,
                     after.t,
                   ),
                 ]
@@ -66,14 +67,19 @@ export function nothingLeftBehind(facts: LeakedStateFacts): Check {
           ),
           ...audits.flatMap(({ node, before }) =>
             before && before.t > watchOf(view).from && healed > -Infinity
-              ? [finding(`${node} was first looked at ${atTime(before.t)}, after the first fault`, before.t)]
+              ? [
+                  finding(
+                    `the first snapshot of ${node} was taken ${atTime(before.t)}, after the first fault`,
+                    before.t,
+                  ),
+                ]
               : [],
           ),
         ],
         tolerated: [audits.some(wasCorrected) && clockCorrection],
         seen: () =>
           finding(
-            `nothing is left on ${listed(audits.map(({ node }) => node))}`,
+            `no leaked state on ${listed(audits.map(({ node }) => node))}`,
             ...audits.flatMap(({ after }) => after?.t ?? []),
           ),
       })
@@ -90,14 +96,14 @@ export function sameList(called: string): Section<string[]> {
 function sameWord(called: string): Section<string> {
   return {
     read: value => (typeof value === 'string' || value === null ? (value ?? 'none') : undefined),
-    problem: (was, is) => (was === is ? undefined : `${called} was ${was} and is ${is}`),
+    problem: (was, is) => (was === is ? undefined : `${called} was ${was} and is now ${is}`),
   }
 }
 
 export function sameFlag(called: string): Section<boolean> {
   return {
     read: value => (typeof value === 'boolean' ? value : undefined),
-    problem: (was, is) => (was === is ? undefined : `${called} was ${was} and is ${is}`),
+    problem: (was, is) => (was === is ? undefined : `${called} was ${was} and is now ${is}`),
   }
 }
 
@@ -106,7 +112,7 @@ const ours: Section<string[]> = {
   read: listOf,
   problem(was, is) {
     const left = is.filter(item => !was.includes(item))
-    return left.length > 0 ? `of ours there is still ${left.join(', ')}` : undefined
+    return left.length > 0 ? `Haywire left ${left.join(', ')} behind` : undefined
   },
 }
 /** Without nft there is `null`. What iptables has of others is not compared. */
@@ -120,9 +126,9 @@ const disks = (growth: AppliedLimit): Section<Record<string, unknown>> => ({
   problem(was, is) {
     const grown = Object.entries(is).flatMap(([mount, used]) => {
       const mb = Number(used) - Number(was[mount] ?? used)
-      return mb > growth.limit ? [`${mb} MiB more are in use on the disk at ${mount}`] : []
+      return mb > growth.limit ? [`disk use at ${mount} grew by ${mb} MiB`] : []
     })
-    return grown.length > 0 ? `${listed(grown)}; allowed are ${growth.said}` : undefined
+    return grown.length > 0 ? `${listed(grown)}; limit ${growth.said}` : undefined
   },
 })
 const clock: Section<number> = {
@@ -139,7 +145,7 @@ function wasCorrected({ before, after }: Audit): boolean {
 /** Without systemd there is `null`. */
 const units: Section<string[]> = {
   read: value => (value === null ? [] : listOf(value)),
-  problem: sameList('what a boot starts').problem,
+  problem: sameList('enabled systemd units').problem,
 }
 
 function compare(
@@ -157,7 +163,7 @@ function compare(
     if (was === undefined || is === undefined) {
       missing.push(
         finding(
-          `${node}: ${field} was not recorded ${was === undefined ? 'before' : 'after'}`,
+          `${node}: ${field} was not recorded ${was === undefined ? 'before' : 'after'} the scenario`,
           was === undefined ? before.t : after.t,
         ),
       )
@@ -166,11 +172,7 @@ function compare(
     const wrong = problem(was, is)
     if (wrong)
       broken.push(
-        finding(
-          `expected ${node} as before; ${wrong} (before ${atTime(before.t)}, after ${atTime(after.t)})`,
-          before.t,
-          after.t,
-        ),
+        violation(`${node} to be the same ${atTime(after.t)} as ${atTime(before.t)}`, wrong, before.t, after.t),
       )
   }
   /** Older histories do not tell of everything. */
@@ -213,7 +215,8 @@ function changed(what: string, was: string[], is: string[]): string | undefined 
   const gone = was.filter(item => !is.includes(item))
   const come = is.filter(item => !was.includes(item))
   if (gone.length + come.length === 0) return undefined
-  return `${what}: ${[...(come.length > 0 ? [`${come.join(', ')} came`] : []), ...(gone.length > 0 ? [`${gone.join(', ')} went`] : [])].join(', ')}`
+  const changes = [come.length > 0 && `added ${come.join(', ')}`, gone.length > 0 && `removed ${gone.join(', ')}`]
+  return `${what}: ${changes.filter(Boolean).join(' and ')}`
 }
 
 export function listOf(value: unknown): string[] | undefined {

@@ -7,7 +7,7 @@ import type { Tolerance } from '../tolerance.ts'
 import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import type { PrimaryCheck } from './analysis/intervals.ts'
 import { overlapsOf, spansOf, takeoversIn, type Overlap } from './analysis/roles.ts'
@@ -84,22 +84,16 @@ export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
           ...unclear,
           ...claims.flatMap(({ missing }) => missing),
           ...(witnesses.length === 0
-            ? [
-                finding(
-                  `beside the flight records there is no second witness: ${expected.length > 1 ? 'neither' : 'no'} ${expected.join(' nor ')} samples`,
-                ),
-              ]
+            ? [finding(`there are no ${listed(expected, 'or')} samples to confirm the nodes' own records`)]
             : []),
         ],
         seen: () => {
           const nodes = [...(claims[0]?.held.keys() ?? [])]
           const polls = (evidenceOf(view).samples.get('flight') ?? []).filter(({ value }) => value !== undefined).length
-          const but =
-            excused.length > 0
-              ? `, but for what a ${excused[0]?.by === deposedLeader ? 'deposed' : 'thawed'} one held ${fromTo(Math.min(...excused.map(({ from }) => from)), Math.max(...excused.map(({ to }) => to)))}, as it may`
-              : ''
+          const sources = [...(polls > 0 ? [`${polls} flight records of ${listed(nodes)}`] : []), ...witnesses]
           return finding(
-            `never two ${primary}s${but}: ${listed([...(polls > 0 ? [`${polls} flight records of ${listed(nodes)}`] : []), ...witnesses])}, and every answer at ${endpoint} agree`,
+            `never two ${primary}s${sayTolerated(excused)}; evidence: ` +
+              `${listed([...sources, `every answer at ${endpoint}`])}`,
           )
         },
       })
@@ -115,10 +109,19 @@ interface SplitBrain {
   excused: (Overlap & { by: Tolerance })[]
 }
 
+function sayTolerated(overlaps: SplitBrain['excused']): string {
+  const [first] = overlaps
+  if (!first) return ''
+  const when = fromTo(Math.min(...overlaps.map(({ from }) => from)), Math.max(...overlaps.map(({ to }) => to)))
+  return `, except for the tolerated overlap with a ${first.by === deposedLeader ? 'deposed' : 'thawed'} one ${when}`
+}
+
 function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
   const thaws = thawsOf(view)
   const claims = facts.claimed(view)
-  const expected = `expected one ${facts.holder}`
+  const expected = `one ${facts.holder}`
+  const doubt = (skewMs: number): string =>
+    `the nodes' clocks may be off by ${sayMs(skewMs)}, which may hide a split brain`
   const judged = claims.map(claim => {
     const { what, held, limitMs, skewMs = 0 } = claim
     const allowed = [
@@ -134,17 +137,11 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
         const by = toleranceFor(overlap)
         return by ? [{ ...overlap, by }] : []
       }),
-      broken: pairs(
-        view,
-        certain.filter(overlap => !toleranceFor(overlap)),
-        expected,
-        what,
+      broken: oncePerPair(certain.filter(overlap => !toleranceFor(overlap))).map(overlap =>
+        violation(expected, sayOverlap(view, overlap, what), overlap.from, overlap.to),
       ),
-      unclear: pairs(
-        view,
-        possible.filter(overlap => !toleranceFor(overlap, skewMs)),
-        `the nodes' clocks may be off by ${sayMs(skewMs)}, which may hide a split brain`,
-        `perhaps ${what}`,
+      unclear: oncePerPair(possible.filter(overlap => !toleranceFor(overlap, skewMs))).map(overlap =>
+        finding(`${doubt(skewMs)}; ${sayOverlap(view, overlap, `perhaps ${what}`)}`, overlap.from, overlap.to),
       ),
     }
   })
@@ -176,12 +173,13 @@ function handoversIn(claim: Claimed | undefined): Handovers {
     to - from > thereAndBackMs && times.filter(t => t >= from - slackMs && t <= to + slackMs).length >= 2
 }
 
-function pairs(view: ScenarioView, overlaps: Overlap[], expected: string, what: string): Finding[] {
-  return overlaps
-    .filter(({ a, b }, index) => !overlaps.slice(0, index).some(other => other.a === b && other.b === a))
-    .map(({ a, b, from, to }) =>
-      finding(`${expected}; ${a} and ${b}: ${what} ${fromTo(from, to)} (${sinceFault(view, from)})`, from, to),
-    )
+/** Each overlap is found twice, once from each of its two nodes. */
+function oncePerPair(overlaps: Overlap[]): Overlap[] {
+  return overlaps.filter(({ a, b }, index) => !overlaps.slice(0, index).some(other => other.a === b && other.b === a))
+}
+
+function sayOverlap(view: ScenarioView, { a, b, from, to }: Overlap, what: string): string {
+  return `${a} and ${b}: ${what} ${fromTo(from, to)} (${sinceFault(view, from)})`
 }
 
 /** One node's deeds wholly between two of another, without a handover and back in between. */
@@ -214,8 +212,10 @@ function returns(
     }
   }
   return [...found.values()].map(({ who, other, first, last, count }) =>
-    finding(
-      `${expected}; ${who} and ${other}: ${what}, ${count} times ${fromTo(first.t, last.end)}, with no handover and back in between (${sinceFault(view, first.t)})`,
+    violation(
+      expected,
+      `${who} and ${other}: ${what}, ${count} times ${fromTo(first.t, last.end)}, ` +
+        `with no switchover in between (${sinceFault(view, first.t)})`,
       first.t,
       last.end,
     ),

@@ -2,7 +2,7 @@
 import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
-import { conclude, finding } from './analysis/findings.ts'
+import { conclude, finding, violation } from './analysis/findings.ts'
 import { atTime } from './analysis/say.ts'
 
 export interface StartsFacts {
@@ -28,13 +28,15 @@ export function oneStartForEachFault({ statement, what, answers }: StartsFacts):
       const tooMany = starts.filter((t, index) => index >= faults.filter(({ began }) => began <= t).length)
       return conclude({
         broken: tooMany.map(t =>
-          finding(
-            `expected ${what} to start anew at most once for each fault; it answered as a new one ${atTime(t)}, for the ${ordinal(starts.indexOf(t) + 1)} time after ${faults.filter(({ began }) => began <= t).length} faults (${sinceFault(view, t)})`,
+          violation(
+            `${what} to restart at most once for each fault`,
+            `its ${ordinal(starts.indexOf(t) + 1)} restart was seen ${atTime(t)}, ` +
+              `after ${faults.filter(({ began }) => began <= t).length} faults (${sinceFault(view, t)})`,
             t,
           ),
         ),
-        missing: known.size === 0 ? [finding(`${what} never said who it is`)] : [],
-        seen: () => finding(`${what} started anew ${starts.length} times in ${faults.length} faults`, ...starts),
+        missing: known.size === 0 ? [finding(`${what} never identified itself`)] : [],
+        seen: () => finding(`${what} restarted ${starts.length} times in ${faults.length} faults`, ...starts),
       })
     },
   }

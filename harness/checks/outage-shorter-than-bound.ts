@@ -11,18 +11,18 @@ import {
   pingsMissing,
   sayOutageOf,
   unasked,
+  sayInterruption,
   type EndpointAnalysis,
   type Interruption,
 } from './analysis/availability.ts'
 import { clientOutages } from './analysis/client-outages.ts'
-import { faultsOf } from './analysis/faults.ts'
-import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { faultsOf, named } from './analysis/faults.ts'
+import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { lateHost } from './tolerances/overloaded-host.ts'
 import { outageTolerances } from './tolerances/outages.ts'
 import { refusalIn } from './analysis/refusals.ts'
-import { limitOf, fromTo, isStated, listed, margin, missingLimit } from './analysis/say.ts'
+import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { gapsIn } from './analysis/watch.ts'
-import { limitName } from '../limit-names.ts'
 
 /**
  * A door was silent for longer than that at the end, in ms: no lost packet, and no outage that is known to have been
@@ -94,8 +94,9 @@ export function outageShorterThanLimit({
         broken: tooLong.map(interruption =>
           tooLate(
             { byMs: interruption.provenMs - appliedLimit.limit, from: interruption.after, to: interruption.before },
-            finding(
-              `expected answers at ${interruption.surface.door.called} again within ${appliedLimit.said}; ${interruption.surface.name} got none for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}, ${fromTo(interruption.failed?.first ?? interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
+            violation(
+              `${interruption.surface.door.called} to answer again within ${appliedLimit.said}`,
+              `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
               interruption.failed?.first ?? interruption.after,
               interruption.before,
             ),
@@ -104,25 +105,24 @@ export function outageShorterThanLimit({
         missing: [
           ...[lateHost(view) ?? []].flat(),
           ...unchecked.map(({ surface, from, to }) =>
-            finding(`${surface.name} did not ask for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
+            finding(`${surface.name} has no samples for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
           ),
-          ...unasked(view, endpoints, ({ called }) => `it cannot be said how long ${called} was silent`),
+          ...unasked(view, endpoints, ({ called }) => `the outage of ${called} is unknown`),
           ...endpoints.surfacesOf(view).flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
           ...unended.map(interruption =>
             finding(
-              `${interruption.surface.name} got no answer for the last ${sayMs(interruption.ms)}, ${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}: nobody knows when it would have ended`,
+              `${interruption.surface.name} got no answer for the last ${sayMs(interruption.ms)}, ` +
+                `${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}: ` +
+                'the outage had not ended',
               interruption.after,
               interruption.before,
             ),
           ),
           ...unclear.map(interruption =>
             finding(
-              `whether ${interruption.surface.door.called} answered within ${appliedLimit.said} cannot be told: ${
-                interruption.failed
-                  ? `${interruption.surface.name} got no answer for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}`
-                  : `${interruption.surface.name} did not ask for ${sayMs(interruption.mostMs)}`
-              }, ${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}`,
+              `it is unknown whether ${interruption.surface.door.called} answered within ${appliedLimit.said}: ` +
+                `${sayUnclear(interruption)}, ${sayOutageOf(faults, interruption)}`,
               interruption.after,
               interruption.before,
             ),
@@ -130,15 +130,14 @@ export function outageShorterThanLimit({
         ],
         seen: () => {
           const worst = outages(view, endpoints).sort((a, b) => b.ms - a.ms)[0]
+          const called = endpoints.doorsIn(view).map(endpoint => endpoint.called)
           if (!worst)
             return finding(
-              `no fault was injected, and ${listed(
-                endpoints.doorsIn(view).map(({ called }) => called),
-                'or',
-              )} was never silent for ${appliedLimit.said}`,
+              `no fault was injected, and no outage of ${listed(called, 'or')} reached ${appliedLimit.said}`,
             )
           return finding(
-            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${worst.fault} on ${worst.node}, by ${worst.seenBy}; ${isStated(view, limit) ? `allowed are ${appliedLimit.said}: ${margin(worst.ms, appliedLimit.limit)}` : `no limit is set (${limitName(limit)})`}`,
+            `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${named(worst)}, ` +
+              `seen by ${worst.seenBy}; ${sayAgainstLimit(view, limit, worst.ms)}`,
             worst.from,
             worst.to,
           )
@@ -146,6 +145,11 @@ export function outageShorterThanLimit({
       })
     },
   }
+}
+
+function sayUnclear({ surface, failed, ms, errorMs, mostMs, after, before }: Interruption): string {
+  const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)}` : `has no samples for ${sayMs(mostMs)}`
+  return `${surface.name} ${seen}, ${fromTo(after, before)}`
 }
 
 /** Answers that came and were no service are easy to mistake for a working endpoint. */

@@ -9,11 +9,12 @@ import {
   sayOutageOf,
   takesEndpointAway,
   unasked,
+  sayInterruption,
   type EndpointAnalysis,
   type Surface,
 } from './analysis/availability.ts'
 import { faultsOf } from './analysis/faults.ts'
-import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
 import { outageTolerances } from './tolerances/outages.ts'
 import { lateUnlessRefused } from './analysis/refusals.ts'
@@ -47,7 +48,9 @@ export function readsSeeNoGap({
   return {
     name: 'reads-see-no-gap',
     title: 'No read outage',
-    statement: `Connections and pages at ${endpoint} go on through the fault: no attempt fails for longer than the bound, and no page fails to come.`,
+    statement:
+      `Connections and pages at ${endpoint} keep working during the fault: no gap exceeds the limit, ` +
+      'and every page loads.',
     bounds: ['readGapMs'],
     tolerances: outageTolerances,
     applies: view => limitOf(view, 'readGapMs') !== undefined && anybodyAsked(view, endpoints),
@@ -64,8 +67,9 @@ export function readsSeeNoGap({
         tolerated: endpoints.toleratedIn(view),
         broken: [
           ...pagesMissed(view, surfaces, pages.readings, limit.limit).map(({ t, end, error }) => {
-            const missed = finding(
-              `expected pages to come; ${page?.called} did not (${error}), ${fromTo(t, end)}, though ${endpoint} answered all the time`,
+            const missed = violation(
+              'every page to load',
+              `${page?.called} failed ${fromTo(t, end)}, although ${endpoint} kept answering: ${error}`,
               t,
               end,
             )
@@ -77,8 +81,9 @@ export function readsSeeNoGap({
               lateUnlessRefused(
                 interruption,
                 interruption.ms - limit.limit,
-                finding(
-                  `expected no failed attempt for longer than ${limit.said}; ${interruption.surface.name} got no answer for ${sayMs(interruption.ms)} ± ${sayMs(interruption.errorMs)}, ${fromTo(interruption.failed?.first ?? interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}`,
+                violation(
+                  `no gap longer than ${limit.said}`,
+                  `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}`,
                   interruption.failed?.first ?? interruption.after,
                   interruption.before,
                 ),
@@ -86,13 +91,13 @@ export function readsSeeNoGap({
             ),
         ],
         missing: [
-          ...(faults.length === 0 ? [finding('no fault was injected, so there was nothing to go on through')] : []),
-          ...unasked(view, endpoints, () => 'nobody looked for a gap'),
+          ...(faults.length === 0 ? [finding('no fault was injected')] : []),
+          ...unasked(view, endpoints, () => 'a gap may have been missed'),
           ...(surfaces.length === 0 && endpoints.surfacesOf(view).length > 0
-            ? [finding('every door went with its node, so none could go on')]
+            ? [finding('every endpoint belongs to a faulted node, so none could be checked')]
             : []),
           ...(page && pages.readings.length === 0
-            ? [finding(`there are no ${page.probe} samples, so nobody looked at a page`)]
+            ? [finding(`there are no ${page.probe} samples, so no page was checked`)]
             : []),
           ...[pages, ...surfaces].flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
@@ -100,7 +105,9 @@ export function readsSeeNoGap({
             .filter(({ ms, mostMs }) => ms <= limit.limit && mostMs > limit.limit)
             .map(interruption =>
               finding(
-                `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'did not ask'} ${fromTo(interruption.after, interruption.before)} (${sayMs(interruption.mostMs)}), so a gap longer than ${limit.said} could hide there`,
+                `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'has no samples'} ` +
+                  `${fromTo(interruption.after, interruption.before)} (${sayMs(interruption.mostMs)}), ` +
+                  `so a gap longer than ${limit.said} may have been missed`,
                 interruption.after,
                 interruption.before,
               ),
@@ -111,8 +118,10 @@ export function readsSeeNoGap({
           const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
           return finding(
             worst
-              ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, by ${worst.surface.name}; allowed are ${limit.said}`
-              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; allowed are ${limit.said}`,
+              ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, seen by ${worst.surface.name}; ` +
+                  `limit ${limit.said}`
+              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; ` +
+                  `limit ${limit.said}`,
           )
         },
       })

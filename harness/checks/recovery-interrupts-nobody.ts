@@ -4,9 +4,16 @@ import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import { noOutage } from '../scenario.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { anybodyAsked, skewMs, unasked, type EndpointAnalysis, type Interruption } from './analysis/availability.ts'
+import {
+  anybodyAsked,
+  skewMs,
+  unasked,
+  sayInterruption,
+  type EndpointAnalysis,
+  type Interruption,
+} from './analysis/availability.ts'
 import { ended, faultsOf, sinceFault, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
 import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
@@ -23,9 +30,12 @@ const servedForMs = 3000
 
 const stillSettling: Tolerance = {
   name: 'still-settling',
-  allows: `an interruption that begins within ${sayMs(servedForMs)} of the fault's own outage, or of the heal; if the failover was over before the heal, it may last ${sayMs(noOutage.limit)}`,
+  allows:
+    `an interruption that begins within ${sayMs(servedForMs)} of the fault's own outage, or of the heal; ` +
+    `if the failover was over before the heal, it may last ${sayMs(noOutage.limit)}`,
   reason:
-    'The outage of a short fault can begin after its heal, and a service that has just moved can stumble once more.',
+    'The outage of a short fault can begin after its heal, ' +
+    'and a service that has just moved can fail briefly once more.',
 }
 
 /** `door` is the doors' name in its statement: `the VIP`. With `writes`, a stall of those is an interruption, too. */
@@ -41,7 +51,9 @@ export function recoveryInterruptsNobody({
   return {
     name: 'recovery-interrupts-nobody',
     title: 'No outage during recovery',
-    statement: `Once ${endpoint} has answered for ${sayMs(servedForMs)} after a heal, what recovers interrupts no client for longer than the bound.`,
+    statement:
+      `Once ${endpoint} has answered for ${sayMs(servedForMs)} after a heal, ` +
+      'the recovery interrupts no client for longer than the limit.',
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
     tolerances: [stillSettling, rejoiningNode, ...outageTolerances],
     applies: view => limitOf(view, 'recoveryGapMs') !== undefined && anybodyAsked(view, endpoints),
@@ -69,8 +81,8 @@ export function recoveryInterruptsNobody({
           : [{ silence: interruption, limitMs, rejoins: isRejoining(view, endpoints, interruption) }]
       })
       const late = afterHeals.filter(({ rejoins }) => !rejoins)
-      const said = ({ surface, failed, after, before, ms, errorMs }: Interruption): string =>
-        `${surface.name} ${failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)}` : 'did not ask'}, ${fromTo(failed?.first ?? after, before)}, ${sinceFault(view, failed?.first ?? after)}`
+      const said = (interruption: Interruption): string =>
+        `${sayInterruption(interruption)} (${sinceFault(view, interruption.failed?.first ?? interruption.after)})`
       const overLimit = afterHeals.filter(({ silence: interruption }) => interruption.provenMs > limit.limit)
       return conclude({
         tolerated: [
@@ -85,8 +97,9 @@ export function recoveryInterruptsNobody({
               lateUnlessRefused(
                 interruption,
                 interruption.provenMs - limitMs,
-                finding(
-                  `expected no interruption longer than ${limit.said} once ${interruption.surface.door.called} answers again and nothing is broken any more; ${said(interruption)}`,
+                violation(
+                  `no interruption longer than ${limit.said} after recovery`,
+                  said(interruption),
                   interruption.after,
                   interruption.before,
                 ),
@@ -99,12 +112,12 @@ export function recoveryInterruptsNobody({
         missing: [
           ...(healed.length === 0 ? [finding('no fault was healed, so nothing could recover')] : []),
           ...watchedTooBriefly(view),
-          ...unasked(view, endpoints, () => 'nobody looked for an interruption'),
+          ...unasked(view, endpoints, () => 'an interruption may have been missed'),
           ...late
             .filter(({ silence: { provenMs, mostMs }, limitMs }) => provenMs <= limitMs && mostMs > limitMs)
             .map(({ silence: interruption }) =>
               finding(
-                `whether it was shorter than ${limit.said} cannot be told: ${said(interruption)}`,
+                `an interruption may have exceeded ${limit.said}: ${said(interruption)}`,
                 interruption.after,
                 interruption.before,
               ),
@@ -118,7 +131,7 @@ export function recoveryInterruptsNobody({
             .toSorted((a, b) => b.ms - a.ms)
           return finding(
             longest
-              ? `the longest interruption after a heal: ${said(longest)}; allowed are ${limit.said}`
+              ? `the longest interruption after a heal: ${said(longest)}; limit ${limit.said}`
               : `nothing interrupted clients after ${healed.length === 1 ? 'the heal' : `the ${healed.length} heals`}`,
           )
         },
@@ -186,8 +199,9 @@ function stalledWrites(
     if (limitMs === undefined || stalledMs <= limitMs || faultsOf(view).every(fault => ended(fault) > from)) return []
     return tooLate(
       { byMs: stalledMs - limitMs, from, to },
-      finding(
-        `expected no interruption longer than ${limit.said} after recovery; no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}, ${sinceFault(view, from)}`,
+      violation(
+        `no interruption longer than ${limit.said} after recovery`,
+        `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, from)})`,
         from,
         to,
       ),

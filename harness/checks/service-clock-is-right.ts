@@ -41,7 +41,7 @@ interface Clock {
 export const serviceClockIsRight: Check = {
   name: 'service-clock-is-right',
   title: 'No clock drift',
-  statement: "After a fault the service's clock, read from its HTTP Date header, is right or as it was before.",
+  statement: "After a fault, the service's clock in its HTTP Date header is correct or unchanged.",
   bounds: [],
   tolerances: [clockSkew, syncAfterBoot],
   applies: view => evidenceOf(view).samples.has('service-clock'),

@@ -33,15 +33,18 @@ export const sameWithin = { twin: '60s', real: '180s' } as const
 
 const readAgain: Tolerance = {
   name: 'same-when-read-again',
-  allows: `a page or command that differs or fails after the recovery, and is as before within ${sameWithin.real} (${sameWithin.twin} on a twin)`,
-  reason: 'Alarms clear and settings are copied only when the product looks again, which some do every two minutes.',
+  allows:
+    'a page or command that differs or fails after the recovery, ' +
+    `and is as before within ${sameWithin.real} (${sameWithin.twin} on a twin)`,
+  reason: 'Alarms clear and settings are copied only when the product checks again, which some do every two minutes.',
 }
 
 export const showsTheSameAsBefore: Check = {
   name: 'shows-the-same-as-before',
   title: 'Same output after recovery',
   statement:
-    'After the last heal each page, console command and answer shows what it showed before the first fault, on every node; only roles, counters and times may differ, and what the scenario itself changed.',
+    'After the last heal, each page, console command and API response shows the same as before the first fault, ' +
+    'on every node. Only roles, counters, times and what the scenario changed may differ.',
   bounds: [],
   tolerances: [changingFacts, readAgain],
   applies: view => snapshotsOf(view).before.length > 0,
@@ -49,7 +52,7 @@ export const showsTheSameAsBefore: Check = {
   unwatched: view =>
     view.run?.target?.twin || snapshotsOf(view).before.some(({ facts }) => facts)
       ? undefined
-      : 'nothing of it could be read before the first fault',
+      : 'no page or command could be read before the first fault',
   judge(view) {
     const { before, after } = snapshotsOf(view)
     const readable = before.filter(({ facts }) => facts)
@@ -67,10 +70,7 @@ export const showsTheSameAsBefore: Check = {
         ) && readAgain,
       ],
       seen: () =>
-        finding(
-          `${facts} facts are as they were, by ${readable.length} readings`,
-          ...after.slice(0, 1).map(({ t }) => t),
-        ),
+        finding(`${facts} facts in ${readable.length} readings are unchanged`, ...after.slice(0, 1).map(({ t }) => t)),
     })
   },
 }
@@ -78,9 +78,11 @@ export const showsTheSameAsBefore: Check = {
 function told(differences: Difference[], facts: number): Finding {
   const more = differences.length - shown
   const names = [...new Set(differences.map(({ fact }) => fact))]
+  const some = [...names.slice(0, named), ...(names.length > named ? [`${names.length - named} others`] : [])]
   return finding(
     [
-      `expected the cluster to show what it showed before the first fault; ${differences.length} of ${facts} facts differ: ${listed([...names.slice(0, named), ...(names.length > named ? [`${names.length - named} others`] : [])])}`,
+      `expected the same output as before the first fault; ${differences.length} of ${facts} facts differ: ` +
+        `${listed(some)}`,
       ...differences.slice(0, shown).map(asReview),
       ...(more > 0 ? [`and ${more} more`] : []),
     ].join('\n'),
@@ -93,7 +95,7 @@ function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): Finding[]
   if (now?.facts) return []
   return [
     finding(
-      `${placeOf(snapshot)} could not be read after the last heal${now?.unread === undefined ? '' : ` (${now.unread})`}, so it is not known whether it shows what it did`,
+      `${placeOf(snapshot)} could not be read after the last heal${now?.unread === undefined ? '' : `: ${now.unread}`}`,
       now?.t ?? snapshot.t,
     ),
   ]

@@ -91,7 +91,7 @@ export function viewsAgree({
 function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion): { lengthMs: number; doubt: Finding }[] {
   const worst = disagreementsOf(view, views, lastingMs).find(({ lasts }) => lasts)
   if (!worst) return []
-  const why = `it is not known whether all views ever agree on ${what}: ${told(view, worst)}`
+  const why = `it is unknown whether all views ever agree on ${what}: ${told(view, worst)}`
   return [{ lengthMs: worst.lengthMs, doubt: finding(why, worst.from, worst.to) }]
 }
 
@@ -118,8 +118,8 @@ export function unspoken(
   tolerated: TimeWindow[] = [],
 ): Finding[] {
   return readings.some(({ value }) => value !== undefined)
-    ? missingFrom(view, `look at ${surface}`, readings, gapMs, tolerated)
-    : [finding(`${surface} never spoke`)]
+    ? missingFrom(view, `sample of ${surface}`, readings, gapMs, tolerated)
+    : [finding(`${surface} never answered`)]
 }
 
 /** The same view, but with no statement outside of these stretches. */
@@ -152,7 +152,7 @@ function disagreements(view: ScenarioView, what: string, views: View[], limit: A
   const [worst] = found
   if (!worst) return []
   const others = new Set(found.map(({ pair }) => pair)).size - 1
-  const also = others > 0 ? `; ${others} other ${others === 1 ? 'pair' : 'pairs'} of views disagree on it too` : ''
+  const also = others > 0 ? `; ${others} other ${others === 1 ? 'pair' : 'pairs'} of views also disagree` : ''
   return [
     tooLate(
       { byMs: worst.lengthMs - limit.limit, from: worst.from, to: worst.to },
@@ -178,7 +178,10 @@ interface Contradiction {
 type Disagreement = Contradiction & { pair: string; fickle: string; firm: string }
 
 function told(view: ScenarioView, { fickle, firm, said, against, from, to, lengthMs }: Disagreement): string {
-  return `${fickle} said ${said} while ${firm} said ${against}, for ${sayMs(lengthMs)}, ${fromTo(from, to)} (${sinceFault(view, from)})`
+  return (
+    `${fickle} said ${said} while ${firm} said ${against}, for ${sayMs(lengthMs)}, ` +
+    `${fromTo(from, to)} (${sinceFault(view, from)})`
+  )
 }
 
 /** Every contradiction between two views, the longest first. A break longer than `limitMs` ends one. */
@@ -263,7 +266,7 @@ export function silentPage(
     if (moment - from <= limitMs || !answers.some(({ t }) => t > from && t < moment)) return []
     return [
       finding(
-        `the GUI said nothing ${fromTo(from, moment)} (${sayMs(moment - from)}) though ${endpoint} answered`,
+        `the web UI showed nothing for ${sayMs(moment - from)}, ${fromTo(from, moment)}, although ${endpoint} answered`,
         from,
         moment,
       ),

@@ -3,7 +3,7 @@ import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { limitOf, fromTo, missingLimit } from './analysis/say.ts'
 import type { TimeWindow } from './analysis/watch.ts'
 
@@ -41,20 +41,23 @@ export function whatRunsAnswers({ statement, what, door: endpoint, told, answere
           .map(({ surface, from, to, ms }) =>
             tooLate(
               { byMs: ms - limit.limit, from, to },
-              finding(
-                `expected ${endpoint} to answer within ${limit.said} while ${surface} says that ${what} runs; it said so for ${sayMs(ms)} without any answer, ${fromTo(from, to)} (${sinceFault(view, from)})`,
+              violation(
+                `${endpoint} to answer within ${limit.said} while ${what} is shown as running`,
+                `${surface} showed that for ${sayMs(ms)} without an answer, ` +
+                  `${fromTo(from, to)} (${sinceFault(view, from)})`,
                 from,
                 to,
               ),
             ),
           ),
         missing: [
-          ...(attempts.length === 0 ? [finding(`nobody asked ${endpoint}`)] : []),
+          ...(attempts.length === 0 ? [finding(`there are no samples of ${endpoint}`)] : []),
           ...(consoles.every(({ readings }) => readings.every(({ value }) => value === undefined))
-            ? [finding(`no console said whether ${what} runs`)]
+            ? [finding(`no console showed whether ${what} runs`)]
             : []),
         ],
-        seen: () => finding(`${what} was said to run without an answer of ${endpoint} for ${sayMs(longest)} at most`),
+        seen: () =>
+          finding(`${what} was shown as running without an answer from ${endpoint} for at most ${sayMs(longest)}`),
       })
     },
   }

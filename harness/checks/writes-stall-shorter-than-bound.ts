@@ -5,14 +5,13 @@ import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
 import { writeLimitName } from './analysis/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, pauseMs } from './analysis/ledger.ts'
 import { noMajority, presenterPause } from './tolerances/outages.ts'
-import { atTime, limitOf, fromTo, isStated, margin, missingLimit } from './analysis/say.ts'
+import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { watchOf, type TimeWindow } from './analysis/watch.ts'
 import { stallsOf } from './analysis/write-stalls.ts'
 import type { Writes } from '../presentation.ts'
-import { limitName } from '../limit-names.ts'
 
 export interface StallFacts {
   statement: string
@@ -59,8 +58,9 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
           .map(({ from, to, ms }) =>
             tooLate(
               { byMs: ms - appliedLimit.limit, from, to },
-              finding(
-                `expected an acknowledged ${thing} at least every ${appliedLimit.said} while clients were trying; there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
+              violation(
+                `an acknowledged ${thing} at least every ${appliedLimit.said}`,
+                `there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
                 from,
                 to,
               ),
@@ -69,11 +69,11 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
         missing: [
           ...inDoubt
             .filter(({ fault }) => tooLong.some(stall => during(fault, stall)))
-            .map(({ why, at }) => finding(`${why}, and might rightly refuse`, ...at)),
+            .map(({ why, at }) => finding(`${why}, so it may have been right to refuse writes`, ...at)),
           ...(acknowledged.length === 0
             ? [finding(message('reason.no-was-acknowledged-at-all', 'no {thing} was acknowledged at all', { thing }))]
             : []),
-          ...(faults.length === 0 ? [finding('no fault was injected, so there was nothing to stall for')] : []),
+          ...(faults.length === 0 ? [finding('no fault was injected')] : []),
           ...faults.flatMap(fault => unloaded(view, fault, load)),
           ...(lastHeal < Infinity && acknowledged.length > 0 && acknowledged.every(t => t <= lastHeal)
             ? [finding(`no ${thing} was acknowledged after the last heal, ${atTime(lastHeal)}`, lastHeal)]
@@ -82,7 +82,8 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
         seen: () => {
           const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
           return finding(
-            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ${fromTo(worst.from, worst.to)}; ${isStated(view, limit) ? `allowed are ${appliedLimit.said}: ${margin(worst.ms, appliedLimit.limit)}` : `no limit is set (${limitName(limit)})`}`,
+            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ` +
+              `${fromTo(worst.from, worst.to)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
             worst.from,
             worst.to,
           )
@@ -97,6 +98,6 @@ function unloaded(view: ScenarioView, fault: FaultTimeline, load: { from: number
   const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), watchOf(view).to)
   if (load.some(({ from, to }) => from <= fault.began && to >= until - pauseMs)) return []
   return [
-    finding(`nobody tried to write all through ${named(fault)} (${fromTo(fault.began, until)})`, fault.began, until),
+    finding(`clients did not write throughout ${named(fault)}, ${fromTo(fault.began, until)}`, fault.began, until),
   ]
 }

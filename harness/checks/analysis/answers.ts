@@ -25,7 +25,7 @@ export function readReply(value: unknown): { ok: boolean; status?: number; wrong
 }
 
 function wrongIn({ wrong }: Record<string, unknown>): { wrong?: string } {
-  return wrong === undefined ? {} : { wrong: textOrNull(wrong) ?? 'wrongly' }
+  return wrong === undefined ? {} : { wrong: textOrNull(wrong) ?? 'a wrong answer' }
 }
 
 export function readConnected(value: unknown): { ok: boolean } | undefined {

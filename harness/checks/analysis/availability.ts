@@ -22,6 +22,8 @@ import {
   type Surface,
 } from './surfaces.ts'
 import type { TimeWindow } from './watch.ts'
+import { fromTo } from './say.ts'
+import { sayMs } from '../../time/duration.ts'
 
 export { takesEndpointAway } from '../tolerances/exclusion-windows.ts'
 export { skewMs } from './joint-faults.ts'
@@ -167,7 +169,8 @@ export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): F
         .filter(kind => !endpoints.surfacesOf(view).some(surface => surface.probe === `${endpoint.name}-${kind}`))
         .map(kind =>
           finding(
-            `no answers to ${pings[kind](endpoint.called)} were seen before the first fault, so nobody saw ${endpoint.called} as that client does`,
+            `no answers to ${pings[kind](endpoint.called)} were seen before the first fault, ` +
+              `so that client's view is missing`,
           ),
         ),
     )
@@ -192,4 +195,10 @@ export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysi
 export function sayOutageOf(faults: FaultTimeline[], { failed, before }: Interruption): string {
   const fault = faultsBehind(jointAmong(faults), failed?.first ?? before)?.main
   return fault ? `after ${named(fault)}` : 'before any fault'
+}
+
+/** `vip-tcp from harness got no answer for 8 s ± 10 ms, from 10 s to 18 s` */
+export function sayInterruption({ surface, failed, after, before, ms, errorMs }: Interruption): string {
+  const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)},` : 'has no samples'
+  return `${surface.name} ${seen} ${fromTo(failed?.first ?? after, before)}`
 }

@@ -73,10 +73,7 @@ export function readingsOf<T>(
       const value = read(sample.value)
       if (value === undefined) {
         odd.push(
-          finding(
-            `${sourceName(sample)} ${atTime(sample.t)} says ${short(sample.value)}, which is no value of this probe`,
-            sample.t,
-          ),
+          finding(`${sourceName(sample)} ${atTime(sample.t)} has the invalid value ${short(sample.value)}`, sample.t),
         )
         continue
       }
@@ -170,11 +167,11 @@ function problemOf(event: Record<string, unknown>): string | undefined {
   for (const [field, kind] of needed[event.type as string] ?? []) {
     const value = event[field]
     const right = typeof kind === 'string' ? typeof value === kind : kind.includes(value as string)
-    if (!right) return value === undefined ? `has no ${field}` : `has the ${field} ${short(value)}`
+    if (!right) return value === undefined ? `has no ${field}` : `has the invalid ${field} ${short(value)}`
   }
   if (event.type !== 'sample') return undefined
-  if (event.node !== undefined && typeof event.node !== 'string') return `has the node ${short(event.node)}`
-  if (event.error !== undefined && typeof event.error !== 'string') return `has the error ${short(event.error)}`
+  if (event.node !== undefined && typeof event.node !== 'string') return `has the invalid node ${short(event.node)}`
+  if (event.error !== undefined && typeof event.error !== 'string') return `has the invalid error ${short(event.error)}`
   return undefined
 }
 

@@ -49,7 +49,7 @@ export function unheard({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
 
-export function named({ fault, node }: FaultTimeline): string {
+export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): string {
   return `${fault} on ${node}`
 }
 
@@ -79,7 +79,7 @@ export function wasHit(
 export function sinceFault(view: ScenarioView, t: number): string {
   const last = evidenceOf(view).faults.findLast(event => event.t <= t)
   if (!last) return 'before any fault'
-  return `${sayMs(t - last.t)} after ${last.fault} on ${last.node} was ${last.phase.replace('-', ' ')} (${sayMs(last.t)})`
+  return `${sayMs(t - last.t)} after ${named(last)} was ${last.phase.replace('-', ' ')} at ${sayMs(last.t)}`
 }
 
 /** Whether the next fault may come before the cluster has recovered. Old histories tell it by a missing check. */

@@ -21,14 +21,16 @@ export function finalReads(
     else if (failed)
       missing.push(
         finding(
-          `the ${thing}s could not be read back through ${surface} ${atTime(failed.invoked)}: ${failed.error ?? 'no answer'}`,
+          `the ${thing}s could not be read back through ${surface} ${atTime(failed.invoked)}: ` +
+            `${failed.error ?? 'no answer'}`,
           failed.invoked,
         ),
       )
     else if (early)
       missing.push(
         finding(
-          `the ${thing}s were read back through ${surface} ${atTime(early.invoked)}, before the last was acknowledged (${atTime(lastAcknowledged)})`,
+          `the ${thing}s were read back through ${surface} ${atTime(early.invoked)}, ` +
+            `before the last was acknowledged ${atTime(lastAcknowledged)}`,
           early.invoked,
         ),
       )

@@ -12,10 +12,17 @@ export interface Finding {
   told?: string
   /** set if the only thing wrong is that it came too late; a wrong result has none */
   missedLimit?: MissedLimit
+  /** the two parts of `why`, so that several findings state a shared expectation only once */
+  parts?: { expected: string; observed: string }
   at: number[]
 }
 
 export const finding = (why: string, ...at: number[]): Finding => ({ why, at })
+
+/** A finding that reads `expected EXPECTED; OBSERVED`. */
+export function violation(expected: string, observed: string, ...at: number[]): Finding {
+  return { why: `expected ${expected}; ${observed}`, parts: { expected, observed }, at }
+}
 
 /** A finding that something took longer than its limit, and is otherwise right. */
 export const tooLate = (missedLimit: MissedLimit, late: Finding): Finding => ({ ...late, missedLimit })
@@ -63,7 +70,12 @@ function verdictOf({ broken, missing, seen }: Findings): Verdict {
 
 function join(findings: Finding[]): string {
   const more = findings.length - shown
-  return [...findings.slice(0, shown).map(({ why }) => why), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')
+  const reasons = findings
+    .slice(0, shown)
+    .map(({ why, parts }, index) =>
+      parts && parts.expected === findings[index - 1]?.parts?.expected ? parts.observed : why,
+    )
+  return [...reasons, ...(more > 0 ? [`and ${more} more`] : [])].join('; ')
 }
 
 function inShort([first, ...more]: Finding[]): Pick<Verdict, 'short'> {

@@ -23,16 +23,16 @@ export function revisitedOf(
 ): { pairs: Revisited[]; missing: Finding[] } {
   const takes = operationsOn(view, name, 'take')
   const pairs: Revisited[] = []
-  const missing = takes.length === 0 ? [finding(`${called(undefined)} was not seen before the first fault`)] : []
+  const missing = takes.length === 0 ? [finding(`${called(undefined)} was not checked before the first fault`)] : []
   for (const taken of takes) {
     const { node } = taken
     const revisited = operationsOn(view, name, 'revisit').findLast(operation => operation.node === node)
     const failed = [taken, revisited].find(operation => operation && operation.outcome !== 'ok')
     if (failed) {
       const why = failed.error ?? 'no answer'
-      missing.push(finding(`${called(node)} could not be seen ${atTime(failed.invoked)}: ${why}`, failed.invoked))
+      missing.push(finding(`${called(node)} could not be checked ${atTime(failed.invoked)}: ${why}`, failed.invoked))
     } else if (revisited) pairs.push({ node, taken, revisited })
-    else missing.push(finding(`${called(node)} was not looked at again after the recovery`))
+    else missing.push(finding(`${called(node)} was not checked again after the recovery`))
   }
   return { pairs, missing }
 }

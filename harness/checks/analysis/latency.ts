@@ -4,7 +4,7 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { promptMs, type EndpointAnalysis, type Surface } from './availability.ts'
 import { faultsOf } from './faults.ts'
-import { finding, tooLate, type Finding } from './findings.ts'
+import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { fromTo } from './say.ts'
 import { watchOf } from './watch.ts'
 
@@ -16,14 +16,18 @@ const slower = { factor: 10, leastMs: 400 }
 /** Answers on each side of the faults, so that one slow one does not count. */
 const fewest = 5
 /** For statements of checks. */
-export const asFastAsBefore = `where ${fewest} pages or more came both before the first fault and after the last, half of the later ones take at most ${slower.factor} times as long, or ${sayMs(slower.leastMs)}`
+export const asFastAsBefore =
+  `The median response time afterwards is at most ${slower.factor} times that before, or ${sayMs(slower.leastMs)}, ` +
+  `given ${fewest} responses on each side`
 
 /** For so long every answer may be late, in ms. */
 const warmsUpMs = 10_000
 
 export const slowerAfterFailover: Tolerance = {
   name: 'slower-after-failover',
-  allows: `a median response time after recovery of up to ${sayMs(slower.leastMs)}, or ${slower.factor} times that before the first fault`,
+  allows:
+    `a median response time after recovery of up to ${sayMs(slower.leastMs)}, ` +
+    `or ${slower.factor} times that before the first fault`,
   reason: 'The service may now run at a site that is further away, with cold caches.',
 }
 
@@ -66,7 +70,8 @@ export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis):
     if (after > slower.leastMs && Math.min(early.length, late.length) < fewest)
       latency.missing.push(
         finding(
-          `${name} takes ${sayMs(after)} at the end; ${early.length} answers before the first fault and ${late.length} after it are too few to tell whether it has slowed down`,
+          `${name} takes ${sayMs(after)} at the end, but there are too few answers to compare: ` +
+            `${early.length} before the first fault, ${late.length} after it`,
           from,
         ),
       )
@@ -74,8 +79,9 @@ export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis):
       latency.broken.push(
         tooLate(
           { byMs: after - allowedMs, from, to },
-          finding(
-            `expected ${name} to be answered about as fast as before the first fault, in ${sayMs(before)}; since ${sayMs(from)} it takes ${sayMs(after)}`,
+          violation(
+            `${name} to be about as fast as before the first fault, ${sayMs(before)}`,
+            `since ${sayMs(from)} it takes ${sayMs(after)}`,
             from,
           ),
         ),
@@ -89,8 +95,10 @@ export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis):
           latency.broken.push(
             tooLate(
               { byMs: medianMs(run) - promptMs, ...stretch },
-              finding(
-                `expected ${name} to be answered promptly; ${fromTo(stretch.from, stretch.to)} every answer was late, by a median of ${sayMs(medianMs(run))}`,
+              violation(
+                `prompt answers`,
+                `every answer to ${name} was late ${fromTo(stretch.from, stretch.to)}, ` +
+                  `with a median of ${sayMs(medianMs(run))}`,
                 stretch.from,
                 stretch.to,
               ),

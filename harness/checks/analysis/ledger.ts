@@ -116,7 +116,7 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
     else
       odd.push(
         finding(
-          `the read-back through ${read.node ?? 'nobody named'} ${atTime(read.completed)} is no list of names`,
+          `the read-back through ${read.node ?? 'an unnamed reader'} ${atTime(read.completed)} is not a list of names`,
           read.completed,
         ),
       )

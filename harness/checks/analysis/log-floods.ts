@@ -10,7 +10,9 @@ const allowed = { timesUsual: 3, morePerSecond: 50, perOperation: 10 }
 
 export const logVolume: Tolerance = {
   name: 'log-volume',
-  allows: `a log that averages up to ${allowed.timesUsual} times its rate before the scenario plus ${allowed.morePerSecond} lines a second, and ${allowed.perOperation} lines for each client operation`,
+  allows:
+    `a log that averages up to ${allowed.timesUsual} times its rate before the scenario plus ` +
+    `${allowed.morePerSecond} lines a second, and ${allowed.perOperation} lines for each client operation`,
   reason: 'A failover and a boot are logged, requests may be, and a survivor takes over the traffic of the lost node.',
 }
 
@@ -27,7 +29,9 @@ export function floodsIn(
     const usual = usualPerSecond * seconds
     const most = usual * allowed.timesUsual + seconds * allowed.morePerSecond + operations.length * allowed.perOperation
     const count = lines + dropped
-    const why = `${node}: ${log} was flooded with ${count} lines in ${sayMs(to - from)}; limit ${Math.floor(most)}, at ${usualPerSecond} lines a second before the scenario`
+    const why =
+      `${node}: ${log} was flooded with ${count} lines in ${sayMs(to - from)}; limit ${Math.floor(most)}, ` +
+      `at ${usualPerSecond} lines a second before the scenario`
     return [{ grew: count > usual, flood: count > most ? finding(why, to) : undefined }]
   })
   return {

@@ -57,7 +57,7 @@ export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silen
     }))
     const told = samples.filter(({ value }) => value !== undefined)
     held.set(node, samples)
-    const coverage = sampleCoverageOf(view, `word of ${node} whether it holds the service`, told, {
+    const coverage = sampleCoverageOf(view, `sample of the role of ${node}`, told, {
       limitMs: gapMs,
       excused: [...(probe === 'flight' ? notRunning : outOfReach)(view, node, told), ...hurt(view, node, told)],
     })
@@ -65,7 +65,7 @@ export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silen
     tolerated.push(...coverage.tolerated)
   }
   if (held.size < 2 && targetNodes(view).length !== 1)
-    missing.push(finding('the words of at least two nodes are needed, and their names are not known'))
+    missing.push(finding('samples of at least two nodes are needed, but the history does not name the nodes'))
   return { held, limitMs: gapMs, missing, tolerated }
 }
 

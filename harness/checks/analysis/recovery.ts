@@ -22,6 +22,8 @@ export function watchedTooBriefly(view: ScenarioView): Finding[] {
   const id = finalWatchStep(view.end.scenario)
   const watch = evidenceOf(view).steps.find(({ step, phase }) => step === id && phase === 'end')
   if (watch && watch.t - healed >= length.limit) return []
-  const instead = watch ? `the watch ended ${sayMs(Math.max(0, watch.t - healed))} after the last heal` : 'it was not'
+  const instead = watch
+    ? `the watch ended ${sayMs(Math.max(0, watch.t - healed))} after the last heal`
+    : 'it was not watched'
   return [finding(`the recovered cluster had to be watched for ${length.said}, but ${instead}`, healed)]
 }

@@ -53,7 +53,9 @@ export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | u
   // A cluster of one node is one by its target; else the others are only not known.
   if (records.size < 2 && targetNodes(view).length !== 1)
     missing.push({
-      why: `flight records of at least two nodes are needed, and ${records.size === 0 ? 'no node is known' : `only ${listed([...records.keys()])} is known`}`,
+      why:
+        'flight records of at least two nodes are needed, ' +
+        `and ${records.size === 0 ? 'no node is known' : `only ${listed([...records.keys()])} is known`}`,
       at: [],
     })
   return { records, missing, tolerated }

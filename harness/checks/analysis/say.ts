@@ -34,7 +34,7 @@ export function isStated(view: ScenarioView, name: string): boolean {
 }
 
 export function missingLimit(name: string): string {
-  return `the history holds no bound ${limitName(name)}, so there is nothing to judge by`
+  return `the history has no value for the limit ${limitName(name)}`
 }
 
 /** `a`, `a and b`, `a, b and c` */
@@ -49,5 +49,11 @@ export function one(thing: string): string {
 
 /** `0.4 × its bound`: how near it came. */
 export function margin(value: number, limit: number): string {
-  return limit > 0 ? `${(value / limit).toFixed(2)} × the bound` : 'the bound is 0'
+  return limit > 0 ? `${Math.round((100 * value) / limit)} % of it used` : 'no margin'
+}
+
+/** A measured time against the limit `name`: `limit 15 s (outage), 40 % of it used`, or that no limit is set. */
+export function sayAgainstLimit(view: ScenarioView, name: string, ms: number): string {
+  const limit = isStated(view, name) ? limitOf(view, name) : undefined
+  return limit ? `limit ${limit.said}, ${margin(ms, limit.limit)}` : `no limit is set (${limitName(name)})`
 }

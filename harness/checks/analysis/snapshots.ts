@@ -108,7 +108,7 @@ export function asReview({ face: snapshot, fact, was, is, other }: Difference): 
   const head = `${[...(snapshot.node === undefined ? [] : [snapshot.node]), snapshot.called].join(', ')}, ${fact}:`
   const marks = other === undefined ? ['-', '+'] : [`- ${snapshot.node}:`, `+ ${other}:`]
   return gone.length + come.length === 0
-    ? `${head} the same in another order`
+    ? `${head} the same lines in a different order`
     : [head, ...gone.map(line => `${marks[0]} ${line}`), ...come.map(line => `${marks[1]} ${line}`)].join('\n')
 }
 
@@ -159,7 +159,13 @@ function readSnapshot(t: number, node: string | undefined, value: unknown): Stat
   const snapshot = snapshotIn(value)
   if (!snapshot || !isRecord(value) || (value.at !== 'before' && value.at !== 'after')) return []
   return [
-    { t, at: value.at, node, ...snapshot, ...(!snapshot.facts && { unread: snapshot.unread ?? 'it told nothing' }) },
+    {
+      t,
+      at: value.at,
+      node,
+      ...snapshot,
+      ...(!snapshot.facts && { unread: snapshot.unread ?? 'it returned nothing' }),
+    },
   ]
 }
 

@@ -18,7 +18,9 @@ export function assertedCheck(about: Pick<Check, 'name' | 'title' | 'statement' 
     applies: view => asserted(view, name).length > 0,
     judge: view =>
       stepsVerdict(view, name) ??
-      unknown(message('reason.scenario-did-not-come-to-look', 'the scenario did not come to look at that')),
+      unknown(
+        message('reason.scenario-did-not-come-to-look', 'the scenario did not reach an assertion for this check'),
+      ),
   }
 }
 
@@ -33,7 +35,7 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
   const missing = [
     ...judged.flatMap(({ step, busy }) => (busy ? [explainedBy(busy, said(step))] : [])),
     ...ends.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'fail').map(said),
-    ...unfinished.map(({ title, t }) => finding(`${title}: begun ${atTime(t)} and never ended`, t)),
+    ...unfinished.map(({ title, t }) => finding(`${title}: started ${atTime(t)} and never finished`, t)),
   ]
   return conclude({
     broken: judged.flatMap(({ step, busy }) => (busy ? [] : [said(step)])),
@@ -41,7 +43,8 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
     tolerated: [judged.some(({ busy }) => busy) && overloadedHost],
     seen: () =>
       finding(
-        `${ends.length === 1 ? 'its one assertion' : `all ${ends.length} assertions`} held: ${[...new Set(ends.map(({ title }) => title))].join(', ')}`,
+        `${ends.length === 1 ? 'the only assertion' : `all ${ends.length} assertions`} held: ` +
+          `${[...new Set(ends.map(({ title }) => title))].join(', ')}`,
         ...ends.map(({ t }) => t),
       ),
   })
@@ -87,4 +90,4 @@ function said({ title, expected = nothing, observed = nothing, seenLast, t }: St
   }
 }
 
-const nothing = '(nothing written down)'
+const nothing = '(not recorded)'

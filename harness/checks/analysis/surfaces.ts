@@ -46,7 +46,7 @@ export const usualGapMs = { tcp: 250, http: 2000, ping: 2000, request: 5000, kep
 
 export const pings = {
   'ping-cached': (endpoint: string) => `pings from a client that keeps ${endpoint} in its ARP cache`,
-  'ping-fresh': (endpoint: string) => `pings from a client that asks for ${endpoint} anew`,
+  'ping-fresh': (endpoint: string) => `pings from a client that resolves ${endpoint} by ARP each time`,
 } as const
 export const pingProbes = ['ping-cached', 'ping-fresh'] as const
 

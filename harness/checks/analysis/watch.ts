@@ -57,7 +57,8 @@ export function missingFrom(
   const gaps = without(watch, tolerated).flatMap(part => gapsIn(readings, part, limitMs))
   return gaps.map(gap =>
     finding(
-      `there is no ${what} ${fromTo(gap.from, gap.to)} (${sayMs(gap.to - gap.from)}; ${sinceFault(view, gap.from)})`,
+      `there is no ${what} for ${sayMs(gap.to - gap.from)}, ` +
+        `${fromTo(gap.from, gap.to)} (${sinceFault(view, gap.from)})`,
       gap.from,
       gap.to,
     ),
@@ -67,8 +68,8 @@ export function missingFrom(
 const sampleGap: Tolerance = {
   name: 'sample-gap',
   allows:
-    "a gap in a node's samples of who is primary: 1 s in a product's flight record, " +
-    '10 s in that of `isPrimary`, and up to 20 s if nodes are asked from outside',
+    "a gap in the samples of a node's role: 1 s in a product's flight record, " +
+    '10 s in the flight record of `isPrimary`, and up to 20 s if nodes are polled from outside',
   reason: 'A single sample may be slow, or its command may time out, on a node that is busy with a failover.',
 }
 const silentNode: Tolerance = {

@@ -12,7 +12,7 @@ import type { TimeWindow } from '../analysis/watch.ts'
 export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
   allows:
-    'a leader that a fault hit and that still calls itself leader for at most `limits.leaderOverlap` after another node took over, ' +
+    'a faulted leader that still calls itself leader for at most `limits.leaderOverlap` after another took over, ' +
     'if it acknowledges no write; only if the target file sets that limit',
   reason: 'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one.',
 }

@@ -39,8 +39,7 @@ export const blockedPings: Tolerance = {
 
 export const rejoiningNode: Tolerance = {
   name: 'rejoining-node',
-  allows:
-    'an interruption at the own endpoint of the node that was hit, while other nodes serve; `limits.convergence` limits it',
+  allows: 'an interruption at the endpoint of the faulted node while other nodes serve, within `limits.convergence`',
   reason: 'A former primary restarts its service to become a standby.',
 }
 

@@ -26,7 +26,7 @@ export const lateHost = memoized((view): Finding | undefined => {
   return finding(
     message(
       'reason.host-too-busy',
-      'the host was too busy to measure: probes were {late} late or more in one second of twenty; allowed are {limit}',
+      'the test host was overloaded: probes ran at least {late} late in 5 % of the seconds; limit {limit}',
       { late: sayMs(p95.lateMs), limit: nested(limit.said) },
     ),
     p95.t,
@@ -55,7 +55,7 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
   return crowd
     ? crowded(view, crowd)
     : finding(
-        message('reason.host-stalled', 'the host stood still: probes were more than {limit} late', {
+        message('reason.host-stalled', 'the test host stalled: probes ran more than {limit} late', {
           limit: nested(lateLimit(view).said),
         }),
         ...moments.slice(0, 1),
@@ -67,9 +67,11 @@ const turns = 60
 
 export const overloadedHost: Tolerance = {
   name: 'overloaded-host',
-  allows: `a missed time limit counts as unknown if it was missed by no more than the test host's measured delay: the time that probes stood still, plus ${turns} times the wait for a CPU`,
+  allows:
+    `a missed time limit counts as unknown if it was missed by no more than the test host's measured delay: ` +
+    `the time that probes stalled, plus ${turns} times the wait for a CPU`,
   reason:
-    'Probes, and a twin on the same host, are late when the host is. This never makes a pass, and never explains a wrong result.',
+    'Probes and twins run late on an overloaded host. This never produces a pass, and never explains a wrong result.',
 }
 
 /** Why the host explains all of these missed limits; undefined if one was missed by more than the host's delay. */
@@ -84,7 +86,7 @@ export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit
     if (crowd) return crowded(view, crowd)
     return (
       stalls[0] &&
-      finding(`the host stood still for ${sayMs(stoodMs)} in all; limit ${lateLimit(view).said}`, stalls[0].t)
+      finding(`the test host stalled for ${sayMs(stoodMs)} in total; limit ${lateLimit(view).said}`, stalls[0].t)
     )
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
@@ -113,7 +115,8 @@ const crowdedSamples = memoized((view): Lateness[] =>
 
 function crowded(view: ScenarioView, { t, lateMs }: Lateness): Finding {
   return finding(
-    `the host was overloaded: what needed 50 ms of CPU time waited ${sayMs(lateMs)} for it ${atTime(t)}; allowed are ${crowdLimit(view).said}`,
+    `the test host was overloaded: a 50 ms task waited ${sayMs(lateMs)} for the CPU ${atTime(t)}; ` +
+      `limit ${crowdLimit(view).said}`,
     t,
   )
 }
@@ -129,7 +132,7 @@ function lateLimit(view: ScenarioView): AppliedLimit {
 
 /** What would be a failure on another host. */
 export function explainedBy(busy: Finding, { why, at, short }: Finding): Finding {
-  const because = `${busy.why}; so this shows nothing: `
+  const because = `${busy.why}; so this is inconclusive: `
   return {
     why: because + why,
     ...(short === undefined ? {} : { short: because + short }),
@@ -178,7 +181,7 @@ export function hostTooLate(
   )
   const late = Math.max(...[seen, waits(events)].map(all => at95(all.filter(({ t }) => t >= from))?.lateMs ?? 0))
   return limitMs !== undefined && late > limitMs
-    ? `this host was ${sayMs(late)} late or more in one second of twenty; allowed are ${sayMs(limitMs)}`
+    ? `the test host ran at least ${sayMs(late)} late in 5 % of the seconds; limit ${sayMs(limitMs)}`
     : undefined
 }
 
@@ -190,11 +193,7 @@ export function hostUnseen(view: ScenarioView): Finding[] {
     ...odd,
     ...(at95
       ? []
-      : [
-          finding(
-            `there are no host samples ${fromTo(from, to)}, so it is not known whether the host could measure in time`,
-          ),
-        ]),
+      : [finding(`there are no host samples ${fromTo(from, to)}, so the test host may have been overloaded`)]),
   ]
 }
 

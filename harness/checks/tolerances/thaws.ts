@@ -8,7 +8,8 @@ import { limitOf } from '../analysis/say.ts'
 export const thawedPrimary: Tolerance = {
   name: 'thawed-primary',
   allows:
-    'a primary that was frozen and still calls itself primary for at most `limits.demotionAfterFreeze` after it is resumed',
+    'a primary that was frozen and still calls itself primary for at most `limits.demotionAfterFreeze` after it ' +
+    'is resumed',
   reason: 'Nothing fences a frozen node, so it needs a moment to notice how much time has passed.',
 }
 
