@@ -1,4 +1,4 @@
-// When the last fault is over the cluster is whole again within the bound, and stays so.
+// After each heal, the cluster is healthy again within the limit, and stays healthy.
 import { unknown, type Check, type Convergence, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -11,10 +11,12 @@ import { watchOf } from './analysis/watch.ts'
 
 export interface ConvergenceFacts<T> {
   statement: string
-  /** the probe by which the nodes speak, with its name for people; two of its looks may be that far apart, in ms */
+  /** the probe that reports each node's status; `limitMs` is the longest allowed gap between its samples */
   probe: string
   limitMs: number
-  /** Why the cluster is not whole by the last word of each node (undefined: it gave none); undefined where it is. */
+  /**
+   * Why the cluster is unhealthy, given each node's latest value (undefined if its probe failed); undefined if healthy.
+   */
   wrong(latest: [node: string, value: T | undefined][]): string | undefined
   looks(view: ScenarioView): {
     nodes: Map<string, ProbeReading<T>[]>
@@ -23,18 +25,18 @@ export interface ConvergenceFacts<T> {
   }
 }
 
-/** Somebody outside of the nodes, who may object to what they say: a page, answers to clients. */
+/** A source outside the nodes that may contradict them: a page, or the answers to clients. */
 export interface Witness {
-  /** what is missing without a word of it: `the GUI did not speak` */
+  /** the reason if it has no samples: `the web UI did not answer` */
   absent: string
-  /** its looks, from each place: one is enough */
+  /** its samples by location; one location is enough */
   places: ProbeReading<unknown>[][]
-  /** two of them may be that far apart, in ms */
+  /** the longest allowed gap between samples */
   limitMs: number
   objections: HealthSample[]
 }
 
-/** What was seen at a moment: `why` the cluster is not whole, or that it is. */
+/** The cluster's health at one time. `why` is undefined if it was healthy. */
 interface HealthObservation {
   t: number
   why: string | undefined
@@ -124,7 +126,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   }
 }
 
-/** One for each time in which nothing was broken, in their order. */
+/** One for each fault-free period, in order. */
 function convergencesIn<T>(view: ScenarioView, facts: ConvergenceFacts<T>): Convergence[] {
   const limit = limitOf(view, 'convergenceMs')
   if (!limit) return []
@@ -143,10 +145,10 @@ function convergencesIn<T>(view: ScenarioView, facts: ConvergenceFacts<T>): Conv
   })
 }
 
-/** Consoles are asked every 5 s: a shorter time before the next fault tells nothing. In ms. */
+/** Consoles are polled every 5 s, so a shorter fault-free period may have no sample. */
 const shortestMs = 5_000
 
-/** The times after a heal in which nothing was broken. */
+/** The fault-free periods that follow a heal. */
 function healedIn(view: ScenarioView, nodes: Map<string, ProbeReading<unknown>[]>): FaultFreePeriod[] {
   const lastWords = [...nodes.values()].map(readings => readings.at(-1)?.t ?? -Infinity)
   const end = Math.max(watchOf(view).to, lastWords.length > 0 ? Math.min(...lastWords) : -Infinity)
@@ -159,7 +161,7 @@ interface Judged {
   calm: FaultFreePeriod
   broken: Finding[]
   missing: Finding[]
-  /** from the heal until it was whole; absent where that is not known */
+  /** from the heal until the cluster was healthy; absent if that is unknown */
   tookMs?: number
 }
 
@@ -195,12 +197,12 @@ function judgeFaultFreePeriods<T>(view: ScenarioView, facts: ConvergenceFacts<T>
   })
 }
 
-/** Whether something was done to the cluster before it was answered: it may show that, and not what was before. */
+/** Whether a fault began while the sample was being taken, so that it may already show that fault. */
 function isOvertaken(view: ScenarioView, { t, end }: Pick<HealthSample, 't' | 'end'>): boolean {
   return faultsOf(view).some(({ began }) => t < began && began <= end)
 }
 
-/** After each word of any node: whether, by the latest of each, the cluster is whole. */
+/** The cluster's health after each sample of any node, by the latest value of each node. */
 function samplesOf<T>(
   view: ScenarioView,
   nodes: Map<string, ProbeReading<T>[]>,
@@ -209,7 +211,7 @@ function samplesOf<T>(
   const latest = new Map<string, T | undefined>()
   return (
     [...nodes]
-      // A probe that was kept waiting saw nothing, of the product or of anything else: SSH itself may hang.
+      // A timeout says nothing about the product, because SSH itself may hang.
       .flatMap(([node, readings]) =>
         readings
           .filter(reading => reading.error !== 'timeout' && !isOvertaken(view, reading))

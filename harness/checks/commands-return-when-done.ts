@@ -1,4 +1,4 @@
-// A console command that has returned has done what it says: an administrator goes on with the next one.
+// A console command has finished its work when it returns, so that an administrator can run the next one.
 import type { Check, ScenarioView } from '../check.ts'
 import { commandOperation } from '../history/console-commands.ts'
 import { sayMs } from '../time/duration.ts'
@@ -8,13 +8,13 @@ import { operationsOf, type Operation } from './analysis/ledger.ts'
 import { clockSkew } from './analysis/node-state.ts'
 import { atTime, listed } from './analysis/say.ts'
 
-/** By command: what it says is done when it returns, and who saw whether that was so. */
+/** For each command: what should be true when it returns, and the samples that show whether it was. */
 export type Done = Record<string, { says: string; looks(view: ScenarioView, node: string): ProbeReading<boolean>[] }>
 
 export interface CommandFacts {
   statement: string
   done: Done
-  /** the first look after the return has to come so soon, in ms: what is seen later may have become true meanwhile */
+  /** the first sample must come this soon after the return; what a later one shows may have become true meanwhile */
   withinMs: number
 }
 

@@ -1,4 +1,4 @@
-// Whoever asks a console in the middle of the night gets an answer, also while another node is away.
+// A node's console answers within the limit, even while another node is down.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { ProbeReading } from './analysis/evidence.ts'
@@ -9,7 +9,7 @@ import { mergeWindows, type TimeWindow } from './analysis/watch.ts'
 
 export interface ConsoleFacts {
   statement: string
-  /** Each console's looks, and when it need not have answered. */
+  /** Each console's samples, and the periods in which it need not answer. */
   consoles(view: ScenarioView): { surface: string; readings: ProbeReading<unknown>[]; excused: TimeWindow[] }[]
 }
 

@@ -1,4 +1,4 @@
-// What the console prints at each step is what the document prints.
+// At each step, the console prints what the vendor's documentation says.
 import { assertedCheck } from './analysis/steps.ts'
 
 export const consoleAsDocumented = assertedCheck({

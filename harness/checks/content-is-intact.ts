@@ -9,13 +9,13 @@ import { atTime, listed } from './analysis/say.ts'
 
 export interface ContentFacts {
   writes: Writes
-  /** those that must show the content in the end: endpoints, nodes */
+  /** the endpoints or nodes through which the content must be read at the end */
   readers(view: ScenarioView): string[]
   /** if the product's list may be incomplete, so that a record is found only by its name */
   unlisted?: Tolerance
 }
 
-/** So many characters are shown from where two texts differ. */
+/** A reason shows this many characters from where two texts differ. */
 const excerptLength = 24
 
 export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Check {

@@ -1,4 +1,4 @@
-// A fault counts only when it was shown to bite, and is over only when its undoing was shown too.
+// A fault counts only if it was proven to take effect, and is over only if its heal was proven too.
 import type { Check, ScenarioView } from '../check.ts'
 import type { FaultPhase } from '../history/history.ts'
 import { evidenceOf } from './analysis/evidence.ts'
@@ -47,7 +47,7 @@ export const everyFaultProvenAndHealed: Check = {
   },
 }
 
-/** Left in force by a scenario that came to its end. */
+/** Whether the fault was still in effect when the scenario ended. */
 function unhealed(view: ScenarioView, { phases }: FaultTimeline): boolean {
   return view.end !== undefined && phases.healed === undefined && phases['proven-healed'] === undefined
 }

@@ -1,4 +1,4 @@
-// A node that is cut off has let go of everything before another one begins: T1 before T2, by the node's own record.
+// A partitioned primary steps down before another node takes over, according to the nodes' flight records.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
@@ -16,11 +16,11 @@ import type { Writes } from '../presentation.ts'
 export interface LettingGoFacts {
   statement: string
   holders(view: ScenarioView): RoleHistory
-  /** what clients ask the holder for */
+  /** what clients write to the primary */
   writes: Writes
-  /** a part of the holder that is broken may keep it from knowing what the others do, as silence does */
+  /** a broken component may keep the primary from hearing its peers, as a partition does */
   hurtIsDeaf?: true
-  /** a target may allow for a deposed leader */
+  /** a target file may tolerate a deposed leader */
   mayBeDeposed?: true
 }
 
@@ -80,10 +80,7 @@ export function givesUpBeforeTakeover({
   }
 }
 
-/**
- * The old holder's last look that said it held anything before it next took over, and the new one's first
- * acknowledgement.
- */
+/** The old primary's last sample in that role before it next took over, and the new one's first acknowledged write. */
 function order(
   { from, to, until }: Takeover,
   held: RoleSamples,
@@ -133,8 +130,8 @@ function late(
 }
 
 /**
- * T1 and T2, where the history bounds them: from the silence on, which began no earlier than the fault was requested
- * and no later than it was proven.
+ * Checks the step-down and takeover timers, if the history has limits for them. They start when the partition takes
+ * effect, between the fault's request and its proof.
  */
 function againstTimers(
   view: ScenarioView,
@@ -143,7 +140,7 @@ function againstTimers(
   { skewMs, deaf }: { skewMs: number; deaf: (fault: FaultTimeline) => boolean },
 ): Finding[] {
   const fault = faultsOf(view).findLast(candidate => candidate.node === from.node && candidate.began <= to.first.t)
-  // Only silence makes the other node wait for T2: where it is told, or sees, that this one is gone it need not.
+  // The other node has to wait only if this one went silent, and not if it learns that this one has gone.
   if (!fault || !(deaf(fault) || fault.effect === 'off')) return []
   const findings: Finding[] = []
   const giveUp = limitOf(view, 'giveUpMs')
@@ -162,9 +159,9 @@ function againstTimers(
     )
   const takeOver = limitOf(view, 'takeOverMs')
   const waitedMs = to.first.end - fault.began + skewMs
-  // Once healed, the old holder can say that it holds nothing, and nobody has to wait.
+  // Once healed, the old primary can report that it has stepped down, so the other node need not wait.
   const silent = ended(fault) > to.first.end
-  // A node that waited for a CPU fell silent before the fault, so the other one's timer began early by that much.
+  // A node that waited for a CPU went silent before the fault, so the other node's timer started early.
   if (takeOver && silent && waitedMs < takeOver.limit)
     findings.push(
       tooLate(

@@ -1,4 +1,4 @@
-// What the GUI shows at each step is what the document shows, word by word where it gives words.
+// At each step, the web UI shows what the vendor's documentation says, word for word if it gives the words.
 import { assertedCheck } from './analysis/steps.ts'
 
 export const guiAsDocumented = assertedCheck({

@@ -1,4 +1,4 @@
-// How a scenario is judged by the checks that it promised.
+// Selects a scenario's checks and runs them on its history.
 import { unknown, worst, type Check, type ScenarioView, type Verdict } from '../check.ts'
 import type { Outcome } from '../history/history.ts'
 import { evidenceOf, lacks } from './analysis/evidence.ts'
@@ -9,9 +9,8 @@ import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 export type NamedVerdict = Verdict & { check: string; scenario?: string }
 
 /**
- * Judges one scenario by its system's checks: by those named; unnamed, by those it promised, or where nobody promised
- * anything by all that apply. A check that an assertion of the scenario spoke for is never left out, so a failed
- * assertion is never lost.
+ * Judges a scenario by the checks in `names`. The default is the checks that the scenario lists, or all that apply if
+ * it lists none, plus every check that one of its assertions names. That way a failed assertion is never lost.
  */
 export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
   const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
@@ -54,7 +53,7 @@ function judgeInTime(view: ScenarioView, check: Check): Verdict {
   return { ...explainedBy(busy, verdict), verdict: 'unknown', undecided: 'late host', tolerances }
 }
 
-/** What held in a part of the scenario need not have held in the rest of it. */
+/** A pass becomes unknown if the history is incomplete or has invalid lines. */
 function doubted(view: ScenarioView, verdict: Verdict): Verdict {
   const { begin, end } = view
   if (begin && !end)

@@ -1,4 +1,4 @@
-// A cluster that fails over again and again does so as well the last time as the first: nothing adds up.
+// In repeated failovers, neither the outage nor the use of disk, memory and processes grows.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -8,11 +8,11 @@ import { faultsOf } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { limitOf } from './analysis/say.ts'
 
-/** Fewer turns do not tell a trend from the roles that the nodes take in turn. */
+/** With fewer rounds, a trend cannot be told from the nodes' alternating roles. */
 const fewestTurns = 6
-/** An outage may be so much longer than those at first, by both. */
+/** An outage counts as longer only if it exceeds the first ones by both. */
 const longer = { factor: 1.5, byMs: 2000 }
-/** So much more may be in use than after any of the first turns: a log, a cache, a session more. */
+/** The allowed growth over any of the first rounds, for logs, caches and sessions. */
 const more = { memoryFactor: 1.3, memoryMb: 100, processes: 5, diskMb: 64 }
 
 const failoverVariation: Tolerance = {
@@ -80,7 +80,7 @@ interface Wear {
   temporaryFiles: number | undefined
 }
 
-/** Something that is larger after each of the last turns than after any of the first. */
+/** Something that is larger after each of the last rounds than after any of the first. */
 interface Increase {
   /** absent if it is within the tolerance */
   tooMuch: Finding | undefined
@@ -103,7 +103,7 @@ function readWear(value: unknown): Omit<Wear, 't'> | undefined {
     : undefined
 }
 
-/** The first third and the last third; undefined where there are too few to compare. */
+/** The first third and the last third; undefined if there are too few to compare. */
 function ends<T>(turns: T[]): { first: T[]; last: T[] } | undefined {
   const third = Math.floor(turns.length / 3)
   return turns.length < fewestTurns ? undefined : { first: turns.slice(0, third), last: turns.slice(-third) }
@@ -143,7 +143,7 @@ function growing({ node, looks: samples }: { node: string; looks: Wear[] }, grow
     return [{ tooMuch: now > allowed(before) ? found : undefined }]
   }
   const disks = [...new Set(samples.flatMap(({ usedMb }) => Object.keys(usedMb)))]
-  // From the last of the first turns to the first of the last ones.
+  // From the last of the first rounds to the first of the last ones.
   const failovers = samples.length - 2 * compared.first.length + 1
   return [
     ...grown(

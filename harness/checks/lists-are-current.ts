@@ -1,4 +1,4 @@
-// While a node is lost, a client that lists its records gets an answer, and not an old one.
+// While a node is lost, clients can list their records, and the list is not stale.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'

@@ -1,5 +1,4 @@
-// A run without load proves nothing about writes, and a host too busy to measure proves nothing at all. Never fails: it
-// passes, or nothing is known.
+// The run had enough load, and a test host that could measure. This check never fails: it passes or is unknown.
 import { unknown, type Check } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { EndpointAnalysis } from './analysis/availability.ts'
@@ -11,7 +10,7 @@ import { limitOf, missingLimit, one } from './analysis/say.ts'
 import { without, type TimeWindow } from './analysis/watch.ts'
 import type { Writes } from '../presentation.ts'
 
-/** Below that there is too little undisturbed time to speak of a rate, in ms. */
+/** The least time without a fault or outage in which a rate can be measured. */
 const steadyMs = 2000
 
 export interface LoadFacts {
@@ -73,7 +72,8 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
             other.began < fault.began ? (other.phases['proven-healed'] ?? ended(other)) : [],
           ),
         )
-        // Clients ask, and the cluster has not got over an earlier fault: that is what this one is meant to hit.
+        // Clients are writing, but the cluster has not recovered from an earlier fault. This fault is meant to hit
+        // that.
         const isRecovering =
           isUnsettled(view) &&
           lastOver > -Infinity &&

@@ -17,7 +17,7 @@ const expiredLogin: Tolerance = {
 
 const common = { bounds: [], applies: (view: ScenarioView) => operationsOn(view, loginName, 'take').length > 0 }
 
-/** For a product whose documents do not say which of the two happens. */
+/** For a product whose documentation does not say which of the two happens. */
 export const loginWorksOrEnds: Check = {
   ...common,
   name: loginChecks.worksOrEnds,

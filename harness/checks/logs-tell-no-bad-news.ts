@@ -1,5 +1,4 @@
-// A cluster may serve and still tell in its logs that something is wrong: what is bad news whoever asks, and every
-// error that nobody expected, is a failure.
+// The logs have no fatal line and no unexpected error, which can reveal a problem in a cluster that still serves.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { fatalPatternIn, errorPriority, matches, type LogLists } from '../logs.ts'
@@ -12,10 +11,7 @@ import { floodsIn, logVolume } from './analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from './analysis/logs.ts'
 import { atTime, fromTo } from './analysis/say.ts'
 
-/**
- * A log that begins so soon after the scenario, or after its machine was started, has missed nothing, in ms: a boot
- * logs from its first second on.
- */
+/** A log that begins this soon after the scenario, or after its node booted, has missed nothing. */
 const soonMs = 5000
 
 const lateStart: Tolerance = {
@@ -110,7 +106,7 @@ function judge(
       missing.push(finding(`${node}: ${dropped} lines of ${log} were dropped because there were too many`, to))
     if (from > since && (from - since <= soonMs || (anew && from - startedAt <= soonMs))) tolerated.push(lateStart)
     if (from - since <= soonMs) return log
-    // What was in memory only went with the power; that is told, and is nobody's fault.
+    // A log in memory is lost with the power. The reason mentions that, but it is not missing evidence.
     if (!anew || from - startedAt > soonMs)
       missing.push(finding(`${node}: the lines of ${log} ${fromTo(since, from)} are missing`, from))
     return `${log} from ${sayMs(from)} on`
@@ -151,7 +147,7 @@ function judge(
   }
 }
 
-/** What goes on over several lines: its first, and its last, where a traceback has its point. */
+/** The first and last line of a multi-line entry. A traceback has its error in the last. */
 function inOneLine(text: string): string {
   const lines = text.split('\n').map(line => line.trim())
   return lines.length > 1 ? `${lines[0]} … ${lines.at(-1)}` : text

@@ -1,4 +1,4 @@
-// A node that is gone is missed: no surface goes on saying that it is there.
+// No status page or command keeps showing a lost node as working.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -9,9 +9,9 @@ import { isDown, lossesOf } from './analysis/losses.ts'
 import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { limitName } from '../limit-names.ts'
 
-/** A surface is asked every few seconds, and may have to wait, in ms. */
+/** A loss of this length must have a sample: status is polled every few seconds, and a poll may be slow. */
 const unaskedMs = 30_000
-/** Without a stated limit, a loss of this length that nothing shows is no pass, in ms. */
+/** Without a stated limit, a loss that stays unreported for this long makes the verdict unknown. */
 const unnoticedMs = 20_000
 
 const timeToNotice: Tolerance = {
@@ -24,9 +24,9 @@ export interface TellersFacts {
   statement: string
   /** the limit for noticing a loss; default: `toldMs` */
   bound?: string
-  /** Its surfaces only say whether all is well, so one that says no may mean something else than the lost node. */
+  /** the surfaces report only overall health, so a failure may have another cause than the lost node */
   summary?: true
-  /** Who names the nodes that are there; a node's own word does not count while that is lost itself. */
+  /** The surfaces that list the working nodes. A node's own samples do not count while it is lost. */
   tellers(view: ScenarioView): { surface: string; node?: string; readings: ProbeReading<string[]>[] }[]
 }
 
@@ -93,7 +93,7 @@ function accountsOf(view: ScenarioView, tellers: TellersFacts['tellers']): Accou
       loss,
       surface,
       looks: readings.flatMap(({ t, end, value }) =>
-        // An answer that ends after the node's return may tell of it, though it was asked for before.
+        // An answer that ends after the node's return may show that, even if it was requested earlier.
         value && t > (loss.phases.proven ?? loss.began) && end < ended(loss) && !isLost(node, t)
           ? [{ t, working: value.includes(loss.node) }]
           : [],
@@ -143,7 +143,7 @@ function longestLossMs(view: ScenarioView): number {
   return Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - loss.began))
 }
 
-/** A loss that outlasts the limit must have been looked at after the limit; any other long loss at some time. */
+/** A loss that outlasts the limit needs a sample after the limit. Any other loss needs a sample at some time. */
 function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): Finding[] {
   const longestMs = longestLossMs(view)
   const afterMs = longestMs > limit.limit + unaskedMs ? limit.limit : 0

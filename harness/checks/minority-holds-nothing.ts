@@ -1,4 +1,4 @@
-// A node without a majority gives up the primary role and serves nobody: the nodes it cannot reach may have taken over.
+// A node without a majority gives up the primary role and serves no client, because its peers may have taken over.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
@@ -16,7 +16,7 @@ import { samplingTolerances } from './analysis/watch.ts'
 
 export interface MinorityFacts {
   statement: string
-  /** what is held: `the management VM` */
+  /** what the primary holds: `the management VM` */
   what: string
   holders(view: ScenarioView): RoleHistory
   /** The requests that this minority could have answered as primary, each with whether it did. */
@@ -33,9 +33,9 @@ const timeToGiveUp: Tolerance = {
   reason: 'A node learns only by a timeout that the others can no longer reach it.',
 }
 
-/** Without `giveUpMs`, a primary that outlasts so long a time without a majority does not give up at all. In ms. */
+/** Without `limits.demotion`, a primary that keeps its role this long without a majority fails the check. */
 const conclusiveMs = 30_000
-/** Consoles are asked every 5 s, and may take as long again. */
+/** Consoles are polled every 5 s, and may take as long again to answer. */
 const atTheEndMs = 15_000
 
 export function minorityHoldsNothing(facts: MinorityFacts): Check {
@@ -67,7 +67,7 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
           until: Infinity,
         }),
       ])
-      // One short partition leaves nothing open if another one showed that the primary gives up.
+      // A partition that is too short does not matter if another one showed that the primary steps down.
       const tested = (conduct: Conduct): boolean =>
         conducts.some(({ gaveUp, isRole }) => gaveUp && (isRole || !conduct.isRole))
       const periods = minorities.map(({ from, to }) => fromTo(from, Math.min(to, evidenceOf(view).last)))
@@ -104,9 +104,9 @@ interface Conduct extends Pick<Activity, 'isRole'> {
   broken?: Finding
   /** the nodes' clocks are not exact enough to tell */
   unclear?: Finding
-  /** it went on to the end, but the majority returned too soon to tell whether it would have stopped */
+  /** it continued to the end, but the majority returned too soon to tell whether it would have stopped */
   tooShort?: Finding
-  /** it went on for a while, and stopped in time */
+  /** it continued for a while, and stopped in time */
   gaveUp?: true
 }
 

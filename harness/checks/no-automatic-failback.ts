@@ -1,4 +1,4 @@
-// The service moves when we break its holder, never because another node came back.
+// The primary role moves only because of a fault on the primary, and never because another node returned.
 import type { ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf } from './analysis/evidence.ts'
@@ -12,14 +12,14 @@ import { atTime, limitOf, isStated } from './analysis/say.ts'
 import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from './analysis/watch.ts'
 
-/** A takeover that a fault set off may end after its heal, by as much as a cluster needs to settle, in ms. */
+/** How long after a heal a takeover that the fault caused may end, if the history has no convergence limit. */
 const settleMs = 60_000
 /**
- * A node that is mended in place may fail again and be left then; one that has held the service for that long has
- * recovered, in ms: some monitors' intervals.
+ * A node that is repaired in place may fail again and then lose its role. It counts as recovered once it has been
+ * primary for this long, which is several monitor intervals.
  */
 const restoredForMs = 15_000
-/** A primary that keeps its role so many ms after a heal has survived the fault, unless giveUpMs is longer. */
+/** A primary that keeps its role this long after a heal has survived the fault, unless `limits.demotion` is longer. */
 const survivedMs = 30_000
 
 const lateTakeover: Tolerance = {
@@ -32,14 +32,14 @@ const lateTakeover: Tolerance = {
 
 export interface FailbackFacts {
   statement: string
-  /** whose change is judged, what it remains where nothing moves, and what it holds: `active server`, `active`, `the VIP` */
+  /** words for reasons: the primary (`active server`), what it stays (`active`) and what it holds (`the VIP`) */
   holder: string
   stays: string
   what: string
   /** what the product calls a node: `server` */
   node: string
   holders(view: ScenarioView): RoleHistory
-  /** When nobody may hold it: any node may take it up after that. */
+  /** The periods in which no node may be primary. Any node may take the role afterwards. */
   idle?(view: ScenarioView): TimeWindow[]
 }
 
@@ -70,7 +70,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
           spans.length < allSpans.length && thawedPrimary,
           explained.some(({ takeover, fault }) => fault && lostAt(takeover) > ended(fault)) && lateTakeover,
         ],
-        // Without a single fault in the history nothing tells a failback from a fault that was not written down.
+        // Without any fault in the history, a failback cannot be told from a fault that was not recorded.
         broken:
           faults.length === 0
             ? []
@@ -95,7 +95,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
   }
 }
 
-/** No fault is in force between scenarios, so the node that was primary last has to stay primary. */
+/** No fault is in effect between scenarios, so the node that was primary last has to stay primary. */
 function movedIn({ previous, next, to: until, views }: Interval, facts: FailbackFacts): Finding[] {
   const spansIn = (view: ScenarioView): Span[] => {
     const { held, limitMs } = facts.holders(view)
@@ -103,7 +103,7 @@ function movedIn({ previous, next, to: until, views }: Interval, facts: Failback
   }
   const [from, ...earlier] = spansIn(previous).sort((a, b) => b.last.t - a.last.t)
   if (!from) return []
-  // A second primary at the end is a split brain, and no failback.
+  // A second primary at the end is a split brain, not a failback.
   const primaries = [from, ...earlier.filter(({ last }) => last.end > from.last.t - recordGapMs)].map(
     ({ node }) => node,
   )
@@ -114,7 +114,7 @@ function movedIn({ previous, next, to: until, views }: Interval, facts: Failback
   return to ? [unexplained(previous, { from, to, until: Infinity }, facts)] : []
 }
 
-/** A holder that is thawed, and lets go in time while another one holds on, has taken nothing back. */
+/** A thawed primary that steps down in time, while another node stays primary, has not taken the role back. */
 function withoutWaking(spans: Span[], thaws: Thaw[]): Span[] {
   return spans.filter(
     ({ node, first, last, notYet }) =>
@@ -125,8 +125,8 @@ function withoutWaking(spans: Span[], thaws: Thaw[]): Span[] {
 }
 
 /**
- * Gives each change the fault that set it off: one on the node that lost, in force or just over since it was active,
- * used once, and not recovered from.
+ * Finds the fault that caused each takeover. It must have hit the old primary during its term, must not explain another
+ * takeover, and the node must not have recovered from it.
  */
 function explain({
   takeovers,
@@ -145,7 +145,7 @@ function explain({
   const spent = new Set<FaultTimeline>()
   return takeovers.map((takeover, index) => {
     const { from, to } = takeover
-    // A holder that was hit may lose the service and have it again for moments, until the others have decided.
+    // A faulted primary may lose and regain its role briefly, until the other nodes have decided.
     const since = (takeovers[index - 1]?.to ?? spans.find(({ node }) => node === from.node) ?? from).first.t
     const fault = faults.findLast(
       candidate =>
@@ -167,14 +167,13 @@ function lostAt({ from, to }: Takeover): number {
   return Math.min(from.last.t, to.first.t)
 }
 
-/** Whether that time lies between the last look at the old holder and the first at the new one. */
+/** Whether the window overlaps the time between the old primary's last sample and the new one's first. */
 function goesOver({ from, to }: Takeover, time: TimeWindow): boolean {
   return from.last.t <= time.to && to.first.t >= time.from
 }
 
 /**
- * It held the service when the fault began, was seen without, and then held it again for longer than a first attempt at
- * mending lasts.
+ * Whether the node was primary when the fault began, lost the role, and then held it for longer than `restoredForMs`.
  */
 function recovered({ node, notYet, first, last }: Span, { began }: FaultTimeline, spans: Span[]): boolean {
   const had = spans.some(

@@ -1,5 +1,4 @@
-// A server that serves serves everybody: a fault may interrupt clients once when it begins and once when it ends, and
-// in between they are answered.
+// A fault may interrupt clients once when it begins and once when it ends. At all other times they are answered.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { noOutage } from '../scenario.ts'
@@ -21,14 +20,11 @@ import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
 import { refusalIn } from './analysis/refusals.ts'
 import { limitOf, fromTo } from './analysis/say.ts'
 
-/** A service that goes or comes back may stumble for that long before and after, in ms. */
+/** Attempts may fail for this long before and after a service goes down or comes back. */
 const settlesMs = 3000
-/** Longer than that it was no lost packet, in ms: one is sent again after a second (RFC 6298). */
+/** A longer gap is not a lost packet, which TCP resends after 1 s (RFC 6298). */
 const packetMs = 1500
-/**
- * Networks lose packets: so often a surface may get no answer in service, as a share of its attempts, and always so
- * often.
- */
+/** Networks lose packets. This share of the attempts may go unanswered, and always this many. */
 const lost = { share: 0.01, always: 3 }
 
 const oneInterruption: Tolerance = {
@@ -62,7 +58,7 @@ const lateAnswer: Tolerance = {
   reason: 'A single slow request does not keep other clients from working.',
 }
 
-/** `door` is the doors' name in its statement: `the VIP`. */
+/** `door` names the endpoints in the statement: `the VIP`. */
 export function noReadRefusedInService({
   door: endpoint,
   doors: endpoints,
@@ -107,7 +103,7 @@ export function noReadRefusedInService({
         broken: [...services.flatMap(service => broken(view, service)), ...latency.broken],
         missing: [
           ...latency.missing,
-          // A place that was to ask and never did is told of below.
+          // A location that has no samples is reported below.
           ...unasked(
             view,
             endpoints,
@@ -150,13 +146,13 @@ export function noReadRefusedInService({
 
 interface Service {
   surface: Surface
-  /** how many were made since the first fault, while the door served */
+  /** the number of attempts since the first fault, outside outages */
   attempts: number
-  /** the silences of that time: somebody said no; nobody answered; nobody asked */
+  /** the interruptions outside outages: refused, unanswered, and without samples */
   refused: Interruption[]
   unanswered: Interruption[]
   unasked: Interruption[]
-  /** by which the way there loses answers whatever the cluster does: nothing is judged by such silences then */
+  /** an interruption that shows that the network path itself loses answers; unanswered attempts are then not judged */
   lossy: Interruption | undefined
   tolerated: (Tolerance | false)[]
 }
@@ -169,7 +165,7 @@ function serviceOf(view: ScenarioView, endpoints: EndpointAnalysis, surface: Sur
     ? failed.filter(interruption => isBeforeRejoining(view, interruption))
     : []
   const away = [...new Set([...atTurns, ...inFlaps, ...rejoining])]
-  // Where clients must not notice anything a lost packet is all that is excused.
+  // If clients must not notice the fault, only a lost packet is tolerated.
   const mayRefuse = (limitOf(view, 'outageMs')?.limit ?? 0) > packetMs && !mustNotNotice(view, surface)
   const refused = failed.filter(
     interruption => refusalIn(interruption) !== undefined && !(mayRefuse && away.includes(interruption)),
@@ -177,10 +173,10 @@ function serviceOf(view: ScenarioView, endpoints: EndpointAnalysis, surface: Sur
   const attempts = surface.readings.filter(
     ({ t }) => t >= since && !away.some(({ after, before }) => t >= after && t <= before),
   ).length
-  // A late answer is one, unless nobody else was answered meanwhile: that is a service that hangs.
+  // A late answer counts as an answer, unless no other request was answered meanwhile: then the service hung.
   const inService = failed.filter(interruption => !away.includes(interruption) && !refused.includes(interruption))
   const unanswered = inService.filter(({ answered, provenMs }) => !(answered === true && provenMs <= packetMs))
-  // Between a cluster elsewhere and this host lies a way that may lose more than a packet, as it did before any fault.
+  // The path to a real cluster may lose more than single packets. It shows if that happened before any fault.
   const early = unanswered.filter(({ before }) => before <= since)
   const lossy = view.run?.target?.twin === false && tooMany(early, early.length) ? early[0] : undefined
   return {
@@ -201,7 +197,7 @@ function serviceOf(view: ScenarioView, endpoints: EndpointAnalysis, surface: Sur
   }
 }
 
-/** A silence at the endpoint of a node that has returned, before the cluster was first seen healthy again. */
+/** An interruption at the endpoint of a node that has returned, before the cluster was first seen healthy again. */
 function isBeforeRejoining(view: ScenarioView, { surface: { door: endpoint }, after, before }: Interruption): boolean {
   const healthy = evidenceOf(view).steps.filter(
     ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
@@ -227,8 +223,8 @@ function tooMany(unanswered: Interruption[], attempts: number): boolean {
 }
 
 /**
- * The longest silence after each beginning and each end of a fault, and those around it: the service goes and comes
- * back.
+ * The interruptions that faults explain: the longest after each start and each end of a fault, those during link flaps,
+ * and those next to either.
  */
 function interruptionsOf(
   view: ScenarioView,
@@ -237,10 +233,10 @@ function interruptionsOf(
   failed: Interruption[],
 ): { atTurns: Interruption[]; inFlaps: Interruption[] } {
   const faults = faultsOf(view)
-  // A heal is told when it is done: what it interrupts may be interrupted before.
+  // A heal is recorded when it has finished, so its interruption may begin earlier.
   const turns = faults.flatMap(fault => [fault.began, Math.max(fault.began + 1, ended(fault) - settlesMs)])
   const ends = new Map(surface.readings.map(({ t, end }) => [t, end]))
-  // By the end of its first attempt: that one may have been under way when the fault came.
+  // Use the end of the first failed attempt, which may have been in flight when the fault began.
   const turnOf = ({ failed }: Interruption): number => {
     const end = ends.get(failed?.first ?? NaN) ?? 0
     return Math.max(...turns.filter(turn => turn <= end))
@@ -275,7 +271,7 @@ function isAfterRecovery(
   const { surface, after, provenMs } = interruption
   const begun = faultsOf(view).filter(({ began }) => began <= after + settlesMs)
   const limitMs = gapLimitOf(view, 'recoveryGapMs')?.limit ?? noOutage.limit
-  // A limit as short as lost packets take allows for those, and not for a refusal.
+  // A limit that is meant for lost packets does not allow a refusal.
   if (provenMs <= limitMs && (limitMs > noOutage.limit || !refusalIn(interruption))) return false
   if (endpoints.nodesNeedEachOther && begun.some(({ node }) => node === surface.door.node)) return false
   const quietSince = Math.max(...begun.map(ended), ...failed.flatMap(({ before }) => (before <= after ? before : [])))

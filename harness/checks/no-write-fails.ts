@@ -1,5 +1,4 @@
-// Losing a node that does not serve may keep writes waiting, but makes none fail: a client that waits for long enough is
-// told that it is done.
+// Losing a node that does not serve may delay writes, but makes none fail.
 import type { Check } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
@@ -25,14 +24,14 @@ export function noWriteFails(writes: Writes): Check {
     bounds: [],
     needs: ['workload'],
     tolerances: [writesMayWait],
-    // Where reads may have a gap, writes fail in it.
+    // Without that limit the scenario allows an outage, and writes fail during it.
     applies: view => limitOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const attempts = attemptsOf(view, writes)
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')
       const unfinished = attempts.filter(({ completed }) => completed === Infinity)
-      // Who gave up waiting while nobody got on shows a pause: how long that may be is another check's. Who had no
-      // connection within its second, and so asked for nothing, lost a packet or had a busy host.
+      // A timeout while all writes wait is a stall, which another check limits. A timeout before a connection was made
+      // is a lost packet or an overloaded host.
       const gaveUp = attempts.filter(({ error }) => error === 'timeout')
       const refused = attempts.filter(
         ({ outcome, error, completed }) => outcome !== 'ok' && error !== 'timeout' && completed !== Infinity,

@@ -1,5 +1,4 @@
-// A cluster that serves serves every writer: where things of one kind are acknowledged before, during and after, none is
-// turned away in between. Around an outage, and while everybody waits, other checks judge.
+// While writes are being acknowledged, none is refused. Other checks judge outages and stalls.
 import type { Check, ScenarioView } from '../check.ts'
 import type { EndpointAnalysis } from './analysis/availability.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
@@ -13,15 +12,15 @@ import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
 /**
- * Acknowledgements further apart belong to two stretches of service, in ms, or so many times as far as is usual where
- * few are asked for.
+ * A longer pause between acknowledgements ends a period of service. At a low rate, the limit is `usualPauses` times the
+ * median pause.
  */
 const pauseMs = 500
 const usualPauses = 5
-/** At both ends of a stretch, and around an outage, the service comes or goes, in ms. */
+/** Writes may fail this close to either end of a period of service. */
 const edgeMs = 500
 
-/** A service that has just moved may stumble for that long, in ms. */
+/** A service that has just moved may fail again for this long. */
 const settlesMs = 3000
 
 const aroundAnOutage: Tolerance = {
@@ -35,7 +34,7 @@ const aroundAnOutage: Tolerance = {
 
 export interface WritersFacts {
   statement: string
-  /** what is made, each kind for itself; first what the workload makes */
+  /** each kind of record that clients create, the workload's own first */
   allWrites: [Writes, ...Writes[]]
   doors: EndpointAnalysis
 }
@@ -48,10 +47,10 @@ export function noWriteRefusedInService({ statement, allWrites, doors: endpoints
     bounds: [],
     needs: ['workload'],
     tolerances: [aroundAnOutage],
-    // Where there is a load, as promised elsewhere; a single attempt says nothing of service.
+    // It needs a steady load: a single attempt says nothing about service.
     applies: view => limitOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, allWrites[0]).length > 0,
     judge(view) {
-      // What is made says nothing of what nobody asked for.
+      // Skip the kinds of record that no client tried to create.
       const services = allWrites
         .map(writes => serviceOf(view, writes, endpoints))
         .filter(({ attempts }) => attempts.length > 0)
@@ -132,7 +131,7 @@ interface Service {
   writes: Writes
   attempts: Operation[]
   stretches: TimeWindow[]
-  /** how many of the attempts fell into these, and those of them that were turned away */
+  /** the number of attempts in those periods, and the ones that were refused */
   within: number
   refused: Operation[]
 }
@@ -150,7 +149,7 @@ function serviceOf(view: ScenarioView, writes: Writes, endpoints: EndpointAnalys
 
   function isRefused({ outcome, error, invoked, completed }: Operation): boolean {
     if (outcome === 'ok' || !error?.endsWith('timeout')) return outcome !== 'ok'
-    // Whoever was heard and waited in vain, while somebody who came later was served, was turned away as well.
+    // A write that was sent and timed out, while a later one was acknowledged, counts as refused.
     return (
       outcome === 'info' &&
       within.some(other => other.outcome === 'ok' && other.invoked > invoked && other.completed < completed)
@@ -158,10 +157,7 @@ function serviceOf(view: ScenarioView, writes: Writes, endpoints: EndpointAnalys
   }
 }
 
-/**
- * When acknowledgements came without a pause and without an outage, however short and whoever saw it; without the
- * edges.
- */
+/** The periods in which acknowledgements came without a pause and without any outage, less `edgeMs` at each end. */
 function stretchesOf(acknowledged: number[], outages: { after: number; before: number }[]): TimeWindow[] {
   const times = acknowledged.toSorted((a, b) => a - b)
   const pauses = times

@@ -1,5 +1,4 @@
-// Whether what a workload made, and was told is kept, is there in the end: once, wherever it is read, and nothing
-// that was refused.
+// No data loss: every acknowledged write is stored once at the end, through every reader, and no refused one is.
 import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
@@ -10,7 +9,7 @@ import { atTime } from './analysis/say.ts'
 import type { Writes, Tally } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
-/** Names that a message spells out; the rest are counted. */
+/** A reason lists this many names, and counts the rest. */
 const spelled = 5
 
 const unansweredWrite: Tolerance = {
@@ -19,14 +18,13 @@ const unansweredWrite: Tolerance = {
   reason: 'After a timeout or a reset, a client cannot know whether its write took effect.',
 }
 
-/** A check that what was acknowledged is there in the end, once, wherever it is read. */
 export interface LossFacts {
   name: string
   /** default: `No data loss` */
   title?: string
   statement: string
   writes: Writes
-  /** Through whom all of it has to be read back in the end: doors, nodes. */
+  /** The endpoints or nodes through which all records must be read back at the end. */
   readers(view: ScenarioView): string[]
   /** A list may name a record twice, as an at-least-once queue does: this check then leaves duplicates to another. */
   mayListTwice?: true
@@ -61,7 +59,7 @@ export function nothingAcknowledgedLost({
         for (const name of read.names) there.set(name, (there.get(name) ?? 0) + 1)
         return { by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
       })
-      /** What is wrong, with all the readings that show just these. */
+      /** One finding for each set of wrong records, naming all read-backs that show that set. */
       const wrong = (
         which: (there: Map<string, number>) => LedgerEntry[],
         say: (made: LedgerEntry[]) => string,
@@ -130,7 +128,7 @@ export function nothingAcknowledgedLost({
   }
 }
 
-/** Lost is what any of the last readings lacks. */
+/** A record counts as lost if any final read-back lacks it. */
 function tallyOf(view: ScenarioView, writes: Writes, readers: string[]): Tally[] {
   const attempts = attemptsOf(view, writes)
   if (attempts.length === 0) return []

@@ -1,5 +1,4 @@
-// After the scenario each node is as it was before: nothing of ours is left, and nothing of the cluster's own was
-// changed. Roles may have moved.
+// After the scenario each node is as it was before, apart from its role: Haywire left nothing and changed nothing.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -11,19 +10,19 @@ import { watchOf } from './analysis/watch.ts'
 
 export interface LeakedStateFacts {
   statement: string
-  /** addresses that move with the service, on whichever node it is; where the history may not say so, why not */
+  /** floating addresses, which may be on any node; `unsaid` is the reason if the history does not name them */
   moves?: { addresses(view: ScenarioView): string[] | undefined; unsaid: string }
-  /** the system's own fields of an audit, by name */
+  /** the system's own fields of a snapshot, by name */
   sections: Record<string, Section>
-  /** What can only be judged of all nodes together. */
+  /** Findings that need the snapshots of all nodes. */
   together?(audits: Audit[]): Finding[]
 }
 
-/** A field of an audit, and how it has to be after the scenario. */
+/** How to compare one field of two snapshots. */
 export interface Section<T = unknown> {
-  /** Undefined for a value that is none: then nobody looked. */
+  /** Returns undefined for an invalid value, which counts as missing evidence. */
   read(value: unknown): T | undefined
-  /** What is wrong now. */
+  /** Describes the change; undefined if there is none that matters. */
   problem(was: T, is: T): string | undefined
 }
 
@@ -87,12 +86,12 @@ export function nothingLeftBehind(facts: LeakedStateFacts): Check {
   }
 }
 
-/** A list that has to be the same, in whatever order: `cluster constraints`. */
+/** A list that must stay the same, in any order. `called` names it: `cluster constraints`. */
 export function sameList(called: string): Section<string[]> {
   return { read: listOf, problem: (was, is) => changed(called, was, is) }
 }
 
-/** A word that has to be the same; `null` is one. */
+/** A string, or `null`, that must stay the same. */
 function sameWord(called: string): Section<string> {
   return {
     read: value => (typeof value === 'string' || value === null ? (value ?? 'none') : undefined),
@@ -107,7 +106,7 @@ export function sameFlag(called: string): Section<boolean> {
   }
 }
 
-/** What an earlier run left is a failed precondition, not a fault of this scenario. */
+/** What an earlier run left is a failed precondition, and does not fail this scenario. */
 const ours: Section<string[]> = {
   read: listOf,
   problem(was, is) {
@@ -115,12 +114,12 @@ const ours: Section<string[]> = {
     return left.length > 0 ? `Haywire left ${left.join(', ')} behind` : undefined
   },
 }
-/** Without nft there is `null`. What iptables has of others is not compared. */
+/** It is `null` without nft. Rules that others added with iptables are not compared. */
 const nft: Section<string> = {
   read: sameWord('').read,
   problem: (was, is) => (was === is ? undefined : `the firewall rules changed from ${was} to ${is}`),
 }
-/** What a scenario writes takes room, too; so much of it is no accident. */
+/** A scenario's own writes take space too, so only growth over the limit counts. */
 const disks = (growth: AppliedLimit): Section<Record<string, unknown>> => ({
   read: value => (isRecord(value) ? value : undefined),
   problem(was, is) {
@@ -142,7 +141,7 @@ function wasCorrected({ before, after }: Audit): boolean {
   return movedMs > 0 && movedMs <= clockMovedMs
 }
 
-/** Without systemd there is `null`. */
+/** It is `null` without systemd. */
 const units: Section<string[]> = {
   read: value => (value === null ? [] : listOf(value)),
   problem: sameList('enabled systemd units').problem,
@@ -175,7 +174,7 @@ function compare(
         violation(`${node} to be the same ${atTime(after.t)} as ${atTime(before.t)}`, wrong, before.t, after.t),
       )
   }
-  /** Older histories do not tell of everything. */
+  /** Old histories lack some fields. */
   const told = (field: string): boolean => field in before.fields || field in after.fields
   compareSection('ours', ours)
   compareSection('nft', nft)
@@ -186,7 +185,7 @@ function compare(
     const own = (addresses: string[]): string[] =>
       addresses.filter(address => !moving.some(one => address === one || address.startsWith(`${one}/`)))
     compareSection('addresses', { read: listOf, problem: (was, is) => changed('addresses', own(was), own(is)) })
-    // A route may name the address that it goes out by.
+    // A route may name a floating address as its source.
     const ownRoutes = (routes: string[]): string[] =>
       routes.filter(route => !moving.some(one => route.split(' ').includes(one)))
     if (told('routes'))

@@ -1,5 +1,8 @@
-// At no moment do two nodes hold what only one may hold: not by their own records, not by anybody who sees them from
-// outside. One that was frozen needs a moment to know.
+// No split brain: two nodes are never primary at the same time.
+//
+// The check uses two kinds of evidence. Claims are each node's own samples of its role: two that overlap fail the
+// check. Activities are seen from outside, such as which node answered a client: two nodes that alternate without a
+// switchover fail it.
 import type { ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
@@ -21,35 +24,35 @@ export interface PrimaryFacts {
   /** default: `No split brain` */
   title?: string
   statement: string
-  /** what there may be one of, as verdicts say it: `active server` */
+  /** the product's word for its primary: `active server` */
   holder: string
-  /** probes that see it from outside: without any of them nobody but the nodes themselves could tell */
+  /** The probes that see the primary from outside. Without samples of at least one, the verdict is unknown. */
   witnesses(view: ScenarioView): string[]
-  /** where clients are answered by the holder: `the VIP` */
+  /** the endpoint at which the primary answers clients: `the VIP` */
   door: string
   applies(view: ScenarioView): boolean
-  /** What is said of each node, look by look; first by the nodes' own records. */
+  /** The sources that report each node's role. The nodes' own records come first. */
   claimed(view: ScenarioView): Claimed[]
-  /** Who was seen at work, one after the other. */
+  /** What only a primary does, with the node that did it each time. */
   seen(view: ScenarioView): PrimaryActivity[]
-  /** what clients write; with it, a target may allow for a deposed leader */
+  /** what clients write; if given, a target file may tolerate a deposed leader */
   writes?: Writes
 }
 
-/** Two nodes that hold at the same moment by the same teller. */
+/** The roles of all nodes according to one source. */
 export interface Claimed extends RoleHistory {
-  /** of both: `by SQL neither database was in recovery` */
+  /** describes an overlap in this source: `by SQL neither database was in recovery` */
   what: string
-  /** how far apart the tellers' clocks may be */
+  /** how far the nodes' clocks may differ */
   skewMs?: number
 }
 
-/** What only the holder does; it is wrong if two take turns without a handover and back. */
+/** Something that only the primary does, such as answering at the VIP. */
 export interface PrimaryActivity {
-  /** of both: `on the wire the VIP was claimed by both in turn` */
+  /** describes two nodes that alternate: `on the wire the VIP was claimed by both in turn` */
   what: string
   deeds: Deed[]
-  /** not even a node that was just thawed may do it */
+  /** not tolerated even from a node that was just thawed */
   never?: true
 }
 
@@ -59,7 +62,7 @@ export interface Deed {
   who: string
 }
 
-/** No cluster hands over and back within that, in ms: an answer from another node in between means that both serve. */
+/** No cluster switches over and back this fast, so an answer from another node in between means that both serve. */
 const thereAndBackMs = 3000
 
 export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
@@ -161,7 +164,7 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
   }
 }
 
-/** Whether the role can have gone to another node and back between two moments, by what the nodes say. */
+/** Whether the role can have moved to another node and back between two times, according to the nodes' records. */
 type Handovers = (from: number, to: number) => boolean
 
 function handoversIn(claim: Claimed | undefined): Handovers {
@@ -182,7 +185,7 @@ function sayOverlap(view: ScenarioView, { a, b, from, to }: Overlap, what: strin
   return `${a} and ${b}: ${what} ${fromTo(from, to)} (${sinceFault(view, from)})`
 }
 
-/** One node's deeds wholly between two of another, without a handover and back in between. */
+/** Finds a node that acted between two actions of another node, although the role did not move there and back. */
 function returns(
   view: ScenarioView,
   deeds: Deed[],

@@ -1,4 +1,4 @@
-// What serves starts anew only where a fault took it away, and once: clients do not pay twice for one failure.
+// The service restarts at most once for each fault, so that one failure does not interrupt clients twice.
 import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
@@ -9,7 +9,7 @@ export interface StartsFacts {
   statement: string
   /** what starts: `the management VM` */
   what: string
-  /** Who answered, in any order; each start has a name of its own. */
+  /** The instance that gave each answer, in any order. Each start has its own name. */
   answers(view: ScenarioView): { t: number; who: string }[]
 }
 

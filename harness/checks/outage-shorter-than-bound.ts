@@ -1,5 +1,4 @@
-// However a fault hits, clients get answers where they come in again before the bound, from every place and by every
-// protocol that asks.
+// After any fault the endpoints answer again within the limit, by every protocol and from every location.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
@@ -24,10 +23,7 @@ import { refusalIn } from './analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { gapsIn } from './analysis/watch.ts'
 
-/**
- * A door was silent for longer than that at the end, in ms: no lost packet, and no outage that is known to have been
- * short.
- */
+/** A longer interruption at the end of the watch is not a lost packet, and its real length is unknown. */
 const silentAtTheEndMs = 2000
 
 const silentAtTheEnd: Tolerance = {
@@ -46,11 +42,11 @@ export function outageShorterThanLimit({
 }: {
   name?: string
   title?: string
-  /** the bound's name */
+  /** the name of the limit */
   limit?: string
   statement: string
   doors: EndpointAnalysis
-  /** what clients write all the time: the outage that is reported includes its stalls */
+  /** the workload's writes; the reported outage includes their stalls */
   writes?: Writes
 }): Check {
   return {
@@ -60,7 +56,7 @@ export function outageShorterThanLimit({
     bounds: [limit],
     tolerances: [silentAtTheEnd, ...outageTolerances],
     applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
-    // Once, whichever limits they are held to.
+    // Measure only once, even if a system has this check for several limits.
     ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
     judge(view) {
       const appliedLimit = limitOf(view, limit)
@@ -77,7 +73,7 @@ export function outageShorterThanLimit({
           interruption.mostMs > appliedLimit.limit &&
           !unended.includes(interruption),
       )
-      // An outage of any length could hide there, and whether there may be one does not depend on the limit.
+      // A gap in the samples could hide an outage. Whether one may happen at all does not depend on the limit.
       const unchecked = interruptions
         .filter(({ mostMs }) => mostMs > noOutage.limit && mostMs <= appliedLimit.limit)
         .flatMap(({ surface, after, before }) =>
@@ -152,7 +148,7 @@ function sayUnclear({ surface, failed, ms, errorMs, mostMs, after, before }: Int
   return `${surface.name} ${seen}, ${fromTo(after, before)}`
 }
 
-/** Answers that came and were no service are easy to mistake for a working endpoint. */
+/** Names a wrong answer, because an endpoint that gives one is easy to mistake for a working one. */
 function sayWrongAnswer(interruption: Interruption): string {
   const { value, error } = refusalIn(interruption) ?? {}
   return value && error !== undefined ? ` (the answer was: ${error})` : ''

@@ -1,5 +1,4 @@
-// Losing a node that serves nobody, or not alone, is nothing that a client notices: no attempt fails for longer than the
-// bound, and pages come.
+// Clients do not notice the loss of a standby or of a redundant node: no gap exceeds the limit, and every page loads.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { readingsOf, type ProbeReading } from './analysis/evidence.ts'
@@ -21,10 +20,10 @@ import { lateUnlessRefused } from './analysis/refusals.ts'
 import { limitOf, fromTo, missingLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
 
-/** A page that is asked for again and again, at the doors. */
+/** A page that a probe loads repeatedly through the endpoints. */
 export interface PageFacts {
   probe: string
-  /** as people know it: `High Availability Status` */
+  /** its name in reasons: `High Availability Status` */
   called: string
   read(value: unknown): object | undefined
 }
@@ -32,10 +31,7 @@ export interface PageFacts {
 /** What a page's probe says when the product, and not the browser, failed to show it. */
 const noPage = /^(timeout|refused|unreachable|reset|http .*)$/
 
-/**
- * `door` is the doors' name in its statement: `the VIP`. A door that belongs to a node need not go on without that node:
- * of those, the others are judged.
- */
+/** `door` names the endpoints in the statement: `the VIP`. The endpoint of a faulted node is not judged. */
 export function readsSeeNoGap({
   door: endpoint,
   doors: endpoints,
@@ -130,8 +126,8 @@ export function readsSeeNoGap({
 }
 
 /**
- * Pages that did not come, or not within the limit, while every request before, meanwhile and after was answered: they
- * hung on something else than the connection.
+ * Pages that failed or timed out although every HTTP request around them was answered, so the connection was not the
+ * cause.
  */
 function pagesMissed(
   view: ScenarioView,

@@ -1,4 +1,4 @@
-// What was broken comes back while clients are served again: nobody pays for that with another outage.
+// A node that returns after a heal causes no second outage.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
@@ -22,10 +22,7 @@ import { limitOf, fromTo, missingLimit, type AppliedLimit } from './analysis/say
 import type { TimeWindow } from './analysis/watch.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './analysis/write-stalls.ts'
 
-/**
- * A door has to answer for that long after a heal, and after its last silence, in ms: before, the outage of the fault
- * itself may not be over.
- */
+/** The fault's own outage counts as over once the endpoint has answered for this long after the heal. */
 const servedForMs = 3000
 
 const stillSettling: Tolerance = {
@@ -38,7 +35,7 @@ const stillSettling: Tolerance = {
     'and a service that has just moved can fail briefly once more.',
 }
 
-/** `door` is the doors' name in its statement: `the VIP`. With `writes`, a stall of those is an interruption, too. */
+/** `door` names the endpoints in the statement: `the VIP`. With `writes`, a write stall is an interruption too. */
 export function recoveryInterruptsNobody({
   door: endpoint,
   doors: endpoints,
@@ -142,7 +139,7 @@ export function recoveryInterruptsNobody({
 
 /**
  * How long an interruption that begins at `start` may last, in ms, given the `earlier` ones of the same observer;
- * undefined while a fault is in force.
+ * undefined while a fault is in effect.
  */
 function limitAt(
   start: number,
@@ -154,7 +151,7 @@ function limitAt(
   const healedAt = Math.max(...begun.map(ended))
   if (begun.length === 0 || start < healedAt) return undefined
   const servedSince = Math.max(...earlier.map(({ to }) => to))
-  // Only the fault's own outage may stumble on, so that short interruptions cannot chain into a long one.
+  // Only the fault's own outage may be extended, so that short interruptions cannot chain into a long one.
   if (earlier.some(({ from, to }) => from < healedAt + servedForMs && start < to + servedForMs)) return Infinity
   if (start >= healedAt + servedForMs) return limit
   // A node that was only absent has nothing to hand over when it returns: the failover was this fault's one outage.

@@ -100,7 +100,9 @@ function readClock(value: unknown): { endpoint: string; aheadMs: number } | unde
   return { endpoint: value.endpoint, aheadMs: value.aheadMs }
 }
 
-/** The least distance from our own clock, or from what the service showed before: our clock may be the wrong one. */
+/**
+ * The distance from Haywire's clock or from the service's earlier offset, whichever is less: Haywire's may be wrong.
+ */
 function offMs({ before }: Clock, { aheadMs, errorMs }: Sample): number {
   const right = [{ aheadMs: 0, errorMs: 0 }, ...before]
   return Math.min(...right.map(other => Math.abs(aheadMs - other.aheadMs) - other.errorMs)) - errorMs

@@ -1,5 +1,5 @@
-// A cluster that has recovered shows what it showed before: every setting, alarm, list, version and certificate. A sign
-// that no other check looks at is seen here.
+// A recovered cluster shows the same settings, alarms, lists, versions and certificates as before. This catches changes
+// that no other check covers.
 import { unknown, type Check } from '../check.ts'
 import { message } from '../message.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -16,19 +16,19 @@ import {
   type StateSnapshot,
 } from './analysis/snapshots.ts'
 
-/** Differences that a person reads before the rest is only counted. */
+/** A reason spells out this many differences, and counts the rest. */
 const shown = 12
-/** Facts that are named in the first line, which is all that a terminal shows. */
+/** The first line, which is all that a terminal shows, names this many facts. */
 const named = 3
 
-/** The scenario's begin lists them with their reasons, as `mayDiffer`. */
+/** The scenario's begin event lists them with their reasons, as `mayDiffer`. */
 export const changingFacts: Tolerance = {
   name: 'changing-facts',
   allows: 'a change in a fact that the system or the scenario lists as changing, or in the listed part of its value',
   reason: 'Roles move, counters count, time passes, and the scenario creates records of its own.',
 }
 
-/** For so long a scenario repeats a reading that differs or fails. */
+/** How long a scenario repeats a reading that differs or fails. */
 export const sameWithin = { twin: '60s', real: '180s' } as const
 
 const readAgain: Tolerance = {

@@ -70,7 +70,7 @@ export const survivorsAnswer: Check = {
   },
 }
 
-/** `looks`: the attempts at one page or command during one loss. */
+/** `samples`: the attempts at one page or command during one loss. */
 function wrongIn(view: ScenarioView, loss: FaultTimeline, samples: StateSnapshot[]): Finding[] {
   const last = samples.at(-1)
   if (!last) return []

@@ -1,5 +1,4 @@
-// Every surface of a cluster tells the same story: its pages, its consoles, its databases, the wire. One that lags does
-// so for less than the bound.
+// All views of a cluster agree: its pages, consoles, databases and the network. A view may lag up to the limit.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
@@ -10,36 +9,36 @@ import { limitOf, fromTo, isStated, missingLimit, type AppliedLimit } from './an
 import { missingFrom, type TimeWindow } from './analysis/watch.ts'
 
 /**
- * What one surface says about one question, look by look: a statement, `null` where it answers without one, undefined
- * where it is silent.
+ * One surface's answers to one question. `says` is null if it responded without an answer, and undefined if it did not
+ * respond.
  */
 export interface View {
   surface: string
   looks: { t: number; end: number; says: string | null | undefined }[]
-  /** looks further apart are not one statement */
+  /** a longer gap between samples ends an answer */
   limitMs: number
 }
 
-/** What several surfaces have an answer to: `which server is active`. */
+/** A question that several surfaces answer: `which server is active`. */
 export interface ViewQuestion {
   what: string
   views: View[]
 }
 
 export interface ViewsFacts {
-  /** of the check; default: `views-agree` */
+  /** the check's id; default: `views-agree` */
   name?: string
   title?: string
   statement: string
   /** for a pass: `GUI, console and wire agree on who is active` */
   agreed: string
-  /** how long a view may lag; default: `viewsAgreeMs` */
+  /** the name of the limit for how long a view may lag; default: `viewsAgreeMs` */
   bound?: string
-  /** limits that its questions go by, beside that */
+  /** other limits that the questions use */
   bounds?: string[]
   applies(view: ScenarioView): boolean
   questions(view: ScenarioView): ViewQuestion[]
-  /** Surfaces that did not speak, or not for too long. */
+  /** The gaps in the surfaces' samples. */
   missing(view: ScenarioView, limit: AppliedLimit): Finding[]
 }
 
@@ -87,7 +86,7 @@ export function viewsAgree({
   }
 }
 
-/** Where nobody states how long a view may lag, one that still did in the end may do so for ever. */
+/** Without a stated limit, views that still disagree at the end may disagree for ever. */
 function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion): { lengthMs: number; doubt: Finding }[] {
   const worst = disagreementsOf(view, views, lastingMs).find(({ lasts }) => lasts)
   if (!worst) return []
@@ -95,7 +94,7 @@ function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion): { len
   return [{ lengthMs: worst.lengthMs, doubt: finding(why, worst.from, worst.to) }]
 }
 
-/** What a surface says by its readings; `limitMs`: how long it may be silent and still mean what it said before. */
+/** Builds a view from readings. `limitMs` is the longest gap after which its last answer still holds. */
 export function viewOf<T>(
   surface: string,
   readings: ProbeReading<T>[],
@@ -109,7 +108,7 @@ export function viewOf<T>(
   }
 }
 
-/** What is missing of a surface that was to speak all the time. */
+/** The gaps in the samples of a surface that should answer throughout. */
 export function unspoken(
   view: ScenarioView,
   surface: string,
@@ -122,7 +121,7 @@ export function unspoken(
     : [finding(`${surface} never answered`)]
 }
 
-/** The same view, but with no statement outside of these stretches. */
+/** The same view, without its answers outside these windows. */
 export function within(stretches: TimeWindow[], { looks: samples, ...view }: View): View {
   return {
     ...view,
@@ -134,18 +133,17 @@ export function within(stretches: TimeWindow[], { looks: samples, ...view }: Vie
 
 interface Stretch {
   says: string
-  /** surely said from the end of the first look to the beginning of the last */
+  /** certain from the end of the first sample to the start of the last */
   from: number
   to: number
-  /** the surface said nothing else afterwards */
+  /** the surface gave no other answer afterwards */
   isLast?: true
 }
 
 /**
- * Two surfaces disagree while one says the same all the time and the other contradicts it again and again, without a
- * break as long as the bound.
- * One that was over when another fault was injected does not go on with the next: the cluster changes back and forth
- * then, and the steady one may lag each time, or be asked in between alone.
+ * Two surfaces disagree while one gives the same answer throughout and the other keeps contradicting it, with no break
+ * as long as the limit. A disagreement that had ended before the next fault does not continue after it, because a view
+ * may lag again after each change.
  */
 function disagreements(view: ScenarioView, what: string, views: View[], limit: AppliedLimit): Finding[] {
   const found = disagreementsOf(view, views, limit.limit).filter(({ lengthMs }) => lengthMs > limit.limit)
@@ -171,7 +169,7 @@ interface Contradiction {
   from: number
   to: number
   lengthMs: number
-  /** the one still contradicted the other when it was last heard */
+  /** the contradiction had not ended at the last sample */
   lasts: boolean
 }
 
@@ -200,14 +198,14 @@ function disagreementsOf(view: ScenarioView, views: View[], limitMs: number): Di
 
 function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: number[]): Contradiction[] {
   let index = 0
-  /** `over`: since when the two contradict each other no more */
+  /** `over`: when the contradiction ended */
   const chains: { said: string; stretch: Stretch; from: number; to: number; over: number }[] = []
   for (const { t, end, says } of fickle.looks) {
     if (says === undefined) continue
     const chain = chains.at(-1)
     while (firm[index] && (firm[index] as Stretch).to < end) index += 1
     const stretch = firm[index]
-    // The other view was not read again, so this look does not end the contradiction.
+    // The other view was not read again, so this sample does not end the contradiction.
     if (!stretch && chain?.stretch.isLast && says === chain.said) continue
     if (says === null || !stretch || stretch.from > t || stretch.says === says) {
       if (chain) chain.over = Math.min(chain.over, t)
@@ -230,10 +228,7 @@ function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: 
   }))
 }
 
-/**
- * A surface that is silent for a moment has not changed its mind; one that answers otherwise, or not for too long, may
- * have.
- */
+/** The periods in which a view gave the same answer. A different answer ends one, and so does a gap over `limitMs`. */
 function stretchesOf({ looks: samples, limitMs }: View): Stretch[] {
   const stretches: Stretch[] = []
   let open: (Stretch & { asked: number }) | undefined
@@ -249,10 +244,7 @@ function stretchesOf({ looks: samples, limitMs }: View): Stretch[] {
   return stretches
 }
 
-/**
- * A page that never loads while its door (`the VIP`) answers is a silence that hides what it would say. `limitMs`: how long it may
- * say nothing.
- */
+/** Missing evidence if a page does not load for longer than `limitMs` although its endpoint (`the VIP`) answers. */
 export function silentPage(
   gui: ProbeReading<unknown>[],
   answers: ProbeReading<{ ok: boolean }>[],

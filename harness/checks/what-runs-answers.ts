@@ -1,4 +1,4 @@
-// A console that says that the service runs is believed by whoever reads it: then clients are answered.
+// While a console shows the service as running, clients are answered.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
@@ -9,12 +9,12 @@ import type { TimeWindow } from './analysis/watch.ts'
 
 export interface RunningFacts {
   statement: string
-  /** what is said to run, and who would answer then: `the management VM`, `the API` */
+  /** the service and its endpoint: `the management VM`, `the API` */
   what: string
   door: string
-  /** By console, whether it says so, and when it could say nothing. */
+  /** For each console, whether it shows the service as running, and when it need not answer. */
   told(view: ScenarioView): { surface: string; readings: ProbeReading<boolean>[]; excused: TimeWindow[] }[]
-  /** When clients were answered. */
+  /** The clients' attempts. */
   answered(view: ScenarioView): { t: number; end: number; ok: boolean }[]
 }
 
@@ -63,14 +63,14 @@ export function whatRunsAnswers({ statement, what, door: endpoint, told, answere
   }
 }
 
-/** The stretches in which it was said again and again, and every client that asked got nothing. */
+/** The periods in which a console kept showing the service as running while every attempt failed. */
 function emptyWords(
   { readings, excused }: { readings: ProbeReading<boolean>[]; excused: TimeWindow[] },
   attempts: { t: number; end: number; ok: boolean }[],
 ): { from: number; to: number }[] {
   let since: number | undefined
   return readings.flatMap(({ t, end, value }) => {
-    // A console that does not answer has not changed its mind, unless its node is lost: then it says nothing any more.
+    // A console's last answer still holds if it does not respond, unless its node is lost.
     if (value === undefined) {
       if (excused.some(({ from, to }) => end >= from && t <= to)) since = undefined
       return []

@@ -1,5 +1,4 @@
-// Writes may have to wait for a fault to be noticed, but not for longer than the bound: something is acknowledged again by
-// then.
+// Writes may stall until the cluster notices a fault, but one is acknowledged again within the limit.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
@@ -17,8 +16,8 @@ export interface StallFacts {
   statement: string
   writes: Writes
   /**
-   * When nobody may serve: no bound can be promised for that. In doubt: the faults of which it is not known. A fault
-   * stands for all the time that it is in force.
+   * The periods in which no node may serve, so that no limit applies. `inDoubt` has the faults for which that is
+   * unknown. A fault stands for the whole time that it is in effect.
    */
   nobodyMayServe?(view: ScenarioView): {
     surely: (TimeWindow | FaultTimeline)[]
@@ -93,7 +92,7 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
   }
 }
 
-/** Where nobody tried to write around a fault, nothing is known about how long writes stalled. */
+/** If clients did not write throughout a fault, the length of its stall is unknown. */
 function unloaded(view: ScenarioView, fault: FaultTimeline, load: { from: number; to: number }[]): Finding[] {
   const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), watchOf(view).to)
   if (load.some(({ from, to }) => from <= fault.began && to >= until - pauseMs)) return []

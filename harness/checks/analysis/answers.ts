@@ -1,17 +1,17 @@
-// What the probes at a door report; anything else is not understood and counts as not seen.
+// Parses the values of endpoint probes. An invalid value counts as missing.
 import { isServed } from '../../endpoints/endpoint.ts'
 import { isRecord } from './evidence.ts'
 
 export interface EndpointAnswer {
   ok: boolean
   status: number
-  /** who says to have answered */
+  /** the server that the answer names */
   server: string | null
-  /** why it is no service in spite of its status */
+  /** why the answer counts as a failure despite its status */
   wrong?: string
 }
 
-/** An answer by HTTP; a status of 4xx or 5xx is an answer, but not a good one unless the door says so. */
+/** An HTTP answer. A status of 4xx or 5xx is not `ok`, unless the endpoint is configured to accept it. */
 export function readAnswer(value: unknown): EndpointAnswer | undefined {
   if (!isRecord(value) || typeof value.status !== 'number') return undefined
   const answer = { status: value.status, server: textOrNull(value.server), ...wrongIn(value) }
@@ -40,13 +40,13 @@ export interface Claim {
   /** the node's name where the MAC is a node's, else the MAC */
   owner: string
   known: boolean
-  /** an answer; an announcement for all; an announcement for the client alone */
+  /** an ARP reply, a broadcast announcement, or an announcement to the client only */
   kind: (typeof claimKinds)[number]
 }
 
 const claimKinds = ['reply', 'gratuitous', 'unicast'] as const
 
-/** A frame by which somebody says that a door's address is theirs. */
+/** An ARP frame in which a machine claims the endpoint's address. */
 export function readClaim(value: unknown): Claim | undefined {
   const kind = isRecord(value) ? claimKinds.find(one => one === value.kind) : undefined
   if (!isRecord(value) || typeof value.mac !== 'string' || !kind) return undefined

@@ -1,10 +1,10 @@
-// An endpoint that each node has is one service: clients are without it only while no node that should serve does.
+// Treats the endpoints of all nodes as one service, which is down only while no node serves.
 import type { ObservedInterruption } from './observed-outages.ts'
 import { mergeWindows, type TimeWindow } from './watch.ts'
 
 export interface NodeService {
   interruptions: ObservedInterruption[]
-  /** when the node is not expected to serve; an answer that it gives then does not count */
+  /** when the node is not expected to serve; its answers in that time do not count */
   away: TimeWindow[]
 }
 
@@ -18,7 +18,7 @@ export function whileNoNodeServed(nodes: NodeService[]): ObservedInterruption[] 
     return mergeWindows(overlaps([stretch], parts)).map(({ from, to }) => {
       const within = parts.filter(part => part.from < to && part.to > from)
       const countedFrom = within.find(part => part.countedFrom !== undefined && part.from >= from)?.countedFrom
-      // An interruption is shorter than its stretch by a presenter's pauses.
+      // A presenter's pauses do not count towards an interruption.
       const pausedMs = Math.min(...within.map(part => part.to - part.from - part.ms))
       return {
         from,

@@ -1,4 +1,4 @@
-// When clients got no answer where they come in, as each place and protocol saw it, each with its error bar.
+// Finds the outages at a system's endpoints, for each protocol and location, with their measurement errors.
 import type { Outage, ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { whileNoNodeServed } from './any-node.ts'
@@ -30,31 +30,31 @@ export { skewMs } from './joint-faults.ts'
 export { promptMs, type Interruption } from './interruptions.ts'
 export type { EndpointFacts, Surface } from './surfaces.ts'
 
-/** A system's doors, as all its checks look at them. */
+/** The analysis of a system's endpoints that all its checks share. */
 export interface EndpointAnalysis {
   doorsIn(view: ScenarioView): EndpointFacts[]
   surfacesOf(view: ScenarioView): Surface[]
-  /** Every silence that any surface saw: failed attempts, and gaps in asking that are longer than its limit. */
+  /** Every interruption on any surface: failed attempts, and gaps between samples that exceed the surface's `gapMs`. */
   silencesOf(view: ScenarioView): Interruption[]
-  /** Each of these surfaces with the silences in which its attempts failed. */
+  /** These surfaces, each with the interruptions in which its attempts failed. */
   observersOf(view: ScenarioView, surfaces: Surface[]): Observer[]
-  /** What clients see: the endpoints that move, and those of single nodes taken together. */
+  /** What clients see: each floating endpoint, and the endpoints of single nodes taken together. */
   servicesOf(view: ScenarioView): Observer[]
   /** The tolerances that kept a failed attempt out of `silencesOf`. */
   toleratedIn(view: ScenarioView): Tolerance[]
   closed: Closed | undefined
-  /** A node's own endpoint depends on its part in the cluster: it may refuse in a minority, and restart to rejoin. */
+  /** A node's endpoint depends on its peers: it may refuse clients in a minority, and restart to rejoin. */
   nodesNeedEachOther: boolean
 }
 
-/** When a cluster may rightly serve nobody. */
+/** The periods in which a cluster is right to serve no client. */
 export interface Closed {
   when(view: ScenarioView): TimeWindow[]
-  /** what ends such a time, and begins what is counted: `a majority of the nodes was back` */
+  /** what ends such a period, and so starts the outage clock: `a majority of the nodes was back` */
   until: string
 }
 
-/** A system makes this once, and hands it to all its checks. */
+/** A system calls this once and passes the result to all its checks. */
 export function analyzeEndpoints(
   facts: (view: ScenarioView) => EndpointFacts[],
   closed?: Closed,
@@ -126,12 +126,12 @@ function withoutNode({ name, door: { node } }: Surface): string {
   return node === undefined ? name : name.replace(` of ${node}`, ' of any node')
 }
 
-/** Whether anybody asked at any door. */
+/** Whether any endpoint has samples. */
 export function anybodyAsked(view: ScenarioView, { doorsIn }: EndpointAnalysis): boolean {
   return doorsIn(view).some(endpoint => probesAt(endpoint).some(probe => evidenceOf(view).samples.has(probe)))
 }
 
-/** One finding for each probe that never spoke, with what follows from that. */
+/** One finding for each probe without samples. `so` states the consequence. */
 export function unasked(
   view: ScenarioView,
   endpoints: EndpointAnalysis,
@@ -148,10 +148,7 @@ export function unasked(
   )
 }
 
-/**
- * A twin's network lets pings through: where its client was answered in time, and none of its pings, a witness is
- * missing.
- */
+/** A twin's network passes pings. If its client could connect but no ping was answered, evidence is missing. */
 export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): Finding[] {
   const early = firstFault(view) - usualGapMs.ping
   return endpoints
@@ -176,18 +173,12 @@ export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): F
     )
 }
 
-/**
- * For each fault the longest outage after it, as the surface that proves most of it saw it; 0 with its error bar where
- * there was none.
- */
+/** For each fault, the longest proven outage on any surface; 0 with its error if there was none. */
 export function outages(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
   return longestOfEach(outagesByObserver(view, endpoints))
 }
 
-/**
- * For each fault the longest outage after it as each place and protocol saw it; 0 with its error bar where that saw
- * none.
- */
+/** For each fault and each surface, the longest outage; 0 with its error if there was none. */
 export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
   return observedOutagesOf(view, endpoints.observersOf(view, endpoints.surfacesOf(view)))
 }

@@ -17,7 +17,7 @@ export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, w
   }
 }
 
-/** The limit that writes are held to: their own, or that of any outage if only that one is stated. */
+/** The limit for writes: the write stall limit, or the outage limit if only that is stated. */
 export function writeLimitName(view: ScenarioView): 'writeStallMs' | 'outageMs' {
   const onlyOutage = !isStated(view, 'writeStallMs') && view.bounds.outageMs !== undefined && isStated(view, 'outageMs')
   return onlyOutage ? 'outageMs' : 'writeStallMs'
@@ -28,7 +28,7 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
   const { usualMs, acknowledged } = found
   if (acknowledged.length === 0) return []
   const interruptions = outagesAmong(found).map(({ from, to, ms, afterClosed }): ObservedInterruption => ({
-    // The first write that was not acknowledged was due that much after the last one that was.
+    // The first unacknowledged write was due one usual interval after the last acknowledged one.
     from: afterClosed ? from : from + usualMs,
     to,
     latestStart: from + longestPauseMs(found),

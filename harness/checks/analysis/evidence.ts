@@ -1,5 +1,4 @@
-// What a scenario's history holds, sorted once by who said it; odd lines are set aside and named, never trusted and
-// never fatal.
+// Indexes a scenario's history by type and probe. Invalid lines are set aside and reported; they never throw.
 import type { ScenarioView } from '../../check.ts'
 import type { FaultEvent, OpEvent, SampleEvent, StepEvent } from '../../history/history.ts'
 import { finding, type Finding } from './findings.ts'
@@ -7,33 +6,30 @@ import { atTime } from './say.ts'
 
 export interface SortedEvents {
   samples: ReadonlyMap<string, SampleEvent[]>
-  /** ops in the order of their times */
+  /** in order of time */
   ops: OpEvent[]
   faults: FaultEvent[]
   steps: StepEvent[]
-  /** lines that are no event of their type */
+  /** lines that lack a required field, or have an invalid one */
   odd: Finding[]
   first: number
   last: number
 }
 
-/**
- * One look of a probe. The fact was so at some moment between `t` and `end`; `value` is absent where the probe got
- * none.
- */
+/** One sample of a probe. The value was true at some time between `t` and `end`. It is absent if the probe failed. */
 export interface ProbeReading<T> {
   t: number
   end: number
   node: string | undefined
   from: string | undefined
   value?: T
-  /** why there is none */
+  /** why there is no value */
   error?: string
 }
 
 export interface Readings<T> {
   readings: ProbeReading<T>[]
-  /** samples whose value is not what this probe reports: missing evidence, with a name */
+  /** samples with an invalid value, which count as missing evidence */
   odd: Finding[]
 }
 
@@ -43,7 +39,7 @@ export interface SampleSource {
   from?: string
 }
 
-/** Reads a view once, however many checks ask: a history may hold a quarter of a million events. */
+/** Computes a value once for each view, because a history may hold a quarter of a million events. */
 export function memoized<T>(read: (view: ScenarioView) => T): (view: ScenarioView) => T {
   const known = new WeakMap<ScenarioView, { found: T }>()
   return view => {
@@ -55,7 +51,7 @@ export function memoized<T>(read: (view: ScenarioView) => T): (view: ScenarioVie
 
 export const evidenceOf = memoized(sort)
 
-/** Everything one probe saw, read by a function that gives undefined for what it does not understand. */
+/** All samples of one probe. `read` parses a value, and returns undefined if it is invalid. */
 export function readingsOf<T>(
   view: ScenarioView,
   { probe, node, from }: SampleSource,
@@ -84,7 +80,7 @@ export function readingsOf<T>(
   return { readings, odd: summed(odd) }
 }
 
-/** The places or nodes from which a probe spoke. */
+/** The nodes or locations for which a probe has samples. */
 export function sourcesOf(view: ScenarioView, probe: string, by: 'node' | 'from'): string[] {
   const names = new Set<string>()
   for (const sample of evidenceOf(view).samples.get(probe) ?? []) {
@@ -94,7 +90,7 @@ export function sourcesOf(view: ScenarioView, probe: string, by: 'node' | 'from'
   return [...names]
 }
 
-/** The cluster's nodes: those that the run names, else those that any probe or fault named. */
+/** The nodes that the run event lists, or else those that any sample or fault names. */
 export function nodesOf(view: ScenarioView): string[] {
   const named = targetNodes(view).map(node => node.name)
   if (named.length > 0) return named
@@ -104,7 +100,7 @@ export function nodesOf(view: ScenarioView): string[] {
   return [...seen].sort()
 }
 
-/** The run's nodes with their addresses by network; empty where the run event is missing or odd. */
+/** The run's nodes with their addresses by network; empty if the run event is missing or invalid. */
 export function targetNodes(view: ScenarioView): { name: string; addresses: Record<string, string> }[] {
   const nodes: unknown = view.run?.target?.nodes
   if (!Array.isArray(nodes)) return []
@@ -114,7 +110,7 @@ export function targetNodes(view: ScenarioView): { name: string; addresses: Reco
   )
 }
 
-/** Whether the target has no such thing, so that nobody can expect evidence of it. */
+/** Whether the target lacks a capability, so that no evidence of it can be expected. */
 export function lacks(view: ScenarioView, capability: string): boolean {
   return (view.run?.target?.lacks?.includes(capability) ?? false) || view.begin?.unwatched?.[capability] !== undefined
 }
@@ -141,7 +137,7 @@ function sort(view: ScenarioView): SortedEvents {
   return { samples, ...evidence, odd: summed(odd), first: view.events[0]?.t ?? 0, last: view.events.at(-1)?.t ?? 0 }
 }
 
-/** The fields without which an event says nothing: their type, or the words they may hold. */
+/** The required fields of each event, with their type or their allowed values. */
 const needed: Record<string, [field: string, kind: 'string' | 'number' | readonly string[]][]> = {
   sample: [['probe', 'string']],
   op: [

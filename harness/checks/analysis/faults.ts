@@ -1,5 +1,4 @@
-// The faults of a scenario: when each was requested, proven, healed and proven healed, and which of them a moment
-// belongs to.
+// The timeline of each fault: when it was requested, proven, healed and proven healed.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
@@ -14,13 +13,13 @@ export interface FaultTimeline {
   effect: Effect
   /** which traffic it drops, if it is a network fault */
   drops?: Dropped
-  /** its first event */
+  /** the time of its first event */
   began: number
-  /** the first event of each phase */
+  /** the time of the first event of each phase */
   phases: Partial<Record<FaultPhase, number>>
 }
 
-/** For histories whose faults do not say what they do: by the names of then. Every other one is `hurt`. */
+/** The effects of faults in old histories, which do not record them. The default is `hurt`. */
 export const effectByName = new Map<string, Effect>([
   ['power-off', 'off'],
   ['freeze-node', 'frozen'],
@@ -44,7 +43,7 @@ export const faultsOf = memoized((view): FaultTimeline[] => {
   return [...faults.values()].sort((a, b) => a.began - b.began)
 })
 
-/** Whether others hear nothing of the node, while it runs. */
+/** Whether the fault partitions a running node from its peers. */
 export function unheard({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
@@ -53,12 +52,12 @@ export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): s
   return `${fault} on ${node}`
 }
 
-/** When a fault stopped to be in force; Infinity while it is. */
+/** When a fault was healed; Infinity if it was not. */
 export function ended({ phases }: FaultTimeline): number {
   return phases.healed ?? phases['proven-healed'] ?? Infinity
 }
 
-/** Whether a fault harmed that node between these moments, or was healed at most `afterHealMs` before them. */
+/** Whether a fault harmed the node between `from` and `to`, or was healed at most `afterHealMs` earlier. */
 export function wasHit(
   view: ScenarioView,
   { node, from, to }: { node: string; from: number; to: number },
@@ -73,21 +72,19 @@ export function wasHit(
   )
 }
 
-/**
- * `2.1 s after ha-stop on primary-node was requested (10 s)`: the last thing done to the cluster before that moment.
- */
+/** The last fault event before `t`: `2.1 s after ha-stop on primary-node was requested at 10 s`. */
 export function sinceFault(view: ScenarioView, t: number): string {
   const last = evidenceOf(view).faults.findLast(event => event.t <= t)
   if (!last) return 'before any fault'
   return `${sayMs(t - last.t)} after ${named(last)} was ${last.phase.replace('-', ' ')} at ${sayMs(last.t)}`
 }
 
-/** Whether the next fault may come before the cluster has recovered. Old histories tell it by a missing check. */
+/** Whether the next fault may come before the cluster has recovered. Old histories show it by omitting a check. */
 export function isUnsettled({ begin }: ScenarioView): boolean {
   return begin?.faultsMayOverlap ?? (Array.isArray(begin?.promises) && !begin.promises.includes('cluster-converges'))
 }
 
-/** The stretches in which no fault is in force, each with the heal that began it (none for the first). */
+/** The periods without a fault. `from` is the heal that began the period, and undefined for the first one. */
 export function faultFreePeriods(view: ScenarioView, until: number): { from: number | undefined; to: number }[] {
   const faults = faultsOf(view)
   const found: { from: number | undefined; to: number }[] = []

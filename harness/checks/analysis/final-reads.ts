@@ -3,7 +3,7 @@ import { finding, type Finding } from './findings.ts'
 import type { Ledger } from './ledger.ts'
 import { atTime } from './say.ts'
 
-/** `missing` says why a reader, among those `wanted` and those that read at all, has none. */
+/** `missing` says why a reader has no such read-back. It covers the `wanted` readers and all that read at all. */
 export function finalReads(
   { reads, unread, lastAcknowledged }: Ledger,
   thing: string,

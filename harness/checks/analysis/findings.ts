@@ -1,16 +1,15 @@
-// How a check's findings become its verdict: what was really shown beats what is missing, and what is missing is never
-// a pass.
+// Turns a check's findings into its verdict. A violation outranks missing evidence, which is never a pass.
 import { fail, pass, unknown, type MissedLimit, type Verdict } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 
-/** One thing that was seen, or could not be seen, and the moments it rests on. */
+/** One violation, gap in the evidence or reason for a pass, with the times of its evidence. */
 export interface Finding {
   why: string
-  /** in one line, where that is shorter */
+  /** a one-line version of `why`, if that is longer */
   short?: string
-  /** what was seen, and shows nothing since the host was late */
+  /** what was observed, if an overloaded test host makes it inconclusive */
   told?: string
-  /** set if the only thing wrong is that it came too late; a wrong result has none */
+  /** set if the only problem is a missed time limit, and never for a wrong result */
   missedLimit?: MissedLimit
   /** the two parts of `why`, so that several findings state a shared expectation only once */
   parts?: { expected: string; observed: string }
@@ -24,21 +23,21 @@ export function violation(expected: string, observed: string, ...at: number[]): 
   return { why: `expected ${expected}; ${observed}`, parts: { expected, observed }, at }
 }
 
-/** A finding that something took longer than its limit, and is otherwise right. */
+/** Marks a finding as nothing but a missed time limit, which an overloaded test host may explain. */
 export const tooLate = (missedLimit: MissedLimit, late: Finding): Finding => ({ ...late, missedLimit })
 
 interface Findings {
   broken: Finding[]
   missing: Finding[]
   seen: () => Finding
-  /** the tolerances that kept something from being counted: `[lostPackets.length > 0 && lostPacket]` */
+  /** the tolerances that were applied: `[lostPackets.length > 0 && lostPacket]` */
   tolerated?: (Tolerance | false | undefined)[]
 }
 
-/** Findings that a person reads before the rest is only counted. */
+/** A reason spells out this many findings, and counts the rest. */
 const shown = 3
 
-/** Fails with what was broken; else is unknown with what was missing; else passes with what was seen. */
+/** Fails if anything is `broken`, is unknown if anything is `missing`, and otherwise passes with `seen`. */
 export function conclude(findings: Findings): Verdict {
   const tolerances = [...new Set(findings.tolerated?.flatMap(tolerance => (tolerance ? tolerance.name : [])))]
   return { ...verdictOf(findings), ...(tolerances.length > 0 && { tolerances }) }

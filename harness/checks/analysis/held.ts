@@ -1,4 +1,4 @@
-// What was taken before the first fault, with what was found when it was looked at again.
+// Pairs a login or call that was opened before the first fault with its state after the recovery.
 import type { ScenarioView } from '../../check.ts'
 import type { HeldOperation } from '../../workload/held.ts'
 import { finding, type Finding } from './findings.ts'
@@ -15,7 +15,7 @@ export function operationsOn(view: ScenarioView, name: string, f: HeldOperation)
   return operationsOf(view).filter(operation => operation.client === name && operation.f === f)
 }
 
-/** `missing` has those that were not seen both times. `called` names one for people: `the login`. */
+/** `missing` has those that were not checked both times. `called` names one in a reason: `the login`. */
 export function revisitedOf(
   view: ScenarioView,
   name: string,

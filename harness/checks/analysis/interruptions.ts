@@ -1,4 +1,4 @@
-// The times in which one probe of an endpoint got no good answer, each with its error bar.
+// Finds the periods in which one probe of an endpoint got no good answer, each with its measurement error.
 import type { ScenarioView } from '../../check.ts'
 import { repeats } from '../../workload/repeats.ts'
 import { evidenceOf, memoized, type ProbeReading } from './evidence.ts'
@@ -6,39 +6,38 @@ import { pausedMs } from '../tolerances/pauses.ts'
 import type { Surface } from './surfaces.ts'
 import { mergeWindows, watchOf, type TimeWindow } from './watch.ts'
 
-/** A time between two good answers (or an end of the watch) in which there was none. */
+/** A period without a good answer, between two good answers or the ends of the watch. */
 export interface Interruption {
   surface: Surface
   /** the last good answer before, and the first after */
   after: number
   before: number
-  /** the first and last attempt that got none; absent when nobody asked */
+  /** the first and last failed attempt; undefined if there are no samples */
   failed: { first: number; last: number } | undefined
-  /** best estimate, and how far off it may be: the spaces between attempts on both sides, slips included */
+  /** the best estimate, and its error: the larger of the gaps between attempts at its two ends */
   ms: number
   errorMs: number
-  /** the longest time in which attempt after attempt failed: it lasted at least that long */
+  /** lower limit: the longest run of consecutive failed attempts */
   provenMs: number
-  /** it lasted at most that long */
+  /** upper limit */
   mostMs: number
-  /** it had not ended when the watch did: nobody knows how long it would have been */
+  /** it had not ended when the watch ended, so its length is unknown */
   open?: true
-  /** each of its attempts was answered, and only later than clients like to wait */
+  /** every attempt was answered, but later than `promptMs` */
   answered?: true
-  /** its beginning, where the cluster could not serve before */
+  /** the event that it is counted from, if the cluster could not serve before that */
   countedFrom?: string
 }
 
 /**
- * An answer that takes longer counts as none until it came: a lost packet is sent again after a second, and clients do
- * not wait for that.
+ * A slower answer counts as a failure until it arrives. TCP resends a lost packet after 1 s, and clients notice that.
  */
 export const promptMs = 900
 
-/** Operations that are part of the audit: failed writes are repeated after everything has been read back. */
+/** Operations that belong to the final audit: failed writes are retried after everything has been read back. */
 const auditOperations: string[] = [repeats.write, repeats.read]
 
-/** When the watch is over, and clients have asked for the last time. */
+/** When the watch has ended and clients have sent their last request. */
 const auditsBegin = memoized((view): number =>
   evidenceOf(view).ops.reduce(
     (last, { t, phase, f }) => (phase === 'invoke' && !auditOperations.includes(f) ? Math.max(last, t) : last),
@@ -47,8 +46,8 @@ const auditsBegin = memoized((view): number =>
 )
 
 /**
- * In the end the harness fetches records and logs, and searches all nodes at once for what is left: that makes answers
- * late. Those that do not come at all still count.
+ * At the end Haywire fetches records and logs and searches all nodes for leaked state, which slows answers. Missing
+ * answers still count.
  */
 export function isSlowedByAudits(view: ScenarioView, { answered, failed }: Interruption): boolean {
   return answered === true && failed !== undefined && failed.first > auditsBegin(view)
@@ -95,7 +94,7 @@ export function interruptionsBy(view: ScenarioView, surface: Surface, tolerated:
     else if (ok) close(t)
     else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
     else {
-      // Nobody asked for a while: the door may have answered in between, so the proof starts again.
+      // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > surface.gapMs)
         failed = { ...failed, provenMs: Math.max(failed.provenMs, failed.last - failed.runFrom), runFrom: t }
       failed.last = t
@@ -110,15 +109,16 @@ export function interruptionsBy(view: ScenarioView, surface: Surface, tolerated:
 interface Point {
   t: number
   ok: boolean
-  /** the answer came, and late */
+  /** it was answered, but late */
   late?: true
-  /** what was before does not count */
+  /** earlier points do not count */
   anew?: true
 }
 
 /**
- * Good answers count when they came if they came late (and then the attempt had failed before), else when they were
- * asked for. Attempts in an excused time do not count: it ends what was before it, and what comes after begins anew.
+ * A prompt answer counts at the time of its request. A late one counts as a failure then, and as a success when it
+ * arrives. Attempts in an exclusion window are ignored: the window ends an interruption, and counting restarts after
+ * it.
  */
 function pointsOf(readings: ProbeReading<{ ok: boolean }>[], tolerated: TimeWindow[]): Point[] {
   let disordered = tolerated.length > 0

@@ -1,4 +1,4 @@
-// The parts of a run that no scenario watches: from the end of one scenario's watch to the first step of the next.
+// The parts of a run between scenarios: from the end of one scenario's watch to the first step of the next.
 import type { Check, ScenarioView } from '../../check.ts'
 import type { History } from '../../history/history.ts'
 import { evidenceOf, lacks } from './evidence.ts'
@@ -9,16 +9,16 @@ import { watchOf } from './watch.ts'
 export interface Interval {
   previous: ScenarioView
   next: ScenarioView | undefined
-  /** when it ends */
+  /** when the interval ends */
   to: number
-  /** its events, once for each source that may say who was primary: flight records, and probes that ask from outside */
+  /** its events, once for each source of the nodes' roles: flight records, and probes from outside */
   views: ScenarioView[]
 }
 
 /** A check of who is primary. What it guarantees also holds between scenarios. */
 export interface PrimaryCheck extends Check {
   primaries(view: ScenarioView): RoleHistory
-  /** Only what was seen to be wrong: flight recorders do not run there, so nothing counts as missing. */
+  /** Only violations. Flight recorders do not run between scenarios, so nothing counts as missing. */
   brokenIn(interval: Interval): Finding[]
 }
 
@@ -26,7 +26,7 @@ export function isPrimaryCheck(check: Check): check is PrimaryCheck {
   return 'brokenIn' in check
 }
 
-/** One after each scenario that ended. An interval stops at any fault or step, which may move the primary on purpose. */
+/** One after each scenario that ended. It stops at the next fault or step, which may move the primary on purpose. */
 export function intervalsOf(history: History, scenarios: readonly ScenarioView[]): Interval[] {
   const acts = history.filter(event => event.type === 'fault' || (event.type === 'step' && event.phase === 'begin'))
   return scenarios.flatMap((previous, index) => {
@@ -34,7 +34,7 @@ export function intervalsOf(history: History, scenarios: readonly ScenarioView[]
     if (ended === undefined) return []
     const from = watchOf(previous).to
     const to = acts.find(({ t }) => t > Math.max(from, ended))?.t ?? Infinity
-    // With the last fault event, from which messages count the time.
+    // Include the last fault event, because reasons count the time from it.
     const events = [...evidenceOf(previous).faults.slice(-1), ...history.filter(({ t }) => t > from && t < to)]
     const view = { ...previous, events }
     const views = lacks(view, 'recorder') ? [view] : [view, withoutRecorder(view)]

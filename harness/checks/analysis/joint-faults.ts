@@ -3,13 +3,13 @@ import { memoized } from './evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from './faults.ts'
 
 export interface JointFault {
-  /** the one that names them: the first that breaks a node */
+  /** the fault that names the group: the first that harms a node */
   main: FaultTimeline
   others: FaultTimeline[]
   began: number
 }
 
-/** Failing attempts may be dated a little before the fault that made them fail: they were under way. In ms. */
+/** An attempt that was in flight may be dated this much earlier than the fault that made it fail. */
 export const skewMs = 100
 
 export const jointFaultsOf = memoized((view): JointFault[] => jointAmong(faultsOf(view)))
@@ -29,7 +29,7 @@ export function jointAmong(faults: readonly FaultTimeline[]): JointFault[] {
   })
 }
 
-/** The faults that an outage belongs to, given the moment at which it began: the last ones requested before it. */
+/** The faults that an outage beginning at `t` belongs to: the last ones requested before it. */
 export function faultsBehind(joint: readonly JointFault[], t: number): JointFault | undefined {
   return joint.findLast(({ began }) => began <= t + skewMs)
 }

@@ -1,4 +1,4 @@
-// After a fault the service is as fast as before. An answer that comes late, and still in time, is no silence.
+// Compares response times before and after the faults, to find a service that answers but has become slow.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
@@ -8,19 +8,16 @@ import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { fromTo } from './say.ts'
 import { watchOf } from './watch.ts'
 
-/**
- * A busy host slows everything down, and a service may go on at a site that is further away: less than both of these is not
- * told apart from that.
- */
+/** A slowdown counts only if it exceeds both. A busy host or a more distant site can cause less. */
 const slower = { factor: 10, leastMs: 400 }
-/** Answers on each side of the faults, so that one slow one does not count. */
+/** Answers needed before and after the faults, so that a single slow one does not count. */
 const fewest = 5
-/** For statements of checks. */
+/** This rule as part of a check's statement. */
 export const asFastAsBefore =
   `The median response time afterwards is at most ${slower.factor} times that before, or ${sayMs(slower.leastMs)}, ` +
   `given ${fewest} responses on each side`
 
-/** For so long every answer may be late, in ms. */
+/** For this long, every answer may be late. */
 const warmsUpMs = 10_000
 
 export const slowerAfterFailover: Tolerance = {
@@ -53,7 +50,7 @@ export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis):
   const faults = faultsOf(view)
   const first = Math.min(...faults.map(({ began }) => began))
   const healed = Math.max(...faults.map(({ phases }) => phases['proven-healed'] ?? Infinity))
-  // After the watch what clients made is read back and removed, as fast as it goes.
+  // After the watch, Haywire reads back and deletes records at full speed, which slows answers.
   const { to } = watchOf(view)
   // A server that has just started is slow at first.
   const since = (healed + to) / 2
@@ -62,7 +59,7 @@ export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis):
     const answers = readings.filter(({ t, value }) => value?.ok && t <= to)
     const early = answers.filter(({ t }) => t < first)
     const recent = answers.filter(({ t }) => t > since)
-    // A short watch has few of those: then the last ones since the first fault have to do.
+    // If the watch was too short for enough of those, use the last answers since the first fault.
     const late = recent.length >= fewest ? recent : answers.filter(({ t }) => t > first).slice(-fewest)
     const [before, after] = [medianMs(early), medianMs(late)]
     const allowedMs = Math.max(slower.leastMs, slower.factor * before)

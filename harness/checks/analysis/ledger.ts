@@ -1,4 +1,4 @@
-// What a workload was told of each thing it tried to create, and what was found when everything was read back.
+// The result of each write of a workload, and what was found when the records were read back.
 import type { ScenarioView } from '../../check.ts'
 import type { OpEvent } from '../../history/history.ts'
 import type { Writes } from '../../presentation.ts'
@@ -10,10 +10,10 @@ export interface Operation {
   f: string
   client: string
   invoked: number
-  /** when its answer came; Infinity for one that never came */
+  /** when it was answered; Infinity if it never was */
   completed: number
   outcome: 'ok' | 'fail' | 'info'
-  /** which node answered, or through which one a read went */
+  /** the node that answered, or the reader of a read-back */
   node: string | undefined
   value: unknown
   /** why it was not acknowledged, in the client's words */
@@ -24,11 +24,11 @@ export interface Operation {
   contents?: [name: string, content: string][]
 }
 
-/** One that it tried to create. */
+/** A record that a client tried to create. */
 export interface LedgerEntry {
   name: string
   acknowledged: Operation[]
-  /** refused, and nobody said anything else about it */
+  /** every attempt to create it was refused */
   refused: boolean
   /** the text that it was given; absent if records are only names */
   content?: string
@@ -38,7 +38,7 @@ export interface Ledger {
   made: Map<string, LedgerEntry>
   lastAcknowledged: number
   reads: (Operation & { names: string[] })[]
-  /** attempts to read back that gave nothing */
+  /** read-backs that failed */
   unread: Operation[]
   odd: Finding[]
 }
@@ -84,7 +84,7 @@ export const operationsOf = memoized((view): Operation[] => {
   return operations
 })
 
-/** Every attempt to make one. */
+/** Every attempt to create a record. */
 export function attemptsOf(view: ScenarioView, { create }: Pick<Writes, 'create'>): Operation[] {
   return operationsOf(view).filter(({ f }) => f === create)
 }
@@ -128,7 +128,7 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
   return { made, lastAcknowledged, reads, unread, odd }
 }
 
-/** The stretches in which a client was always trying, pauses of its own rate apart. */
+/** The periods in which clients kept trying to write, ignoring pauses up to `pauseMs`. */
 export function loadOf(creates: Operation[], until: number): { from: number; to: number }[] {
   const stretches: { from: number; to: number }[] = []
   for (const { invoked, completed } of creates.toSorted((a, b) => a.invoked - b.invoked)) {
@@ -140,7 +140,7 @@ export function loadOf(creates: Operation[], until: number): { from: number; to:
   return stretches
 }
 
-/** A client that tries at any rate worth the name tries again within that, in ms. */
+/** A client at any useful rate sends its next write within this time. */
 export const pauseMs = 1000
 
 function complete(operation: Operation, event: OpEvent): void {

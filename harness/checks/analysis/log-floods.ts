@@ -16,7 +16,9 @@ export const logVolume: Tolerance = {
   reason: 'A failover and a boot are logged, requests may be, and a survivor takes over the traffic of the lost node.',
 }
 
-/** `tolerated`: a log grew faster than usual, but is no flood. Older histories have no usual rate, and no floods. */
+/**
+ * `tolerated`: a log grew faster than usual, but within the limit. Old histories have no usual rate and are skipped.
+ */
 export function floodsIn(
   view: ScenarioView,
   node: string,

@@ -1,5 +1,4 @@
-// What the product logged, as far as the check of it relies on it; and the lists that a scenario's history brings for
-// that.
+// Parses the log samples of a history, and its lists of fatal and expected lines.
 import type { ScenarioView } from '../../check.ts'
 import type { LogLists, LogPattern } from '../../logs.ts'
 import { isRecord } from './evidence.ts'
@@ -54,7 +53,7 @@ export function parseLogs(value: unknown): Logs | undefined {
   return { since: value.since as number, startedAt: value.startedAt as number, logs, told, more: value.more as number }
 }
 
-/** Undefined where the scenario's begin does not carry them, or one of them is no pattern. */
+/** Undefined if the scenario's begin event has no lists, or one of their patterns is invalid. */
 export function listsOf({ begin }: ScenarioView): LogLists | undefined {
   const lists: unknown = begin?.logs
   if (!isRecord(lists) || !Array.isArray(lists.badNews) || !Array.isArray(lists.expected)) return undefined

@@ -7,7 +7,7 @@ export function isLoss(effect: Effect | undefined): boolean {
   return isDown(effect) || effect === 'cut-off' || effect === 'cut-apart'
 }
 
-/** Nothing runs on the node, so nobody can hear from it by any route. */
+/** Nothing runs on the node, so it cannot be reached by any route. */
 export function isDown(effect: Effect | undefined): boolean {
   return effect === 'off' || effect === 'frozen'
 }

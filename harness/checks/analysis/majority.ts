@@ -1,9 +1,9 @@
-// A cluster that goes by majority serves nobody while our faults leave it none, and is right to.
+// Finds when the faults left no quorum. A cluster that needs a majority is then right to serve no client.
 import { nodesOf, memoized } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
 import type { TimeWindow } from './watch.ts'
 
-/** The stretches in which half of the nodes or fewer heard each other, each with the faults that were in force. */
+/** The periods in which at most half of the nodes could reach each other, each with its faults. */
 export const withoutMajority = memoized((view): (TimeWindow & { faults: FaultTimeline[] })[] => {
   const nodes = nodesOf(view)
   const faults = faultsOf(view).filter(

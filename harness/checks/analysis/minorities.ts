@@ -7,13 +7,13 @@ import type { TimeWindow } from './watch.ts'
 
 export interface Minority extends TimeWindow {
   faults: FaultTimeline[]
-  /** from when on it certainly had no majority */
+  /** from this time on it certainly had no majority */
   proven: number
   /** on a twin, when the node that brings the majority back had booted; otherwise `to` */
   booted: number
   /** each with the time at which it lost power or was frozen itself; Infinity if it kept running */
   nodes: { node: string; until: number }[]
-  /** there was no majority elsewhere either, so whatever clients got came from these nodes */
+  /** there was no majority elsewhere either, so every answer came from these nodes */
   isAlone: boolean
 }
 
@@ -58,7 +58,7 @@ function provenAt({ phases, began }: FaultTimeline): number {
   return phases.proven ?? began
 }
 
-/** A node that was switched on makes no majority yet. On a real cluster its peers may see it before SSH does. */
+/** A node counts for the majority only once it has booted. On a real cluster its peers may see it before SSH does. */
 function bootedAt(view: ScenarioView, { to, faults }: TimeWindow & { faults: FaultTimeline[] }): number {
   const switchedOn = faults.find(({ effect, phases }) => effect === 'off' && phases.healed === to)
   return view.run?.target?.twin === false ? to : (switchedOn?.phases['proven-healed'] ?? to)

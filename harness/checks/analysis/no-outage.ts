@@ -6,8 +6,8 @@ import { limitOf, isStated, type AppliedLimit } from './say.ts'
 import { limitName } from '../../limit-names.ts'
 
 /**
- * The longest gap that the limit `name` allows. If nobody stated it, older histories hold in its place the 10 minutes
- * that Haywire waits.
+ * The longest gap that the limit `name` allows. If the limit is not stated, old histories hold Haywire's 10-minute
+ * timeout in its place, so this uses `noOutage`.
  */
 export function gapLimitOf(view: ScenarioView, name: 'readGapMs' | 'recoveryGapMs'): AppliedLimit | undefined {
   const limit = limitOf(view, name)

@@ -1,4 +1,4 @@
-// What each node looked like before the first fault and after the last heal.
+// The snapshots of each node's state before the first fault and after the last heal.
 import type { ScenarioView } from '../../check.ts'
 import { evidenceOf, isRecord, nodesOf, readingsOf, type ProbeReading } from './evidence.ts'
 import type { Finding } from './findings.ts'
@@ -17,7 +17,7 @@ export interface Audit {
   errors?: Partial<Record<RecordedNodeState['at'], string>>
 }
 
-/** The first look before, and the last look after, for each node. */
+/** For each node, the first snapshot before the scenario and the last one after it. */
 export function auditsOf(view: ScenarioView): Audit[] {
   return nodesOf(view).map(node => {
     const { readings, odd } = readingsOf(view, { probe: 'residue', node }, readNodeState)
@@ -33,8 +33,7 @@ export function auditsOf(view: ScenarioView): Audit[] {
 }
 
 /**
- * How wrong the dates of the nodes' own records may be, in ms: as well as their monotonic clocks could be measured. A
- * twin shares our clock.
+ * The largest error, in ms, in the times of the nodes' flight records. It is 0 on a twin, which shares Haywire's clock.
  */
 export function clockSkew(view: ScenarioView): number {
   const { readings } = readingsOf(view, { probe: 'flight' }, value => (isRecord(value) ? value : undefined))

@@ -4,7 +4,7 @@ import { evidenceOf } from './evidence.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
 import type { TimeWindow } from './watch.ts'
 
-/** Somebody who asked again and again, and the times in which that failed. */
+/** A probe or workload, with the periods in which its attempts failed. */
 export interface Observer extends Pick<Outage, 'affects'> {
   name: string
   readings: { t: number }[]
@@ -12,11 +12,11 @@ export interface Observer extends Pick<Outage, 'affects'> {
 }
 
 export interface ObservedInterruption extends TimeWindow, Pick<Outage, 'ms' | 'errorMs' | 'countedFrom'> {
-  /** the fault behind it was requested by then at the latest; `from` unless given */
+  /** the latest time at which the fault that caused it can have been requested; default: `from` */
   latestStart?: number
 }
 
-/** For each fault, the longest interruption that each observer saw. Faults injected together share one sighting. */
+/** For each fault, the longest interruption that each observer saw. Faults injected together share one outage. */
 export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Outage[] {
   const joint = jointFaultsOf(view)
   const seen = observers
@@ -44,7 +44,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
   )
 }
 
-/** Of the sightings of each fault, the one that proves most. */
+/** For each fault, the outage with the longest proven length. */
 export function longestOfEach(all: Outage[]): Outage[] {
   return [...Map.groupBy(all, ({ id }) => id).values()].map(ofFault => {
     const seen = ofFault.filter(({ ms }) => ms > 0)

@@ -1,5 +1,5 @@
-// Who held the service, by one field that each node's flight record has: `holds`, null where the node could not tell. Where
-// no recorder runs, a slower probe that asks the nodes or their doors from outside says the same.
+// Finds which node was primary when, from `holds` in each node's flight record. If no flight recorder runs, a slower
+// probe polls the nodes or their endpoints from outside.
 import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, lacks, nodesOf, memoized, readingsOf, targetNodes, type ProbeReading } from './evidence.ts'
@@ -10,26 +10,26 @@ import { sampleCoverageOf, notRunning, outOfReach, type TimeWindow } from './wat
 
 export interface RoleHistory {
   held: RoleSamples
-  /** looks of a node that lie further apart are not one stretch, in ms (default: what a flight recorder may leave out) */
+  /** a longer gap between a node's samples ends a span; default: `recordGapMs` */
   limitMs?: number
   missing: Finding[]
-  /** what kept more from being missing */
+  /** the tolerances that were applied to gaps in the samples */
   tolerated?: Tolerance[]
 }
 
-/** Whether a node holds the service, by one value of a probe; null where it cannot tell, undefined for any other value. */
+/** Whether a probe's value says that the node is primary; null if it cannot tell, undefined if the value is invalid. */
 type Says = (value: Record<string, unknown>, node: string) => unknown
 
 export interface PrimaryProbe {
   probe: string
-  /** answers of a node that lie further apart leave a gap, in ms */
+  /** the longest allowed gap between a node's answers */
   gapMs: number
   says: Says
-  /** a look in vain says no: whoever does not answer there serves nobody */
+  /** a failed sample means "not primary", because a node that does not answer this probe serves no client */
   silenceSaysNo?: true
 }
 
-/** By flight records; by `asked` where no recorder runs. */
+/** Uses the flight records, or the probe `asked` if no flight recorder runs. */
 export function primariesBy({
   recorded,
   asked,
@@ -44,7 +44,7 @@ export function primariesBy({
   })
 }
 
-/** By answers that may be late, and that a broken node may not give. */
+/** Uses a probe, whose answers may be late, or missing from a broken node. */
 export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silenceSaysNo }: PrimaryProbe): RoleHistory {
   const held: RoleSamples = new Map()
   const missing: Finding[] = []
@@ -69,15 +69,17 @@ export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silen
   return { held, limitMs: gapMs, missing, tolerated }
 }
 
-/** `earlier`: what tells the same in records of earlier versions, which have no `holds`. */
+/** Reads `holds`, or uses `earlier` for records of older versions, which lack that field. */
 export function holdsOr(earlier: Says): Says {
   return (value, node) => ('holds' in value ? value.holds : earlier(value, node))
 }
 
-/** How long after the heal a service may need until it answers the node's command again, in ms. */
+/** How long after the heal a service may need to answer the node's command again. */
 const restartMs = 10_000
 
-/** A broken service may keep a node from reporting until it restarts. A node that stays silent has no excuse. */
+/**
+ * A broken service may keep a node from reporting until it restarts. A node that never reports again is not tolerated.
+ */
 function hurt(view: ScenarioView, node: string, told: ProbeReading<boolean>[]): TimeWindow[] {
   return faultsOf(view)
     .filter(fault => fault.node === node && ['hurt', 'stopped', 'upgraded'].includes(fault.effect))

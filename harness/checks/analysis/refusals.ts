@@ -1,13 +1,13 @@
-// An endpoint that says no is wrong; one that says nothing may only be late.
+// Tells a refusal, which is a wrong result, from a missing answer, which may only be late.
 import type { MissedLimit } from '../../check.ts'
 import type { Interruption, Surface } from './availability.ts'
 import { tooLate, type Finding } from './findings.ts'
 import type { Operation } from './ledger.ts'
 
-/** The errors of an attempt that was not answered at all. Every other error is an answer that says no. */
+/** The errors of an attempt that got no answer. Every other error is a refusal. */
 const silent = /^(timeout|unreachable|unanswered|cannot ask.*)$/
 
-/** The first attempt of a silence that was answered with a no. */
+/** The first attempt of an interruption that was refused. */
 export function refusalIn({ surface, failed }: Interruption): Surface['readings'][number] | undefined {
   return surface.readings.find(
     ({ t, value, error }) =>
@@ -15,12 +15,12 @@ export function refusalIn({ surface, failed }: Interruption): Surface['readings'
   )
 }
 
-/** An overloaded host may explain a silence that is `byMs` too long, and never a refusal. */
+/** An overloaded host may explain an interruption that is `byMs` too long, but never a refusal. */
 export function lateUnlessRefused(interruption: Interruption, byMs: number, found: Finding): Finding {
   return refusalIn(interruption) ? found : tooLate({ byMs, from: interruption.after, to: interruption.before }, found)
 }
 
-/** A write that timed out was late by all the time that its client waited. */
+/** A write that timed out counts as late by the whole time that its client waited. */
 export function waitOf({ invoked, completed }: Operation): MissedLimit {
   return { byMs: completed - invoked, from: invoked, to: completed }
 }

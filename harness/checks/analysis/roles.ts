@@ -1,4 +1,4 @@
-// Who held what, when: spans of the nodes' own records, and the takeovers that follow from them.
+// Turns samples of the nodes' roles into spans, takeovers and overlaps.
 import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { nodesOf, readingsOf, targetNodes, type ProbeReading } from './evidence.ts'
@@ -6,37 +6,39 @@ import type { Finding } from './findings.ts'
 import { listed } from './say.ts'
 import { sampleCoverageOf, notRunning, recordGapMs } from './watch.ts'
 
-/** A recorder that does not say how long a look took may have taken a whole period, in ms. */
+/** How long a flight sample may have taken if it does not say: one period of the recorder. */
 const recordPeriodMs = 100
 
-/** By node, look by look, whether it held what only one may hold. A look without a value saw nothing. */
+/** For each node, samples of whether it was primary. A failed sample has no value. */
 export type RoleSamples = Map<string, ProbeReading<boolean>[]>
 
-/** A stretch of looks that all said yes. It was surely so from the end of the first to the beginning of the last. */
+/**
+ * Consecutive samples in which a node was primary. That is certain from the end of the first to the start of the last.
+ */
 export interface Span {
   node: string
-  /** the first and last look that said yes */
+  /** the first and last of those samples */
   first: ProbeReading<unknown>
   last: ProbeReading<unknown>
-  /** the last look before that said no */
+  /** the last earlier sample with a value */
   notYet: ProbeReading<unknown> | undefined
 }
 
 export interface Takeover {
   from: Span
   to: Span
-  /** when the one that lost it first had it again by a later takeover; Infinity if it never had */
+  /** when the old primary next took the role back; Infinity if it never did */
   until: number
 }
 
-/** What the recorders on the nodes wrote down, by node, and what is missing of it. */
+/** The flight records by node, and the gaps in them. */
 export interface FlightRecords<T> {
   records: Map<string, ProbeReading<T>[]>
   missing: Finding[]
   tolerated: Tolerance[]
 }
 
-/** Every node's own record; `read` gives undefined for a value that is none of this system's. */
+/** Reads every node's flight record. `read` returns undefined for an invalid value. */
 export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | undefined): FlightRecords<T> {
   const records = new Map<string, ProbeReading<T>[]>()
   const missing: Finding[] = []
@@ -50,7 +52,7 @@ export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | u
     missing.push(...odd, ...coverage.missing)
     tolerated.push(...coverage.tolerated)
   }
-  // A cluster of one node is one by its target; else the others are only not known.
+  // Only the run event can say that a cluster has one node. Otherwise the other nodes are just unknown.
   if (records.size < 2 && targetNodes(view).length !== 1)
     missing.push({
       why:
@@ -61,7 +63,7 @@ export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | u
   return { records, missing, tolerated }
 }
 
-/** `holds` gives null for a value that does not tell. */
+/** `holds` returns null if a value does not show the role. */
 export function heldBy<T>(samples: Map<string, ProbeReading<T>[]>, holds: (value: T) => boolean | null): RoleSamples {
   return new Map(
     [...samples].map(([node, readings]) => [
@@ -75,8 +77,8 @@ export function heldBy<T>(samples: Map<string, ProbeReading<T>[]>, holds: (value
 }
 
 /**
- * Looks of each node that say yes in a row, none further apart than the limit. A look that saw nothing proves nothing, and
- * for a moment it does not end what the looks around it prove.
+ * Each node's spans as primary. A gap longer than `limitMs` ends a span. A failed sample ends it only if it comes more
+ * than `recordGapMs` after the last good one.
  */
 export function spansOf(held: RoleSamples, limitMs: number = recordGapMs): Span[] {
   return [...held].flatMap(([node, readings]) => {
@@ -96,7 +98,7 @@ export function spansOf(held: RoleSamples, limitMs: number = recordGapMs): Span[
   })
 }
 
-/** Changes of the holder, in the order in which the new ones began. */
+/** The changes of primary, in order of time. */
 export function takeoversIn(spans: Span[]): Takeover[] {
   const inOrder = spans.toSorted((a, b) => a.first.t - b.first.t)
   const changes = inOrder.flatMap((to, index) => {
@@ -109,7 +111,7 @@ export function takeoversIn(spans: Span[]): Takeover[] {
   }))
 }
 
-/** Two nodes that held the same, and when. */
+/** Two nodes that were primary at the same time. */
 export interface Overlap {
   a: string
   b: string
@@ -117,7 +119,7 @@ export interface Overlap {
   to: number
 }
 
-/** Looks of one node that say yes and fall wholly into a stretch in which another surely held the same. */
+/** Finds samples in which one node was primary that lie entirely within a span of another node. */
 export function overlapsOf(held: RoleSamples, limitMs: number | undefined, skewMs: number): Overlap[] {
   const spans = spansOf(held, limitMs)
   return [...held].flatMap(([node, readings]) => {

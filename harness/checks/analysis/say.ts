@@ -1,4 +1,4 @@
-// Times and limits as verdicts say them, so that every check speaks alike.
+// Formats times, limits and lists, so that all checks word them alike.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { nobodyStates } from '../../scenario.ts'
@@ -19,7 +19,7 @@ export interface AppliedLimit {
   said: string
 }
 
-/** A bound of the history, with where it comes from; undefined where it is missing or no number. */
+/** A limit from the history, with its source; undefined if it is missing or not a number. */
 export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefined {
   const limit: unknown = view.bounds[name]
   if (typeof limit !== 'number' || !Number.isFinite(limit)) return undefined
@@ -28,7 +28,7 @@ export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefi
   return { limit, said: `${amount} (${limitName(name)}${source ? `: ${source}` : ''})` }
 }
 
-/** Whether anybody has promised that limit: a document, or the target's file. */
+/** Whether the vendor's documentation or the target file states that limit. */
 export function isStated(view: ScenarioView, name: string): boolean {
   return !(view.begin?.boundSources?.[name] ?? '').startsWith(nobodyStates)
 }
@@ -47,7 +47,7 @@ export function one(thing: string): string {
   return `${/^[aeiou]/.test(thing) ? 'an' : 'a'} ${thing}`
 }
 
-/** `0.4 × its bound`: how near it came. */
+/** How close a value came to its limit: `40 % of it used`. */
 export function margin(value: number, limit: number): string {
   return limit > 0 ? `${Math.round((100 * value) / limit)} % of it used` : 'no margin'
 }

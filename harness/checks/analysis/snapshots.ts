@@ -1,36 +1,36 @@
-// All that a cluster shows, before the first fault and after the last heal, and how the two differ.
+// Compares what the cluster's pages, commands and APIs show before the first fault and after the last heal.
 import type { ScenarioView } from '../../check.ts'
 import type { MayDiffer } from '../../history/history.ts'
 import { evidenceOf, isRecord, memoized } from './evidence.ts'
 
-/** What one reading showed: a page, a console command, an answer of the API. */
+/** The output of one reading: a page, a console command or an API response. */
 export interface StateSnapshot {
   t: number
   at: 'before' | 'during' | 'after'
-  /** the reading's name, and what people call it */
+  /** the reading's id, and its name in reasons */
   reading: string
   called: string
-  /** whose word it is; absent where clients come in */
+  /** the node that was read; absent for a floating endpoint */
   node?: string | undefined
-  /** all that it showed, by name; absent where it could not be read */
+  /** every value that it showed, by name; absent if it could not be read */
   facts?: Record<string, string> | undefined
-  /** why */
+  /** why it could not be read */
   unread?: string | undefined
-  /** it differed or failed at first, and this is a later look */
+  /** this is a repeated reading, because the first one differed or failed */
   readAgain?: true
 }
 
-/** One fact that is not as it was. */
+/** One fact that has changed. */
 export interface Difference {
   face: StateSnapshot
   fact: string
   was: string
   is: string
-  /** the node that shows the other value, where the two are compared with each other and not with before */
+  /** the node that shows the other value, if two nodes are compared with each other */
   other?: string
 }
 
-/** The first look of each reading before, and its last one after. */
+/** For each reading, the first snapshot before the faults and the last one after them. */
 export const snapshotsOf = memoized((view): { before: StateSnapshot[]; after: StateSnapshot[] } => {
   const snapshots = (evidenceOf(view).samples.get('face') ?? []).flatMap(({ t, node, value }) =>
     readSnapshot(t, node, value),
@@ -57,14 +57,14 @@ export function placeOf({ called, node }: Pick<StateSnapshot, 'called' | 'node'>
   return node === undefined ? called : `${called} of ${node}`
 }
 
-/** What the scenario's begin says may differ, as patterns; one that is none excuses nothing. */
+/** The differences that the scenario's begin event allows. An invalid pattern allows nothing. */
 export function allowedDifferencesOf({ begin }: ScenarioView): MayDiffer[] {
   return Array.isArray(begin?.mayDiffer) ? begin.mayDiffer.filter(isAllowedDifference) : []
 }
 
 /**
- * Each fact that is not as it was, but for what may differ. What all nodes showed alike before they still have to show
- * alike, also where it may have changed.
+ * Each fact that changed, except for allowed differences. A fact that was equal on all nodes must still be equal, even
+ * if it may change.
  */
 export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
   const seenBefore = (snapshot: StateSnapshot): StateSnapshot | undefined =>
@@ -101,7 +101,7 @@ export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allow
   })
 }
 
-/** As a review shows a change: the lines that went with `-`, and those that came with `+`. */
+/** Formats a difference like a diff: removed lines with `-`, added lines with `+`. */
 export function asReview({ face: snapshot, fact, was, is, other }: Difference): string {
   const lines = (value = ''): string[] => (value === '' ? [] : value.split('\n'))
   const [gone, come] = [without(lines(was), lines(is)), without(lines(is), lines(was))]
@@ -121,13 +121,15 @@ function without(lines: string[], others: string[]): string[] {
   })
 }
 
-/** What is not there shows nothing. */
+/** A missing fact counts as empty. */
 function pairs(was: Record<string, string>, is: Record<string, string>): { fact: string; was: string; is: string }[] {
   const facts = [...new Set([...Object.keys(was), ...Object.keys(is)])]
   return facts.map(fact => ({ fact, was: was[fact] ?? '', is: is[fact] ?? '' }))
 }
 
-/** `free`: it may be anything. `alike`: but the same on all nodes. `passing`: without what in it may differ. */
+/**
+ * `free`: any value is allowed. `alike`: it must be equal on all nodes. `passing`: strips the parts that may differ.
+ */
 function tolerated(
   { reading }: StateSnapshot,
   fact: string,
@@ -147,7 +149,7 @@ function leftOut(value: string, part: RegExp): string {
   return value.replaceAll(part, '')
 }
 
-/** A line that may come or go leaves none behind. */
+/** A line that was stripped entirely must not leave a blank line. */
 function withoutBlanks(value: string): string {
   return value
     .split('\n')
@@ -169,7 +171,7 @@ function readSnapshot(t: number, node: string | undefined, value: unknown): Stat
   ]
 }
 
-/** The value of a sample that holds what one reading showed. */
+/** Parses the value of a sample that holds one reading's output. */
 export function snapshotIn(value: unknown): Omit<StateSnapshot, 't' | 'at' | 'node'> | undefined {
   if (!isRecord(value) || typeof value.reading !== 'string') return undefined
   const { reading, called, facts, unread, readAgain } = value

@@ -1,6 +1,6 @@
-// A history is in the order of its times: whoever wants a moment of it need not read the whole.
+// Binary search, so that a check can find a time in a long history without scanning it.
 
-/** How many of the sorted numbers are below the limit (or not above it). */
+/** How many of the sorted numbers are below the limit, or with `orEqual` at most the limit. */
 export function countBelow(sorted: number[], limit: number, orEqual = false): number {
   let low = 0
   let high = sorted.length

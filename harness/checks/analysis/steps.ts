@@ -1,4 +1,4 @@
-// Promises that only the scenario can see for itself: their verdict is the worst of the assertions that spoke for them.
+// Judges a check by the scenario's own assertions: its verdict is the worst of those that name it.
 import { unknown, type Check, type ScenarioView, type Verdict } from '../../check.ts'
 import { milliseconds } from '../../time/duration.ts'
 import type { StepEvent } from '../../history/history.ts'
@@ -24,7 +24,7 @@ export function assertedCheck(about: Pick<Check, 'name' | 'title' | 'statement' 
   }
 }
 
-/** What the assertions for a promise come to; undefined where there are none. */
+/** The verdict of the assertions that name this check; undefined if there are none. */
 export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefined {
   const events = asserted(view, name)
   if (events.length === 0) return undefined
@@ -51,8 +51,8 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
 }
 
 /**
- * An overloaded host explains a wait that ran out if its delay is as long as the wait, and a look that saw nothing at
- * all. What was seen to be wrong was wrong.
+ * An overloaded host can explain a timeout, if its delay was as long as the wait, and a poll that observed nothing. It
+ * never explains a wrong observation.
  */
 function explanationOf(view: ScenarioView, { t, within, unseen }: StepEvent): Finding | undefined {
   if (unseen === true) return lateWithHost(view, [t])
@@ -71,7 +71,7 @@ export function namesInSteps(view: ScenarioView): string[] {
   ]
 }
 
-/** Why a promise that only assertions can show was not watched at all; undefined where one of them was made. */
+/** Why all assertions of this check were skipped; undefined if one was made. */
 export function uncheckedIn(view: ScenarioView, name: string): string | undefined {
   return asserted(view, name).length > 0
     ? undefined

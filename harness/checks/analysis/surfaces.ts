@@ -1,4 +1,4 @@
-// The ways in which an endpoint is watched: each protocol, from each place, with what it saw.
+// Splits an endpoint's samples into surfaces: one for each protocol and each location that probes it.
 import type { ScenarioView } from '../../check.ts'
 import { closedAtOnce, type NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { readConnected, readPinged, readReply } from './answers.ts'
@@ -6,31 +6,31 @@ import { readingsOf, sourcesOf, type ProbeReading } from './evidence.ts'
 import { faultsOf } from './faults.ts'
 import type { Finding } from './findings.ts'
 
-/** Where clients come in, and how the history tells of it: in samples of the probes that `probesAt` names. */
+/** An endpoint as checks know it. Its samples are those of the probes that `probesAt` names. */
 export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 'harnessOnly'> {
-  /** as its probes are called: `vip` */
+  /** the prefix of its probes: `vip` */
   name: string
-  /** as verdicts call it: `the VIP` */
+  /** its name in reasons: `the VIP` */
   called: string
-  /** the node that it belongs to; absent where it moves. It is silent with its node, and nobody is to blame for that */
+  /** the node that it belongs to, and may be down with; absent for a floating endpoint */
   node?: string
   http?: 'http' | 'https'
-  /** a client machine pings it, too, and listens who claims its address: the first door at an address that moves */
+  /** a client machine also pings it and records ARP claims; set for the first endpoint at a floating address */
   pinged?: true
-  /** two attempts that lie further apart leave a gap, in ms: some ten periods; 250 and 2000 where nothing is said */
+  /** the longest allowed gap between attempts, about ten periods; default: `usualGapMs` */
   gapMs?: { tcp?: number; http?: number }
 }
 
-/** One way in which a door is asked, from one place. */
+/** One protocol at one endpoint, probed from one location. */
 export interface Surface {
   /** `vip-tcp from harness` */
   name: string
   door: EndpointFacts
   probe: string
-  /** `request`: in another protocol than HTTP, or by a command. `kept`: requests on a connection that stays open */
+  /** `request`: a protocol other than HTTP, or a command. `kept`: requests on a connection that stays open */
   kind: 'tcp' | 'http' | 'request' | 'ping' | 'kept'
   gapMs: number
-  /** an answer that is no service has a value, and also an error that says what was wrong unless its status does */
+  /** a wrong answer has a value, and also an error that describes it unless its status does */
   readings: ProbeReading<Served>[]
   odd: Finding[]
 }
@@ -41,7 +41,7 @@ interface Served {
   wrong?: string
 }
 
-/** A kept connection is not asked while the answer on a new one is awaited, which is for up to 6 s. */
+/** A kept connection is not used while a new one waits for its answer, which can take 6 s. */
 export const usualGapMs = { tcp: 250, http: 2000, ping: 2000, request: 5000, kept: 7000 }
 
 export const pings = {
@@ -50,7 +50,7 @@ export const pings = {
 } as const
 export const pingProbes = ['ping-cached', 'ping-fresh'] as const
 
-/** The probes that have to have asked at a door: `vip-tcp`, `vip-https`. The first one asks most often. */
+/** The probes that an endpoint must have samples of: `vip-tcp`, `vip-https`. The first has the highest rate. */
 export function probesAt(endpoint: EndpointFacts): string[] {
   return waysAt(endpoint).map(({ probe }) => probe)
 }
@@ -80,8 +80,7 @@ export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface
     }),
   )
   const asked = seen.map(surface => (surface.kind === 'kept' ? asPooledClient(surface, seen) : surface))
-  // Where no ping was answered before the first fault the network lets none through: its silence afterwards says
-  // nothing.
+  // If no ping was answered before the first fault, the network blocks pings, so later failures mean nothing.
   const pinged = (endpoint.pinged ? pingProbes : [])
     .map(kind => ({
       name: pings[kind](endpoint.called),
@@ -111,14 +110,14 @@ function waysAt({ name, http, request, kept }: EndpointFacts): Way[] {
   return ways.flatMap(way => way || [])
 }
 
-/** From where it was watched, or should have been: a client that never spoke has seen nothing. */
+/** The locations that probed the endpoint or should have, so that a client without samples counts as missing. */
 function placesOf(view: ScenarioView, { probe, kind }: Way, { node, harnessOnly }: EndpointFacts): string[] {
   const clientAsks = node === undefined && (kind === 'tcp' || (kind === 'http' && !harnessOnly))
   const client = view.run?.target?.client === true && clientAsks ? ['client'] : []
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
 }
 
-/** A command's fastest run before the first fault is what it costs to start, and no time that the cluster took. */
+/** A command's fastest run before the first fault is its start-up cost, which is not the cluster's response time. */
 function withoutStartUp(readings: ProbeReading<Served>[], faultT: number): ProbeReading<Served>[] {
   const healthy = readings.filter(({ t, value }) => value?.ok && t < faultT)
   if (healthy.length === 0) return readings
@@ -132,7 +131,7 @@ function explained(reading: ProbeReading<Served>): ProbeReading<Served> {
   return reading.value?.wrong === undefined ? reading : { ...reading, error: reading.value.wrong }
 }
 
-/** A kept connection is asked only after a new one was served; while none is, a pooled client is unserved too. */
+/** A kept connection is used only after a new one was served. While new ones fail, a pooled client is unserved too. */
 function asPooledClient(kept: Surface, all: Surface[]): Surface {
   if (kept.readings.length === 0) return kept
   const unserved = all

@@ -1,4 +1,4 @@
-// While a scenario breaks things it must be watched: where a probe did not look for too long, nothing can be said.
+// Finds gaps in a probe's samples during the watch, the part of a scenario that checks need evidence for.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
@@ -14,8 +14,8 @@ export interface TimeWindow {
 }
 
 /**
- * From the first fault, or where there is none from the first thing that was asserted, to the last thing that was done or
- * asserted before judging (which reads back and audits).
+ * The watch: from the first fault, or the first step if there is none, to the last fault event or step before the judge
+ * stage.
  */
 export function watchOf(view: ScenarioView): TimeWindow {
   const { faults, steps, first, last } = evidenceOf(view)
@@ -27,10 +27,10 @@ export function watchOf(view: ScenarioView): TimeWindow {
   }
 }
 
-/** What a node's recorder may leave out, in ms: ten of its periods, so that one slow look is no gap. */
+/** The longest allowed gap in a flight record: ten periods, so that one slow sample is not a gap. */
 export const recordGapMs = 1000
 
-/** The stretches in which nobody looked for longer than the limit. */
+/** The periods longer than `limitMs` that have no sample. */
 export function gapsIn(readings: ProbeReading<unknown>[], { from, to }: TimeWindow, limitMs: number): TimeWindow[] {
   const gaps: TimeWindow[] = []
   let seenUntil = from
@@ -44,7 +44,7 @@ export function gapsIn(readings: ProbeReading<unknown>[], { from, to }: TimeWind
   return gaps
 }
 
-/** The gaps of a probe as missing evidence, outside the stretches in which it could not look. */
+/** A probe's gaps as missing evidence, except in the `tolerated` periods. */
 export function missingFrom(
   view: ScenarioView,
   what: string,
@@ -79,10 +79,10 @@ const silentNode: Tolerance = {
     'and after the heal for 5 s (frozen), 10 s (stopped or broken) or the time of a boot',
   reason: 'A node that is off, frozen or broken cannot say whether it is primary.',
 }
-/** Of every check that reads who was primary. */
+/** They apply to every check that reads which node was primary. */
 export const samplingTolerances = [sampleGap, silentNode]
 
-/** What is missing of a node's samples, and which tolerances kept more from being missed. */
+/** The gaps in a node's samples, and the tolerances that were applied to other gaps. */
 export function sampleCoverageOf(
   view: ScenarioView,
   what: string,
@@ -104,27 +104,21 @@ export function sampleCoverageOf(
   }
 }
 
-/**
- * How long after a heal a node may still be silent, in ms, where the target's own convergenceMs does not allow more: a
- * boot; and one that only goes on, whose SSH has to be dialled anew where it is asked from outside.
- */
+/** How long after a heal a booting node may send no samples, unless the target's convergence limit is longer. */
 const bootMs = 30_000
-/** How long it takes to switch a node off and on, in ms: a management controller takes its time for both. */
+/** How long it may take to switch a node off and on. Management controllers are slow at both. */
 export const powerCycleMs = 90_000
 const thawMs = 5_000
 
 /**
- * While a node had no power (a disk that turned read-only is mended by switching it off and on) or was frozen, and
- * until its record goes on, it could write nothing down.
+ * When a node could not record, because it was off or frozen, until its record resumes. This includes the power cycle
+ * that heals a read-only disk.
  */
 export function notRunning(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
   return silenced(view, node, readings, asleep)
 }
 
-/**
- * While a node had no power, was frozen or was cut off, and until it is reached again, a probe from outside need not
- * have looked.
- */
+/** When a probe could not reach a node, because it was off, frozen or partitioned, until it is reached again. */
 export function outOfReach(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
   return silenced(view, node, readings, fault => asleep(fault) || unheard(fault))
 }
@@ -160,14 +154,14 @@ function bootOn(view: ScenarioView): number {
   return Math.max(target?.twin === false ? bootLimitMs({}) : bootMs, limits?.convergenceMs ?? 0)
 }
 
-/** From the last look before a heal to the first that saw something after it; nothing where it was not healed. */
+/** From the last sample before a heal to the first good one after it; empty if the fault was not healed. */
 function powerCycle(readings: ProbeReading<unknown>[], healed: number, boot: number): TimeWindow {
   const last = readings.findLast(({ end }) => end <= healed)?.end ?? -Infinity
   const awake = readings.find(({ t, value }) => value !== undefined && t > healed)?.t ?? Infinity
   return { from: Math.max(last, healed - powerCycleMs), to: Math.min(awake, healed + boot) }
 }
 
-/** Stretches that touch or overlap as one. */
+/** Merges windows that touch or overlap. */
 export function mergeWindows(stretches: TimeWindow[]): TimeWindow[] {
   const whole: TimeWindow[] = []
   for (const { from, to } of stretches.toSorted((a, b) => a.from - b.from)) {
@@ -178,7 +172,7 @@ export function mergeWindows(stretches: TimeWindow[]): TimeWindow[] {
   return whole
 }
 
-/** What is left of a stretch when others are taken out of it. */
+/** The parts of `watch` that lie outside the `tolerated` windows. */
 export function without(watch: TimeWindow, tolerated: TimeWindow[]): TimeWindow[] {
   const parts: TimeWindow[] = []
   let from = watch.from

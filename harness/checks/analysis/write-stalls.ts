@@ -1,4 +1,4 @@
-// When clients tried to write and nothing was acknowledged.
+// Finds the periods in which clients tried to write and nothing was acknowledged.
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { evidenceOf } from './evidence.ts'
@@ -20,11 +20,11 @@ export interface Stalls {
   /** when clients were trying */
   load: TimeWindow[]
   acknowledged: number[]
-  /** the median time between two acknowledgements, in ms: so much of a stall is the clients' own pace */
+  /** the median time between two acknowledgements: this much of a stall is the clients' own pace */
   usualMs: number
 }
 
-/** `closed` is when nobody may serve. Only that time is cut out: what is left of a stall before and after it counts. */
+/** `closed` is when no node may serve. Only that time is excluded: the rest of a stall, before and after it, counts. */
 export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[]): Stalls {
   const attempts = attemptsOf(view, writes)
   const acknowledged = attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? completed : [])).sort(ascending)
@@ -51,7 +51,7 @@ export function longestPauseMs({ usualMs }: Stalls): number {
   return 5 * usualMs
 }
 
-/** A stall is an outage if it is longer than that, and than a second. */
+/** A stall is an outage if it is longer than both `longestPauseMs` and one second. */
 export function outagesAmong(found: Stalls): Stall[] {
   return found.stalls.filter(({ ms }) => ms > Math.max(1000, longestPauseMs(found)))
 }

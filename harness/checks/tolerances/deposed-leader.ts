@@ -42,8 +42,8 @@ export function deposalsOf(
 }
 
 /**
- * Whether the old leader acknowledged a write that was sent after the fault took effect. If clients do not say who
- * answered, it did so if the answer came while its successor did not lead yet.
+ * Whether the old leader acknowledged a write that was sent after the fault took effect. If clients do not record which
+ * node answered, it did so if the answer came before its successor led.
  */
 function acknowledged(view: ScenarioView, writes: Writes, { from, to }: Takeover, since: number): boolean {
   return attemptsOf(view, writes).some(

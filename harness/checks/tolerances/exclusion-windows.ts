@@ -8,19 +8,19 @@ import { minorityMayRefuse, nodeIsDown } from './outages.ts'
 import type { Surface } from '../analysis/surfaces.ts'
 import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
 
-/** Whether the doors of the fault's node may be closed: it is off, frozen, stopped, upgraded or out of reach. */
+/** Whether the fault may take its node's endpoints down: the node is off, frozen, stopped, upgraded or unreachable. */
 export function takesEndpointAway({ effect }: FaultTimeline): boolean {
   return ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(effect)
 }
 
-/** A time in which a surface need not be answered. */
+/** A period in which a surface need not answer. */
 export interface ExclusionWindow extends TimeWindow {
   tolerance: Tolerance
   /** what ends it: `node-1 was back` */
   until: string
 }
 
-/** When a door is silent because its node is. */
+/** When an endpoint is down because its node is. */
 export function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface): ExclusionWindow[] {
   return faultsOf(view)
     .filter(fault => fault.node === node && takesEndpointAway(fault))

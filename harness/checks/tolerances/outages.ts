@@ -1,4 +1,4 @@
-// What no check counts as an outage.
+// The tolerances that all outage checks share.
 import type { Tolerance } from '../../tolerance.ts'
 
 export const noMajority: Tolerance = {

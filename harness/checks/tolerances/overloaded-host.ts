@@ -1,4 +1,4 @@
-// Whether the harness's own host could keep time: what is late on a host that is late itself is nobody's fault.
+// Detects an overloaded test host, whose delays must not be blamed on the cluster.
 import type { MissedLimit, ScenarioView, Verdict } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { HistoryEvent } from '../../history/history.ts'
@@ -9,15 +9,15 @@ import { finding, type Finding } from '../analysis/findings.ts'
 import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/say.ts'
 import { watchOf } from '../analysis/watch.ts'
 
-/** Between two looks at the host, in ms. */
+/** The time between two samples of the host. */
 const periodMs = 1000
 
-/** Where no bound says how late the host may be, in ms. */
+/** The default if the history has no `hostLateMs`. */
 const usualLateMs = 500
 
 /**
- * Undefined where the host kept time. A single stall is in the error bars and gaps of the looks around it; one second of
- * twenty is not single.
+ * Set if probes ran late in at least 5 % of the seconds. A single stall does not count: it shows in the errors and gaps
+ * of the samples around it.
  */
 export const lateHost = memoized((view): Finding | undefined => {
   const limit = lateLimit(view)
@@ -34,8 +34,8 @@ export const lateHost = memoized((view): Finding | undefined => {
 })
 
 /**
- * Why nobody can blame the cluster for being late: the host was, or so crowded that a twin on it had to be. What came
- * in time on a crowded host was in time.
+ * Set if the host's probes ran late or its CPUs were overloaded, so that lateness cannot be blamed on the cluster.
+ * Anything that was on time still counts.
  */
 export const busyHost = memoized((view): Finding | undefined => {
   const { from, to } = watchOf(view)
@@ -43,7 +43,7 @@ export const busyHost = memoized((view): Finding | undefined => {
   return lateHost(view) ?? (p95 && p95.lateMs > crowdLimit(view).limit ? crowded(view, p95) : undefined)
 })
 
-/** The same of what was late at these moments alone, which the host was at each of them. */
+/** Like `busyHost`, but also set if the host was late or overloaded at each of these moments. */
 export function lateWithHost(view: ScenarioView, moments: readonly number[]): Finding | undefined {
   const busy = busyHost(view)
   if (busy || moments.length === 0) return busy
@@ -62,7 +62,7 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
       )
 }
 
-/** A page, or a step of a failover, needs some dozens of turns at a CPU. */
+/** Serving a page, or one step of a failover, waits for a CPU a few dozen times. */
 const turns = 60
 
 export const overloadedHost: Tolerance = {
@@ -92,12 +92,12 @@ export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit
   return reasons.includes(undefined) ? undefined : reasons[0]
 }
 
-/** By how much the host was late around these moments, or made who needed a processor wait for it, in ms. */
+/** The host's largest delay around these moments, in ms: a late probe or a wait for a CPU. */
 export function delayOfHost(view: ScenarioView, moments: readonly number[]): number {
   return Math.max(0, ...moments.map(moment => delayBetween(view, moment, moment)))
 }
 
-/** The same of a time. */
+/** The host's largest delay in a period, in ms. */
 export function delayBetween(view: ScenarioView, from: number, to: number): number {
   const samples = [...sampledLate(view).seen, ...waits(view.events)]
   return Math.max(
@@ -106,7 +106,7 @@ export function delayBetween(view: ScenarioView, from: number, to: number): numb
   )
 }
 
-/** A look at the crowd tells of the last ten seconds, and what it kept waiting may go on for as long. */
+/** A sample of the CPU wait covers the last 10 s, and what it delayed may go on for as long again. */
 const crowdLastsMs = 20_000
 
 const crowdedSamples = memoized((view): Lateness[] =>
@@ -121,7 +121,7 @@ function crowded(view: ScenarioView, { t, lateMs }: Lateness): Finding {
   )
 }
 
-/** Histories of before that bound were judged by the other one. */
+/** Old histories have no `hostCrowdedMs`; use `hostLateMs`. */
 function crowdLimit(view: ScenarioView): AppliedLimit {
   return limitOf(view, 'hostCrowdedMs') ?? lateLimit(view)
 }
@@ -130,7 +130,7 @@ function lateLimit(view: ScenarioView): AppliedLimit {
   return limitOf(view, 'hostLateMs') ?? { limit: usualLateMs, said: sayMs(usualLateMs) }
 }
 
-/** What would be a failure on another host. */
+/** Turns a violation into missing evidence that names the overloaded host. */
 export function explainedBy(busy: Finding, { why, at, short }: Finding): Finding {
   const because = `${busy.why}; so this is inconclusive: `
   return {
@@ -142,14 +142,14 @@ export function explainedBy(busy: Finding, { why, at, short }: Finding): Finding
 }
 
 /**
- * How far from a late second what the same stall kept from being seen may lie, in ms: each processor stands still at
- * its own time, and probes look every 5 s at least.
+ * How far the effects of a stall may lie from the sample that shows it. Each CPU stalls at its own time, and the
+ * slowest probes run every 5 s.
  */
 const aroundMs = 5000
 
 /**
- * Why a scenario that was judged so may be measured again: no check failed, and whatever is unknown is so because the
- * host was late, all the time or at the very moments that the unknown rests on. Undefined otherwise.
+ * Why a scenario may be rerun: no check failed, and the host was overloaded throughout, or at the times of every
+ * unknown verdict. Undefined otherwise.
  */
 export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[]): string | undefined {
   const unknowns = verdicts.filter(({ verdict }) => verdict === 'unknown')
@@ -158,7 +158,7 @@ export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[])
   return lateWithHost(view, moments)?.why
 }
 
-/** Whether the host was later than its bound around that moment. */
+/** Whether the host's probes were later than their limit around that moment. */
 export function stoodStill(view: ScenarioView, moment: number): boolean {
   return lateSamples(view).some(({ t, lateMs }) => moment >= t - periodMs - lateMs - aroundMs && moment <= t + aroundMs)
 }
@@ -168,10 +168,7 @@ const lateSamples = memoized((view): Lateness[] => {
   return sampledLate(view).seen.filter(({ lateMs }) => lateMs > limit)
 })
 
-/**
- * Why nobody can tell whether a cluster would have been healthy in that time on a host that keeps time; undefined where
- * the host did.
- */
+/** Why the host was too slow since `from` to tell whether a cluster is healthy; undefined if it was not. */
 export function hostTooLate(
   events: readonly HistoryEvent[],
   { from, limitMs }: { from: number; limitMs: number | undefined },
@@ -185,7 +182,7 @@ export function hostTooLate(
     : undefined
 }
 
-/** What is missing to know that. */
+/** The evidence that is missing to tell whether the host was overloaded. */
 export function hostUnseen(view: ScenarioView): Finding[] {
   if (!limitOf(view, 'hostLateMs')) return []
   const { odd, at95, from, to } = latenessOf(view)
@@ -217,7 +214,7 @@ function lateMsOf(value: unknown): number | undefined {
   return isRecord(value) && typeof value.lateMs === 'number' ? value.lateMs : undefined
 }
 
-/** How long servers on this host waited for its processors: a twin's alone are there. */
+/** How long processes on this host waited for a CPU. That affects only a twin, whose nodes run here. */
 function waits(events: readonly HistoryEvent[]): Lateness[] {
   return events.flatMap(event =>
     event.type === 'sample' && event.probe === 'host' && isRecord(event.value) && typeof event.value.waitMs === 'number'

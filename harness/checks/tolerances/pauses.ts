@@ -1,10 +1,10 @@
-// Time in which people talked, and a fault that had taken the service away stayed in force for that alone.
+// Finds the time in which a presenter paused the run, and so kept a fault in effect.
 import type { ScenarioView } from '../../check.ts'
 import type { PauseEvent } from '../../history/history.ts'
 import { memoized } from '../analysis/evidence.ts'
 import type { TimeWindow } from '../analysis/watch.ts'
 
-/** With the fault that was undone right after it, where there was one. */
+/** Each pause, with the fault that was healed right after it, if any. */
 const pausesOf = memoized((view): (TimeWindow & Pick<PauseEvent, 'undoes'>)[] => {
   const pauses = view.events.filter(event => event.type === 'pause')
   return pauses.flatMap(({ t, phase, pause, undoes }) => {
@@ -14,8 +14,8 @@ const pausesOf = memoized((view): (TimeWindow & Pick<PauseEvent, 'undoes'>)[] =>
 })
 
 /**
- * How much of a time without service was pauses. A cluster that had to come back by itself gets no time for them: only
- * those count that lie before the undoing of a fault, which then brought the service back.
+ * How much of an outage was pauses. Only pauses before a heal that ended the outage count: a cluster that has to
+ * recover by itself gets no extra time.
  */
 export function pausedMs(view: ScenarioView, { from, to }: TimeWindow): number {
   const within = pausesOf(view).filter(pause => pause.from >= from && pause.to <= to)

@@ -1,4 +1,4 @@
-// When a node that was frozen cannot know yet what has happened meanwhile.
+// Finds the time in which a node that was frozen cannot yet know that it has lost its role.
 import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, readingsOf } from '../analysis/evidence.ts'
@@ -20,8 +20,8 @@ export interface Thaw {
 }
 
 /**
- * Nothing fences a node that was frozen: for as long as its bound says, it may believe that no time has passed. It may
- * never acknowledge anything meanwhile.
+ * For each freeze, the time until `limits.demotionAfterFreeze` after the node resumed. The node may claim to be primary
+ * in that time, but must never acknowledge a write.
  */
 export function thawsOf(view: ScenarioView): Thaw[] {
   const letGoMs = limitOf(view, 'letGoMs')?.limit ?? 0
@@ -29,8 +29,8 @@ export function thawsOf(view: ScenarioView): Thaw[] {
     .filter(({ effect }) => effect === 'frozen')
     .map(({ node, began, phases }) => {
       const from = phases.proven ?? began
-      // Its own first word after the freeze says when it woke, whoever woke it; nothing is excused of one that never
-      // spoke again. Its records are fetched in the end.
+      // The node's first flight sample after the freeze shows when it resumed. A node that has none by the end of the
+      // scenario, when records are fetched, is not tolerated.
       const awake =
         readingsOf(view, { probe: 'flight', node }, value => (isRecord(value) ? value : undefined)).readings.find(
           ({ t, value }) => value !== undefined && t > from,
