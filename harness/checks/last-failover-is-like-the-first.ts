@@ -33,8 +33,8 @@ const resourceVariation: Tolerance = {
 }
 
 /**
- * For a scenario whose body does its failovers by `repeatFailure()`, and promises this. Each of the
- * last third of the turns is compared with each of the first third: a single slow one is no trend.
+ * For a scenario that uses `repeatFailure()`. It compares each of the last third of the rounds with each of the first
+ * third, so that a single slow round is not a trend.
  */
 export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: EndpointAnalysis }): Check {
   return {

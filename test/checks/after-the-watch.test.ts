@@ -1,4 +1,4 @@
-// The harness's own audits keep nodes busy when the watch is over: an answer that is late then is nobody's outage.
+// Haywire's own audits load the nodes after the watch, so an answer that is late then is not an outage.
 import { expect, test } from 'vitest'
 import { ack, checks, fault, heal, sample, sampleSeries, viewOf } from './literal.ts'
 

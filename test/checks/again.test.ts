@@ -4,27 +4,27 @@ import { readWear } from '../../harness/systems/repeat-failure.ts'
 import { judge, type Turn } from './turns.ts'
 
 test('ten failovers that are alike pass, whatever the roles need', () => {
-  expect(judge(10, () => ({}))).toMatchObject({ verdict: 'pass', why: 'nothing added up in 10 turns on 1 nodes' })
+  expect(judge(10, () => ({}))).toMatchObject({ verdict: 'pass', why: 'nothing degraded in 10 rounds on 1 nodes' })
 })
 
 test.each<[string, (index: number) => Partial<Turn>, string]>([
-  ['take longer and longer', index => ({ outageS: 1 + index }), 'now each takes 7.99 s or more'],
-  ['leave processes', index => ({ processes: 40 + 2 * index }), 'processes: 44 at most then, 54 or more now'],
-  ['leave memory', index => ({ memoryMb: 300 + 60 * index }), 'MiB of memory: 420 at most then, 720 or more now'],
-  ['leave copies on a disk', index => ({ diskMb: 900 + 30 * index }), 'MiB on the disk at /: 960 at most then, 1110'],
+  ['take longer and longer', index => ({ outageS: 1 + index }), 'the last at least 7.99 s each'],
+  ['leave processes', index => ({ processes: 40 + 2 * index }), 'processes on primary-node: at most 44 after the first, at least 54 after the last'],
+  ['leave memory', index => ({ memoryMb: 300 + 60 * index }), 'MiB of memory on primary-node: at most 420 after the first, at least 720 after the last'],
+  ['leave copies on a disk', index => ({ diskMb: 900 + 30 * index }), 'MiB on the disk at / on primary-node: at most 960 after the first, at least 1110'],
 ])('failovers that %s are seen', (_what, turn, seen) => {
   const { verdict, why } = judge(10, turn)
   expect(verdict).toBe('fail')
   expect(why).toContain(seen)
 })
 
-test('one slow failover is no trend, and a busy host excuses slow ones', () => {
+test('one slow failover is no trend, and an overloaded host explains slow ones', () => {
   expect(judge(10, index => ({ outageS: index === 9 ? 9 : 2 })).verdict).toBe('pass')
   expect(judge(10, index => ({ outageS: 1 + index }), { lateMs: 900 }).verdict).toBe('unknown')
 })
 
-test('too few turns tell nothing', () => {
-  expect(judge(3, () => ({}))).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('there were 3 turns') })
+test('too few rounds are unknown', () => {
+  expect(judge(3, () => ({}))).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('there were 3 rounds') })
 })
 
 test('what a node prints is understood, and nothing is none', () => {

@@ -34,7 +34,7 @@ function verdictOf(said: Record<string, boolean[]>, moved: { node: string; t: nu
     .verdict
 }
 
-test('a node that is asked twice while it holds the service has not taken it anew', () => {
+test('a node that is polled twice while it is primary has not taken over again', () => {
   // While it moves from a to b, both say yes.
   const said = { b: [false, false, true, true], a: [true, true, true, false] }
   expect(verdictOf(said, [{ node: 'a', t: 9000 }])).toBe('pass')

@@ -147,17 +147,17 @@ const cases: Case[] = [
     becomes: { 'one-active-at-a-time': 'fail', 'views-agree': 'fail', 'vip-announced-after-takeover': 'fail' },
   },
   {
-    what: 'the VIP moves but nobody announces it',
+    what: 'the VIP moves but is not announced',
     history: () => tell(withChanges(plannedHandover, { t: 10_100, set: { announces: undefined } })),
     becomes: { 'vip-announced-after-takeover': 'fail', 'outage-shorter-than-bound': 'fail' },
   },
   {
-    what: 'the VIP moves and the client alone is told',
+    what: 'the VIP moves and is announced only to the client',
     history: () => tell(withChanges(plannedHandover, { t: 10_100, set: { announces: 'unicast' } })),
     becomes: { 'vip-announced-after-takeover': 'fail' },
   },
   {
-    what: 'the VIP moves and nobody announces it, in a network that lets no ping through',
+    what: 'the VIP moves and is not announced, in a network that lets no ping through',
     history: () =>
       tell(withChanges(plannedHandover, { t: 10_100, set: { announces: undefined } })).map(event => {
         if (event.type === 'run') return { ...event, target: { ...event.target, twin: false } }
@@ -202,7 +202,7 @@ const cases: Case[] = [
     becomes: { 'one-active-at-a-time': 'fail' },
   },
   {
-    what: 'the standby says that it holds the service, too',
+    what: 'the standby says that it is primary too',
     history: () => sample(tell(plannedHandover), 'flight', secondary, 1000, 2000, value => ({ ...value, holds: true })),
     becomes: { 'one-active-at-a-time': 'fail' },
   },
@@ -266,12 +266,12 @@ const cases: Case[] = [
     becomes: { 'no-automatic-failback': 'fail' },
   },
   {
-    what: 'the outage is longer than its bound',
+    what: 'the outage is longer than its limit',
     history: () => tell({ ...isolatedActive, bounds: { ...isolatedActive.bounds, outageMs: 9000 } }),
     becomes: { 'outage-shorter-than-bound': 'fail' },
   },
   {
-    what: 'nobody ever takes over',
+    what: 'no node ever takes over',
     history: () =>
       tell({ ...isolatedActive, changes: isolatedActive.changes.filter(({ t }) => t < 19_000 || t > 20_000) }),
     becomes: {
@@ -463,7 +463,7 @@ const cases: Case[] = [
     becomes: { 'no-read-refused-in-service': 'fail' },
   },
   {
-    what: 'the VIP is silent twice for one fault, and each time for less than the bound',
+    what: 'the VIP is silent twice for one fault, and each time for less than the limit',
     history: () =>
       tell(
         withChanges(
@@ -480,7 +480,7 @@ const cases: Case[] = [
     becomes: { 'no-read-refused-in-service': 'fail' },
   },
   {
-    what: 'one page in five hangs after a handover',
+    what: 'one page in five hangs after a switchover',
     history: () => answers(plannedHandover, 30_000, 40_000, 5, { error: 'timeout', tookMs: 1000 }),
     becomes: { 'no-read-refused-in-service': 'fail' },
   },
@@ -637,7 +637,7 @@ const cases: Case[] = [
     becomes: { 'no-automatic-failback': 'fail', 'nothing-stale-promoted': 'fail' },
   },
   {
-    what: 'the cluster becomes whole too late',
+    what: 'the cluster becomes healthy too late',
     history: () => tell({ ...plannedHandover, bounds: { ...plannedHandover.bounds, convergenceMs: 2000 } }),
     becomes: { 'cluster-converges': 'fail' },
   },
@@ -653,7 +653,7 @@ const cases: Case[] = [
     becomes: { 'cluster-converges': 'unknown', 'every-fault-proven-and-healed': 'fail' },
   },
   {
-    what: 'the product logs an error that nobody expects',
+    what: 'the product logs an error that is not listed as expected',
     history: () =>
       sample(tell(plannedHandover), 'logs', secondary, 0, 99_000, value => ({
         ...value,
@@ -662,7 +662,7 @@ const cases: Case[] = [
     becomes: { 'logs-tell-no-bad-news': 'fail' },
   },
   {
-    what: 'a firewall table of ours is left',
+    what: 'Haywire left a firewall table',
     history: () =>
       sample(tell(isolatedActive), 'residue', primary, 40_000, 99_000, value => ({
         ...value,

@@ -1,4 +1,4 @@
-// A host that is late itself excuses lateness, never wrongness; and what it alone kept from being seen may be measured
+// An overloaded test host explains lateness, never a wrong result. A run that only it made inconclusive may be run
 // again.
 import { expect, test } from 'vitest'
 import { scenariosOf, type ScenarioView, type Verdict } from '../../harness/check.ts'
@@ -55,7 +55,7 @@ test('what is late on a host that was too busy to measure shows nothing; what is
   expect(spoiled).toBeUndefined()
 })
 
-test('of what a scenario asserted only that with a limit of time is excused, and what was not seen at all', () => {
+test('it explains only assertions that timed out or observed nothing', () => {
   const busy = sampleSeries(0, 20, 1000, seconds => sample(seconds, 'host', { lateMs: 900 }, { from: 'harness' }))
   const said = (limit: Partial<StepEvent>): Verdict | undefined => {
     const events = step(5, 'Accounts lists TEST', 'accounts-as-documented', 'fail', 'TEST is Pending').map(
@@ -66,7 +66,7 @@ test('of what a scenario asserted only that with a limit of time is excused, and
   }
   expect(said({ within: '5s' })).toMatchObject({
     verdict: 'unknown',
-    why: expect.stringContaining('so this shows nothing: Accounts lists TEST') as string,
+    why: expect.stringContaining('so this is inconclusive: Accounts lists TEST') as string,
     undecided: 'late host',
     told: expect.stringMatching(/^Accounts lists TEST: expected/) as string,
   })
@@ -81,8 +81,8 @@ test('of what a scenario asserted only that with a limit of time is excused, and
   expect(said({ within: '10min', unseen: true })).toMatchObject({ verdict: 'unknown' })
 })
 
-test('a crowded host excuses what was late, and spoils nothing that came in time', () => {
-  // For a tenth of the time; the client says how late it is as well, and nothing of processors.
+test('an overloaded host explains what was late, and does not affect what was on time', () => {
+  // For a tenth of the time; the client says how late it is as well, and nothing about CPUs.
   const crowded = (events: HistoryEvent[]): HistoryEvent[] =>
     events.flatMap(event =>
       event.type === 'sample' && event.probe === 'host'
@@ -95,12 +95,12 @@ test('a crowded host excuses what was late, and spoils nothing that came in time
   const late = judged(crowded(tell({ ...plannedHandover, bounds: { ...plannedHandover.bounds, convergenceMs: 2000 } })))
   expect(
     late.verdicts.filter(({ verdict }) => verdict !== 'pass').map(({ verdict, why }) => [verdict, why.split(':')[0]]),
-  ).toEqual([['unknown', 'the host was overloaded']])
-  expect(late.spoiled).toContain('the host was overloaded')
+  ).toEqual([['unknown', 'the test host was overloaded']])
+  expect(late.spoiled).toContain('the test host was overloaded')
   expect(judged(crowded(tell(plannedHandover))).verdicts.every(({ verdict }) => verdict === 'pass')).toBe(true)
 })
 
-test('a host that was crowded for a moment excuses what was late then, and nothing else', () => {
+test('a host that was overloaded for a moment explains what was late then, and nothing else', () => {
   const slow = { ...plannedHandover, bounds: { ...plannedHandover.bounds, hostCrowdedMs: 150, convergenceMs: 2000 } }
   const crowded = (from: number, to: number): string | undefined =>
     judged(
@@ -131,7 +131,7 @@ test('answers that come late on a busy host are no refusals; a service that hang
   expect(served({ t: 11_500, ms: 2200 }, { t: 18_200, ms: 1900 })).toBe('fail')
 })
 
-test('a way that loses answers before any fault tells nothing of a cluster elsewhere', () => {
+test('a network path that loses answers before any fault says nothing about a real cluster', () => {
   const served = (twin: boolean, ...interruptions: number[]): string => {
     const events = tell(plannedHandover).map(event => {
       if (event.type === 'run') return { ...event, target: { ...event.target, twin } }
@@ -149,7 +149,7 @@ test('a way that loses answers before any fault tells nothing of a cluster elsew
   expect(served(true, early, 12_000, later)).toBe('fail')
 })
 
-test('it excuses a late announcement of the VIP, not a missing one', () => {
+test('it explains a late announcement of the VIP, not a missing one', () => {
   const announced = (
     busy: (events: HistoryEvent[]) => HistoryEvent[],
     ...changes: Parameters<typeof withChanges>[1][]
@@ -166,21 +166,21 @@ test('it excuses a late announcement of the VIP, not a missing one', () => {
   expect(announced(events => hostLate(events, 0, 99_000))).toBe('fail')
 })
 
-test('a host that was too busy all the time has spoiled it; a healthy run is not spoiled', () => {
-  expect(judged(hostLate(tell(plannedHandover), 0, 99_000)).spoiled).toContain('the host was too busy to measure')
+test('a host that was overloaded throughout calls for a rerun; a healthy run does not', () => {
+  expect(judged(hostLate(tell(plannedHandover), 0, 99_000)).spoiled).toContain('the test host was overloaded: probes ran')
   expect(judged(tell(plannedHandover)).spoiled).toBeUndefined()
 })
 
-test('a single stall has spoiled what was not seen then, and nothing else', () => {
+test('a single stall explains the samples missing at that time, and nothing else', () => {
   const gap = unseen(tell(isolatedActive), 20_000, 22_000)
   expect(judged(gap).verdicts.some(({ verdict }) => verdict === 'unknown')).toBe(true)
   expect(judged(gap).spoiled).toBeUndefined()
-  expect(judged(hostLate(gap, 21_500, 22_500)).spoiled).toContain('the host stood still')
+  expect(judged(hostLate(gap, 21_500, 22_500)).spoiled).toContain('the test host stalled')
   expect(judged(hostLate(gap, 39_500, 40_500)).spoiled).toBeUndefined()
   expect(judged(hostLate(unseen(gap, 30_000, 32_000), 21_500, 22_500)).spoiled).toBeUndefined()
 })
 
-test('a cluster that was not healthy in time is excused by a host that was late in that time', () => {
+test('a cluster that was not healthy in time is explained by a host that was late in that time', () => {
   const events = [
     ...sampleSeries(0, 30, 1000, seconds => sample(seconds, 'host', { lateMs: 3 }, { from: 'harness' })),
     ...sampleSeries(31, 60, 1000, seconds => sample(seconds, 'host', { lateMs: 800 }, { from: 'harness' })),

@@ -123,7 +123,7 @@ describe('an endpoint that takes 4.5 s for every request', () => {
   })
 })
 
-test('a short interruption after recovery does not excuse a long one that follows it', () => {
+test('a short interruption after recovery does not explain a long one that follows it', () => {
   const requests = [failover, { from: 70, to: 71 }, { from: 72, to: 90 }]
   expect(verdictOn('recovery-interrupts-nobody', { requests }).verdict).toBe('fail')
 })

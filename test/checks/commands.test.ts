@@ -58,7 +58,7 @@ test('one that returns at once', () => {
   `)
 })
 
-test('one of which nobody knows', () => {
+test('a command without evidence is unknown', () => {
   expect(judge(record(1, 2), entered(2, 3.5))).toMatchInlineSnapshot(`
     {
       "at": [

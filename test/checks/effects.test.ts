@@ -1,4 +1,4 @@
-// Checks excuse and expect by what a fault does to its node, whatever the fault is called.
+// Checks go by what a fault does to its node, whatever the fault is called.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { effectByName, faultsOf } from '../../harness/checks/analysis/faults.ts'

@@ -1,4 +1,4 @@
-// A healthy cluster keeps every promise of its scenario, however it is broken: no check goes red, or unknown, for a
+// A healthy cluster passes every check of its scenario, however it is broken: no check goes red, or unknown, for a
 // good run.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
@@ -19,17 +19,17 @@ import {
   type TestHistory,
 } from './story.ts'
 
-test.each(stories)('$scenario: every promise is kept', story => {
+test.each(stories)('$scenario: every check passes', story => {
   expect(judgeScenario(viewOf(story)).filter(({ verdict }) => verdict !== 'pass')).toEqual([])
 })
 
-test('what a thawed server held is told, though it is no failure', () => {
+test('the overlap with a thawed server is reported, but does not fail', () => {
   expect(judgeScenario(viewOf(frozenActive)).find(({ check }) => check === 'one-active-at-a-time')?.why).toMatch(
-    /^never two active servers, but for what a thawed one held from 2[45]\.\d+ s to 25\.\d+ s, as it may: /,
+    /^never two active servers, except for the tolerated overlap with a thawed one from 2[45]\.\d+ s to 25\.\d+ s; evidence: /,
   )
 })
 
-test('each place and protocol tells its own outage, and none where it saw none', () => {
+test('each location and protocol has its own outage, or 0 if it saw none', () => {
   expect(
     [isolatedActive, standbyLost].flatMap(story =>
       scenarioOutagesByObserver(viewOf(story)).map(({ fault, seenBy, ms }) => [fault, seenBy, Math.round(ms / 1000)]),
@@ -63,7 +63,7 @@ test('each place and protocol tells its own outage, and none where it saw none',
       ],
       [
         "isolate",
-        "pings from a client that asks for the VIP anew",
+        "pings from a client that resolves the VIP by ARP each time",
         9,
       ],
       [
@@ -98,7 +98,7 @@ test('each place and protocol tells its own outage, and none where it saw none',
       ],
       [
         "power-off",
-        "pings from a client that asks for the VIP anew",
+        "pings from a client that resolves the VIP by ARP each time",
         0,
       ],
       [
@@ -110,7 +110,7 @@ test('each place and protocol tells its own outage, and none where it saw none',
   `)
 })
 
-test('how long it took from the heal to a whole cluster; null where nobody saw it whole', () => {
+test('how long it took from the heal to a healthy cluster; null if it was not seen healthy', () => {
   expect(convergences(viewOf(plannedHandover))).toMatchInlineSnapshot(`
     [
       {
@@ -197,7 +197,7 @@ test('each outage is measured after its fault, with its error bar', () => {
     `)
 })
 
-test('a planned handover, as every check words it', () => {
+test('a planned switchover, as every check words it', () => {
   expect(judgeScenario(viewOf(plannedHandover)).map(({ check, why }) => `${check}: ${why}`)).toMatchInlineSnapshot(`
     [
       "one-active-at-a-time: never two active servers: 826 flight records of primary-node and secondary-node, sql and vip-arp, and every answer at the VIP agree",

@@ -7,7 +7,7 @@ import { viewOf } from './literal.ts'
 import { held, judge, said } from './operations.ts'
 
 describe('a login', () => {
-  const never = 'unknown: the login was not looked at again after the recovery'
+  const never = 'unknown: the login was not checked again after the recovery'
   const worked = 'pass: the login from 1.1 s still worked at 60.1 s'
   test.each([
     ['works', worked, worked],
@@ -27,8 +27,8 @@ describe('a login', () => {
     expect([loginWorksOrEnds, loginSurvives].map(check => said(judge(check, events)))).toEqual(verdicts)
   })
 
-  test('that nobody took is unknown', () => {
-    expect(said(judge(loginSurvives))).toBe('unknown: the login was not seen before the first fault')
+  test('that was never opened is unknown', () => {
+    expect(said(judge(loginSurvives))).toBe('unknown: the login was not checked before the first fault')
   })
 })
 
@@ -46,7 +46,7 @@ describe('a call', () => {
       { wentOn: true, confirmed: true, listed: true },
       'fail: expected e1 to release its call, as it had confirmed the hang-up; it still listed it at 60.1 s',
     ],
-    [undefined, 'unknown: the call through e1 was not looked at again after the recovery'],
+    [undefined, 'unknown: the call through e1 was not checked again after the recovery'],
   ])('%j', (fate, verdict) => {
     expect(said(judge(callsGoOnOrAreReleased, held('call', { listed: true }, fate, 'e1')))).toBe(verdict)
   })

@@ -47,7 +47,7 @@ export const sample = (
   more: { node?: string; from?: string; tookMs?: number } = {},
 ): HistoryEvent => ({ t: seconds * 1000, type: 'sample', probe, value, ...more })
 
-/** One probe's looks at its own rate. */
+/** One probe's samples at its own rate. */
 export const sampleSeries = (
   from: number,
   to: number,

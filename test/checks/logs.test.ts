@@ -1,4 +1,4 @@
-// What the logs tell: bad news whoever asks, errors that nobody expects, and what could not be read of them.
+// The log check: fatal lines, unexpected errors, and logs that could not be read.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
@@ -67,7 +67,7 @@ test('errors that are expected, and nothing else', () => {
   `)
 })
 
-test('bad news of any priority, and an error of no list', () => {
+test('a fatal line of any priority, and an error that is not listed', () => {
   expect(
     judge(
       logs(primary, [
@@ -93,7 +93,7 @@ test('bad news of any priority, and an error of no list', () => {
   `)
 })
 
-test('bad news is excused only by who says that it is bad news', () => {
+test('a fatal line is tolerated only by an entry that says so', () => {
   expect(
     judge(
       logs(primary, [
@@ -127,7 +127,7 @@ test('bad news is excused only by who says that it is bad news', () => {
   `)
 })
 
-test("what the power took is told, and is nobody's fault", () => {
+test("lines lost with the power are reported, but are not missing evidence", () => {
   expect(judge(logs(primary, [], { startedAt: 21_000, logs: [{ ...journal, from: 22_000 }] }), logs(secondary, [])))
     .toMatchInlineSnapshot(`
     {
@@ -236,7 +236,7 @@ test("an error that came while the host stood still is not known to be the produ
   expect(told({ t: 11_000, priority: 6, text: 'Traceback (most recent call last):' })).toBe('fail')
 })
 
-test('nor is one on a host that was too crowded all the time; bad news stays bad', () => {
+test('nor is one on a host that was overloaded throughout; a fatal line still fails', () => {
   const crowded = sampleSeries(0, 30, 1000, seconds =>
     sample(seconds, 'host', { lateMs: 3, waitMs: 900 }, { from: 'harness' }),
   )
@@ -256,7 +256,7 @@ test('nor is one on a host that was too crowded all the time; bad news stays bad
     ])
   expect(told({})).toMatchObject({
     verdict: 'unknown',
-    why: expect.stringContaining('the host was overloaded') as string,
+    why: expect.stringContaining('the test host was overloaded') as string,
   })
   expect(told({ priority: 6, text: 'Traceback (most recent call last):' })).toMatchObject({ verdict: 'fail' })
 })

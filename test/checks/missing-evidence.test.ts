@@ -77,7 +77,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['one-active-at-a-time', 'no-automatic-failback', 'standby-serves-no-gui', 'nothing-stale-promoted'],
   },
   {
-    what: 'no flight record while the disk was read-only, before it was mended',
+    what: 'no flight record while the disk was read-only, before it was healed',
     history: without(readOnlyDisk, event => probe(event, 'flight', primary) && between(event, 12_000, 14_000)),
     unknown: ['one-active-at-a-time', 'no-automatic-failback', 'standby-serves-no-gui', 'vip-announced-after-takeover'],
   },
@@ -92,7 +92,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['no-read-refused-in-service', 'views-agree', 'cluster-converges', 'outage-shorter-than-bound'],
   },
   {
-    what: 'nobody asked at the VIP after the heal',
+    what: 'no samples at the VIP after the heal',
     history: without(
       plannedHandover,
       event => (probe(event, 'vip-tcp') || probe(event, 'vip-https')) && event.t > 30_000,
@@ -105,7 +105,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     ],
   },
   {
-    what: 'nobody asked at the VIP from just before the heal',
+    what: 'no samples at the VIP from just before the heal',
     history: without(
       plannedHandover,
       event => (probe(event, 'vip-tcp') || probe(event, 'vip-https')) && event.t > 24_500 && event.t < 33_000,
@@ -113,7 +113,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['no-read-refused-in-service', 'outage-shorter-than-bound', 'recovery-interrupts-nobody'],
   },
   {
-    what: 'nobody asked for pages for a while in service',
+    what: 'no page samples for a while in service',
     history: without(isolatedActive, event => probe(event, 'vip-https') && between(event, 22_000, 29_000)),
     unknown: ['no-read-refused-in-service', 'outage-shorter-than-bound'],
   },
@@ -131,7 +131,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['reads-see-no-gap'],
   },
   {
-    what: 'nobody asked for longer than the bound',
+    what: 'no samples for longer than the limit',
     history: without(
       isolatedActive,
       event => (probe(event, 'vip-tcp') || probe(event, 'vip-https')) && between(event, 9000, 26_000),
@@ -144,7 +144,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['outage-shorter-than-bound'],
   },
   {
-    what: 'a client whose pings go unanswered to the end, for less than the bound',
+    what: 'a client whose pings go unanswered to the end, for less than the limit',
     history: () =>
       tell(isolatedActive).map(event =>
         probe(event, 'vip-ping-cached') && event.t > 43_500
@@ -172,7 +172,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['vip-announced-after-takeover'],
   },
   {
-    what: 'nobody listened for ARP at the takeover',
+    what: 'no ARP samples at the takeover',
     history: without(isolatedActive, event => probe(event, 'vip-arp') && between(event, 18_000, 25_000)),
     unknown: ['vip-announced-after-takeover'],
   },
@@ -234,7 +234,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['standby-serves-no-gui'],
   },
   {
-    what: 'nobody looked at the own addresses after the heal',
+    what: 'no samples of the own addresses after the heal',
     history: without(plannedHandover, event => probe(event, 'own-tcp') && between(event, 30_000, 34_000)),
     unknown: ['standby-serves-no-gui'],
   },
@@ -284,7 +284,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['writes-stall-shorter-than-bound'],
   },
   {
-    what: 'no account acknowledged after the last heal, for less than the bound',
+    what: 'no account acknowledged after the last heal, for less than the limit',
     history: () =>
       tell(isolatedActive).map(event =>
         event.type === 'op' && event.f === 'create' && event.phase === 'ok' && event.t > 30_000
@@ -302,7 +302,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['load-high-enough'],
   },
   {
-    what: 'an attempt of which no end is told',
+    what: 'an attempt without a recorded result',
     history: without(
       standbyLost,
       event => event.type === 'op' && event.phase === 'ok' && event.f === 'create' && between(event, 13_000, 13_050),
@@ -447,19 +447,19 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
     unknown: ['no-read-refused-in-service', 'reads-see-no-gap'],
   },
   {
-    what: 'no bound outageMs',
+    what: 'no limit outageMs',
     history: limit(plannedHandover, 'outageMs'),
     unknown: ['outage-shorter-than-bound', 'vip-announced-after-takeover'],
   },
   {
-    what: 'no bound writeStallMs',
+    what: 'no limit writeStallMs',
     history: limit(plannedHandover, 'writeStallMs'),
     unknown: ['writes-stall-shorter-than-bound'],
   },
-  { what: 'no bound viewsAgreeMs', history: limit(plannedHandover, 'viewsAgreeMs'), unknown: ['views-agree'] },
-  { what: 'no bound convergenceMs', history: limit(plannedHandover, 'convergenceMs'), unknown: ['cluster-converges'] },
-  { what: 'no bound loadPerSecond', history: limit(plannedHandover, 'loadPerSecond'), unknown: ['load-high-enough'] },
-  { what: 'no bound readGapMs', history: limit(standbyLost, 'readGapMs'), unknown: ['reads-see-no-gap'] },
+  { what: 'no limit viewsAgreeMs', history: limit(plannedHandover, 'viewsAgreeMs'), unknown: ['views-agree'] },
+  { what: 'no limit convergenceMs', history: limit(plannedHandover, 'convergenceMs'), unknown: ['cluster-converges'] },
+  { what: 'no limit loadPerSecond', history: limit(plannedHandover, 'loadPerSecond'), unknown: ['load-high-enough'] },
+  { what: 'no limit readGapMs', history: limit(standbyLost, 'readGapMs'), unknown: ['reads-see-no-gap'] },
 ]
 
 test.each(cases)('$what', ({ history, unknown }) => {

@@ -1,4 +1,4 @@
-// What happens in every healthy run makes no check red or unknown: looks that are late, lost or restarted, answers in
+// What happens in every healthy run makes no check red or unknown: samples that are late, lost or restarted, answers in
 // flight, edges that blur.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
@@ -26,7 +26,7 @@ const inOrder = (events: HistoryEvent[]): HistoryEvent[] => events.toSorted((a, 
 
 const cases: { what: string; history: () => HistoryEvent[] }[] = [
   ...stories.map(story => ({
-    what: `${story.scenario} with every look up to 80 ms late`,
+    what: `${story.scenario} with every sample up to 80 ms late`,
     history: () => {
       let turn = 0
       return inOrder(
@@ -60,7 +60,7 @@ const cases: { what: string; history: () => HistoryEvent[] }[] = [
       ),
   },
   {
-    what: 'a page that began on the old server and came after the handover',
+    what: 'a page that began on the old server and came after the switchover',
     history: () =>
       inOrder([
         ...tell(plannedHandover),
@@ -75,7 +75,7 @@ const cases: { what: string; history: () => HistoryEvent[] }[] = [
       ]),
   },
   {
-    what: 'an sql look that hung on a dying server',
+    what: 'an SQL sample that hung on a dying server',
     history: () =>
       inOrder([
         ...tell(plannedHandover),
@@ -176,7 +176,7 @@ const cases: { what: string; history: () => HistoryEvent[] }[] = [
       tell(isolatedActive).filter(event => !(probe(event, 'sql') && event.node === primary && event.error)),
   },
   {
-    what: 'a database that answers no more, whose last word is told for another second',
+    what: 'a database that answers no more, whose last value is reported for another second',
     history: () =>
       tell(readOnlyDisk).map(event =>
         probe(event, 'flight') && event.node === primary && between(event, 13_730, 15_700)
@@ -201,7 +201,7 @@ const cases: { what: string; history: () => HistoryEvent[] }[] = [
       ),
   },
   {
-    what: 'a server that is mended in place, fails again soon, and is left',
+    what: 'a server that is repaired in place, fails again soon, and is left',
     history: () =>
       tell({
         ...plannedHandover,

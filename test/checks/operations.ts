@@ -39,7 +39,7 @@ export function readBack(seconds: number, node: string, ...records: (string | [s
 export const readRepeated = (seconds: number, ...value: string[]) =>
   operation(seconds, { f: 'read-repeated', node: 'clients' }, { phase: 'ok', value })
 
-/** Taken at 1 s and looked at again at 60 s. */
+/** Taken at 1 s and checked again at 60 s. */
 export function held(client: string, taken: unknown, revisited: unknown, node?: string): HistoryEvent[] {
   const where = { client, ...(node && { node }) }
   return [

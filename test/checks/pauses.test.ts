@@ -42,7 +42,7 @@ const talked = (about, limits) =>
 test.each([
   ['outage-shorter-than-bound', 'outageMs'],
   ['writes-stall-shorter-than-bound', 'writeStallMs'],
-])('%s: what was mended right after people had talked is counted without that', (check, limit) => {
+])('%s: a pause right before the heal is not counted', (check, limit) => {
   const { judge } = checks[check]
   expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [limit]: 7000 })).verdict).toBe('pass')
   expect(judge(talked({ at: 'proof', undoes: 'all-off' }, { [limit]: 3000 })).verdict).toBe('fail')

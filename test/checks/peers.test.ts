@@ -1,4 +1,4 @@
-// The promises of any cluster, given the facts of peers that all serve and hold nothing alone: one, two and six of them.
+// The generic checks, given the facts of peers that all serve and hold nothing alone: one, two and six of them.
 import { expect, test } from 'vitest'
 import { scenariosOf, type Check } from '../../harness/check.ts'
 import { clusterConverges } from '../../harness/checks/cluster-converges.ts'
@@ -81,7 +81,7 @@ const judge = (history: HistoryEvent[]) => scenariosOf(history).flatMap(view => 
 const red = (history: HistoryEvent[]) =>
   Object.fromEntries(judge(history).flatMap(({ check, verdict }) => (verdict === 'pass' ? [] : [[check, verdict]])))
 
-test.each([peerLost(1), peerLost(2), peerLost(6), cutApart])('$scenario: healthy peers keep every promise', story => {
+test.each([peerLost(1), peerLost(2), peerLost(6), cutApart])('$scenario: healthy peers pass every check', story => {
   expect(judge(tellPeers(story)).filter(({ verdict }) => verdict !== 'pass')).toEqual([])
 })
 
@@ -114,12 +114,12 @@ test.each([
     becomes: { 'reads-see-no-gap': 'fail' },
   },
   {
-    what: 'one of six serves nobody while another is lost',
+    what: 'one of six serves no client while another is lost',
     history: silent(peerLost(6), 'peer-3', 10_000, 32_000),
     becomes: { 'outage-shorter-than-bound': 'fail', 'reads-see-no-gap': 'fail' },
   },
   {
-    what: 'a lost peer serves nobody for long after it is back',
+    what: 'a lost peer serves no client for long after it is back',
     history: silent(peerLost(1), 'peer-1', 30_000, 48_000),
     becomes: { 'outage-shorter-than-bound': 'fail' },
   },
@@ -159,7 +159,7 @@ test.each([
     becomes: { 'no-acknowledged-setting-lost': 'fail' },
   },
   {
-    what: 'nobody asked at one of the doors',
+    what: 'no samples at one of the endpoints',
     history: () =>
       tellPeers(peerLost(2)).filter(
         event => !(event.type === 'sample' && event.probe.startsWith('web') && event.node === 'peer-1'),

@@ -1,4 +1,4 @@
-// Peers of an Expressway cluster: every one serves at its own door, nobody holds anything alone, and the configuration of
+// Peers of an Expressway cluster: every one serves at its own endpoint, none is the only primary, and the configuration of
 // the first is copied to the others in a cycle.
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { audits, every, frame, inOrder, worldOf, type Fault, type Machine } from './small-clusters.ts'

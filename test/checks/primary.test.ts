@@ -42,7 +42,7 @@ test.each<[string, Primaries, string]>([
     { primary: { n1: [[0, 19]], n2: [[14, until]] }, clockErrorMs: 6000 },
     'unknown',
   ],
-  ['a handover with a gap, by clocks that may be off by 20 ms', { clockErrorMs: 20 }, 'pass'],
+  ['a switchover with a gap, by clocks that may be off by 20 ms', { clockErrorMs: 20 }, 'pass'],
   [
     'an old and a new start that answer in turns of 4 s',
     { answeredBy: s => (s < 14 || (s < 40 && s % 8 < 4) ? 'old' : 'new') },

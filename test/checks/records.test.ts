@@ -23,12 +23,12 @@ describe('no-acknowledged-record-lost', () => {
       [
         'a line that is in the history twice is one acknowledgement',
         [[invoke, ok]],
-        'pass: every acknowledged record is there (1), through clients, and no refused one (0); those of unknown fate may be there or not (0)',
+        'pass: all 1 acknowledged records are stored, and none of the 0 refused; 0 without a clear answer may be stored or not; read back through clients',
       ],
       [
         'a second acknowledgement at another time is still a loss',
         [write(2, 'a')],
-        'fail: expected each record to be acknowledged once; acknowledged again, so the first was lost on the way: a',
+        'fail: expected each record to be acknowledged once; acknowledged twice, so the first write was lost: a',
       ],
       [
         'replicas that disagree on a write without an answer',
@@ -48,7 +48,7 @@ describe('content-is-intact', () => {
       [
         'the same text everywhere',
         [readBack(9, 'n2', ['a', text])],
-        'pass: the records hold exactly what was written: 1 through clients and 1 through n2',
+        'pass: the records contain exactly what was written: 1 through clients and 1 through n2',
       ],
       [
         'recoded on one replica',
@@ -68,7 +68,7 @@ describe('content-is-intact', () => {
       [
         'a replica that gave only names',
         [readBack(9, 'n2', 'a')],
-        'unknown: the content of no record was read through n2 at 9.1 s',
+        'unknown: no record content was read through n2 at 9.1 s',
       ],
       [
         'a replica that could not be read',
@@ -128,7 +128,7 @@ describe('records-keep-their-order', () => {
 
 describe('failed-writes-work-when-repeated', () => {
   const expected =
-    'fail: expected the record b, which failed at 2 s (before any fault), to be written when repeated; at 10.1 s it'
+    'fail: expected every retried record to be stored; b failed at 2 s (before any fault), and its retry at 10.1 s'
   table(
     'failed-writes-work-when-repeated',
     [write(1, 'a'), write(2, 'b', 'fail'), readBack(9, 'clients', 'a')],
@@ -136,7 +136,7 @@ describe('failed-writes-work-when-repeated', () => {
       [
         'acknowledged and stored',
         [repeat(10, 'b', 'ok'), readRepeated(11, 'b')],
-        'pass: 1 of the 1 failed writes were repeated, and each one worked',
+        'pass: 1 of the 1 failed writes were retried, and each retry succeeded',
       ],
       ['refused again', [repeat(10, 'b', 'fail'), readRepeated(11)], `${expected} was refused: no`],
       ['no answer again', [repeat(10, 'b', 'info'), readRepeated(11)], `${expected} failed again: no`],
@@ -145,14 +145,14 @@ describe('failed-writes-work-when-repeated', () => {
         [repeat(10, 'b', 'ok'), readRepeated(11)],
         `${expected} was acknowledged, but is not stored`,
       ],
-      ['not read back', [repeat(10, 'b', 'ok')], 'unknown: the repeated writes were not read back: nobody read them'],
-      ['not repeated', [], 'unknown: 1 writes failed, and none was repeated'],
+      ['not read back', [repeat(10, 'b', 'ok')], 'unknown: the retried writes were not read back: no read was attempted'],
+      ['not repeated', [], 'unknown: 1 writes failed, and none was retried'],
     ],
   )
 
   table(
     'failed-writes-work-when-repeated',
     [write(1, 'a'), write(2, 'b', 'info'), readBack(9, 'clients', 'a', 'b')],
-    [['nothing to repeat', [], 'pass: none of 2 writes failed without leaving its record, so none was repeated']],
+    [['nothing to repeat', [], 'pass: none of 2 writes failed without storing its record, so none was retried']],
   )
 })

@@ -1,4 +1,4 @@
-// What no other check looks at has a sign somewhere on the product's face: it is another one after the faults.
+// A change that no other check covers shows on one of the product's pages or commands after the faults.
 import { expect, test } from 'vitest'
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import type { HistoryEvent, MayDiffer } from '../../harness/history/history.ts'
@@ -50,7 +50,7 @@ test.each([
   ['a setting that is another one', { 'NTP server 1': '10.0.0.8' }, '- 10.0.0.9\n+ 10.0.0.8'],
   ['an alarm that stays', { Alarms: 'Cluster replication error' }, 'Alarms:\n+ Cluster replication error'],
   ['a list that lost an entry', { Rules: '1 deny 10.9.9.1' }, '- 2 deny 10.9.9.2'],
-  ['a list in another order', { Rules: '2 deny 10.9.9.2\n1 deny 10.9.9.1' }, 'the same in another order'],
+  ['a list in another order', { Rules: '2 deny 10.9.9.2\n1 deny 10.9.9.1' }, 'the same lines in a different order'],
   ['a session that was ended', { Sessions: '' }, '- admin from 10.0.0.7'],
   ['a disk that is read-only', { 'Disk /': '250 GB, ext4, read-only' }, '+ 250 GB, ext4, read-only'],
   ['a clock with another zone', { 'System time': '13:02:59 UTC' }, '+ 13:02:59 UTC'],
@@ -135,6 +135,6 @@ test('what could not be read before is not held against the cluster', () => {
     )
   expect(showsTheSameAsBefore.judge(view('no such page', healthy)).verdict).toBe('pass')
   expect(showsTheSameAsBefore.unwatched?.({ ...view('no such page', 'no such page'), run: undefined })).toBe(
-    'nothing of it could be read before the first fault',
+    'no page or command could be read before the first fault',
   )
 })

@@ -1,4 +1,4 @@
-// Clusters that are no SSM, as literal as a model can make them: nodes that change at given moments, watched at the doors
+// Clusters that are no SSM, as literal as a model can make them: nodes that change at given moments, probed at endpoints
 // and on the nodes.
 import type { Effect, HistoryEvent } from '../../harness/history/history.ts'
 

@@ -303,7 +303,7 @@ export const frozenActive: TestHistory = {
 
 /**
  * The disk of the active server turns read-only: its database dies, the standby takes over, and the lost server is
- * switched off and on to mend it.
+ * switched off and on to repair it.
  */
 export const readOnlyDisk: TestHistory = {
   scenario: 'ssm/read-only-disk',
@@ -333,7 +333,7 @@ export const readOnlyDisk: TestHistory = {
 }
 
 /**
- * The heartbeat network is cut again and again, each time for less than it takes until console and page are asked anew.
+ * The heartbeat network is cut again and again, each time for less than it takes until console and page are polled again.
  */
 export const heartbeatCuts: TestHistory = {
   scenario: 'ssm/heartbeat-cuts',

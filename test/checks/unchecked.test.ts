@@ -1,4 +1,4 @@
-// A promise that only assertions show is none where all of them were left out; one that was made counts.
+// A check that consists of assertions is not checked if all of them were skipped, and judged by any that was made.
 import { expect, test } from 'vitest'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { step, viewOf } from './literal.ts'
@@ -27,6 +27,6 @@ test('one was made: it is judged by that', () => {
   ])
 })
 
-test('nothing was asserted, and nothing left out: nobody knows', () => {
+test('nothing was asserted, and nothing skipped: unknown', () => {
   expect(judgeScenario(view([]))).toMatchObject([{ check: 'gui-as-documented', verdict: 'unknown' }])
 })

@@ -1,4 +1,4 @@
-// Where nobody states how long a view may lag, one that agrees in the end has lagged, and one that never does is no pass.
+// Without a stated limit for lag, a view that agrees in the end passes, and one that never does is unknown.
 import { expect, test } from 'vitest'
 import { viewsAgree } from '../../harness/checks/views-agree.ts'
 import { limitsFor } from '../../harness/scenario.ts'
@@ -37,6 +37,6 @@ test.each([
   ['one that did not', Infinity, 'unknown'],
 ])('%s: %s', (_, from, verdict) => expect(judged(from)).toBe(verdict))
 
-test('a limit that somebody stated is the only one', () => {
+test('a stated limit is the only one', () => {
   expect(judged(Infinity, { viewsAgreeMs: 'the target file' })).toBe('pass')
 })

@@ -1,4 +1,4 @@
-// Where nobody states how long a node may hold what it has without a majority, one that never gives it up fails.
+// Without a stated limit for demotion, a primary that never steps down without a majority fails.
 import { expect, test } from 'vitest'
 import { minorityHoldsNothing } from '../../harness/checks/minority-holds-nothing.ts'
 import { nobodyStates } from '../../harness/scenario.ts'

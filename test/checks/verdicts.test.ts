@@ -1,4 +1,4 @@
-// What each check says, whole: one small history for each verdict it can give.
+// The full reason of each check: one small history for each verdict it can give.
 import { expect, test } from 'vitest'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import type { ScenarioView } from '../../harness/check.ts'
@@ -64,7 +64,7 @@ test('no-acknowledged-account-lost', () => {
         "unanswered-write",
       ],
       "verdict": "fail",
-      "why": "expected each account to be acknowledged once; acknowledged again, so the first was lost on the way: 17",
+      "why": "expected each account to be acknowledged once; acknowledged twice, so the first write was lost: 17",
     }
   `)
   expect(judge('no-acknowledged-account-lost', view(read(4, [17]), read(10, [17, 18], primary))))
@@ -502,7 +502,7 @@ test('a fault that comes while writes still stall hits a cluster under load, whe
   expect(verdict([], acks(9, 11), asked)).toBe('unknown')
 })
 
-test('promises that only the scenario can see', () => {
+test('checks that consist of assertions', () => {
   const page = step(3, 'the page of a healthy cluster', 'gui-as-documented', 'pass', 'the document')
   const verdicts = (...events: HistoryEvent[][]) => judgeScenario(viewOf({}, ...events), ['gui-as-documented'])
   expect(verdicts(page)).toMatchInlineSnapshot(`
@@ -555,7 +555,7 @@ test('promises that only the scenario can see', () => {
   `)
 })
 
-test('an assertion that failed is never lost, whatever was promised', () => {
+test('an assertion that failed is never lost, whichever checks the scenario lists', () => {
   const view = viewOf(
     {},
     ack(1, 17),

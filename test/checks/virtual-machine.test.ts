@@ -1,4 +1,4 @@
-// The promises of any cluster, given the facts of three nodes with one management VM: kept by a healthy cluster, and
+// The generic checks, given the facts of three nodes with one management VM: kept by a healthy cluster, and
 // broken by each misbehaviour alone.
 import { expect, test } from 'vitest'
 import { scenariosOf, type Check } from '../../harness/check.ts'
@@ -185,7 +185,7 @@ const judge = (history: HistoryEvent[]) => scenariosOf(history).flatMap(view => 
 const red = (history: HistoryEvent[]) =>
   Object.fromEntries(judge(history).flatMap(({ check, verdict }) => (verdict === 'pass' ? [] : [[check, verdict]])))
 
-test.each([powerLoss, isolation, hang, twoNodesLost])('$scenario: a healthy cluster keeps every promise', story => {
+test.each([powerLoss, isolation, hang, twoNodesLost])('$scenario: a healthy cluster passes every check', story => {
   expect(judge(tellVm(story)).filter(({ verdict }) => verdict !== 'pass')).toEqual([])
 })
 
@@ -359,7 +359,7 @@ test.each([
     becomes: { 'nothing-left-behind': 'fail' },
   },
   {
-    what: 'nobody looked at the API',
+    what: 'no samples of the API',
     history: () => tellVm(powerLoss).filter(event => !(event.type === 'sample' && event.probe.startsWith('api'))),
     becomes: {
       'one-management-vm-at-a-time': 'unknown',

@@ -1,5 +1,5 @@
 // Three nodes and one management VM, as ZStack has them: exactly one node runs it, and a minority runs none. GUI and API
-// are doors at the VM's own address.
+// are endpoints at the VM's own address.
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { audits, every, frame, inOrder, worldOf, type Fault, type Machine } from './small-clusters.ts'
 

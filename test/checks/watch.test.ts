@@ -1,5 +1,5 @@
 // A node that was switched off says nothing until it has booted: a boot's time is excused, a real server's by the
-// target's own bound.
+// target's own limit.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import { notRunning } from '../../harness/checks/analysis/watch.ts'
@@ -21,7 +21,7 @@ function toleratedFor(limits: Record<string, number>, twin = true): number {
   return (stretch?.to ?? NaN) - healed
 }
 
-test('half a minute, or as long as the target allows for getting whole again', () => {
+test('half a minute, or as long as the target allows for recovery', () => {
   expect(toleratedFor({})).toBe(30_000)
   expect(toleratedFor({ convergenceMs: 10_000 })).toBe(30_000)
   expect(toleratedFor({ convergenceMs: 90_000 })).toBe(90_000)

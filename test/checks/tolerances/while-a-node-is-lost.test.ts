@@ -69,7 +69,7 @@ describe('lists-are-current', () => {
     ['a record that is lost for good is no stale read', 'power-off', [list('lost')], ['pass']],
     ['no list in a partition', 'isolate', [refused], ['pass', 'list-refused-in-partition']],
     ['no list while a node is off', 'power-off', [refused], ['fail']],
-    ['nobody asked', 'power-off', [], ['unknown']],
+    ['no samples', 'power-off', [], ['unknown']],
   ])('%s', (_, kind, events, expected) =>
     expect(judged(listsAreCurrent, during(kind, written, events))).toEqual(expected),
   )
@@ -132,7 +132,7 @@ describe('lost-nodes-are-told', () => {
     ['shown as working again within the limit', flickers, ['fail']],
     ['no limit, and unnoticed for 20 s', unstated(loss(30.5, () => true)), ['pass', 'time-to-notice']],
     ['no limit, and unnoticed for 21 s', unstated(loss(31.5, () => true)), ['unknown', 'time-to-notice']],
-    ['nobody asked', during('power-off'), ['unknown']],
+    ['no samples', during('power-off'), ['unknown']],
   ])('%s', (_, view, expected) => expect(outcome(check().judge(view))).toEqual(expected))
 
   const unsampled = (healed: number) =>

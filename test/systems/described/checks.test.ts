@@ -62,7 +62,7 @@ test('a node whose command is late has not said no: nothing is known', () => {
     ),
   ).toMatchObject({
     verdict: 'unknown',
-    why: expect.stringContaining('there is no word of n1 whether it holds the service from 12'),
+    why: expect.stringContaining('there is no sample of the role of n1 for'),
   })
 })
 

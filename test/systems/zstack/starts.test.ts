@@ -25,7 +25,7 @@ test('two starts for one fault are detected by their processes', () => {
   expect(judge(seconds => (seconds < 20 ? [] : [8]))).toMatchObject({ verdict: 'pass' })
   expect(judge(seconds => (seconds < 20 ? [] : seconds < 25 ? [8] : [9]))).toMatchObject({
     verdict: 'fail',
-    why: expect.stringContaining('it answered as a new one at 25 s'),
+    why: expect.stringContaining('restart was seen at 25 s'),
   })
 })
 
