@@ -32,11 +32,10 @@ export const everyFaultProvenAndHealed: Check = {
         ...(faults.length === 0 ? [finding('no fault was injected')] : []),
         ...faults
           .filter(fault => !unhealed(view, fault))
-          .flatMap(fault =>
-            gapsOf(fault).map(why =>
-              finding(`${named(fault)}, requested ${said(fault, 'requested')}: ${why}`, fault.began),
-            ),
-          ),
+          .flatMap(fault => {
+            const gaps = gapsOf(fault).join(', ')
+            return gaps ? finding(`${named(fault)}, requested ${said(fault, 'requested')}: ${gaps}`, fault.began) : []
+          }),
       ],
       seen: () =>
         finding(

@@ -49,6 +49,9 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
       const lengthMs = steady.reduce((sum, { from, to }) => sum + to - from, 0)
       const count = acknowledged.filter(t => steady.some(({ from, to }) => t >= from && t <= to)).length
       const rate = lengthMs > 0 ? count / (lengthMs / 1000) : 0
+      const observed =
+        `${rate.toFixed(1)} ${thing}s were acknowledged per second without a fault ` +
+        `(${count} in ${sayMs(lengthMs)})`
       const missing: Finding[] = []
       if (attempts.length === 0) missing.push(finding(`no client tried to ${writes.create} ${one(thing)}`))
       else if (lengthMs < steadyMs)
@@ -57,13 +60,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
             `there were only ${sayMs(lengthMs)} of load without a fault or an outage, too little to measure its rate`,
           ),
         )
-      else if (rate < limit.limit)
-        missing.push(
-          finding(
-            `expected at least ${limit.said} ${thing}s acknowledged per second without a fault; ` +
-              `observed ${rate.toFixed(1)} (${count} in ${sayMs(lengthMs)})`,
-          ),
-        )
+      else if (rate < limit.limit) missing.push(finding(`expected a rate of at least ${limit.said}; ${observed}`))
       for (const fault of faults) {
         const justBefore = fault.began - steadyMs
         const wasAcknowledged = (since: number): boolean => acknowledged.some(t => t > since && t <= fault.began)
@@ -93,11 +90,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
       return conclude({
         broken: [],
         missing: [...missing, ...hostUnseen(view), ...(late ? [late] : [])],
-        seen: () =>
-          finding(
-            `${rate.toFixed(1)} ${thing}s were acknowledged per second without a fault (${count} in ` +
-              `${sayMs(lengthMs)}); minimum ${limit.said}`,
-          ),
+        seen: () => finding(`${observed}; minimum ${limit.said}`),
       })
     },
   }

@@ -116,9 +116,9 @@ export function nothingAcknowledgedLost({
         tolerated: [unclear.length > 0 && unansweredWrite],
         seen: () =>
           finding(
-            `all ${acknowledged.length} acknowledged ${thing}s are stored${mayListTwice ? '' : ' once'}, ` +
-              `and none of the ${tried.filter(({ refused }) => refused).length} refused; ` +
-              `${unclear.length} without a clear answer may be stored or not; ` +
+            `every acknowledged ${thing} is stored${mayListTwice ? '' : ' once'}, and no refused one is: ` +
+              `${acknowledged.length} acknowledged, ${tried.filter(({ refused }) => refused).length} refused, ` +
+              `${unclear.length} without a clear answer; ` +
               `read back through ${surfaces.map(({ surface }) => surface).join(', ')}`,
             ...surfaces.map(({ read }) => read.completed),
           ),

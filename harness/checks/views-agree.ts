@@ -150,7 +150,7 @@ function disagreements(view: ScenarioView, what: string, views: View[], limit: A
   const [worst] = found
   if (!worst) return []
   const others = new Set(found.map(({ pair }) => pair)).size - 1
-  const also = others > 0 ? `; ${others} other ${others === 1 ? 'pair' : 'pairs'} of views also disagree` : ''
+  const also = others > 0 ? `; other pairs of views that disagree: ${others}` : ''
   return [
     tooLate(
       { byMs: worst.lengthMs - limit.limit, from: worst.from, to: worst.to },

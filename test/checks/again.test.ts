@@ -9,9 +9,21 @@ test('ten failovers that are alike pass, whatever the roles need', () => {
 
 test.each<[string, (index: number) => Partial<Turn>, string]>([
   ['take longer and longer', index => ({ outageS: 1 + index }), 'the last at least 7.99 s each'],
-  ['leave processes', index => ({ processes: 40 + 2 * index }), 'processes on primary-node: at most 44 after the first, at least 54 after the last'],
-  ['leave memory', index => ({ memoryMb: 300 + 60 * index }), 'MiB of memory on primary-node: at most 420 after the first, at least 720 after the last'],
-  ['leave copies on a disk', index => ({ diskMb: 900 + 30 * index }), 'MiB on the disk at / on primary-node: at most 960 after the first, at least 1110'],
+  [
+    'leave processes',
+    index => ({ processes: 40 + 2 * index }),
+    'processes on primary-node: at most 44 after the first, at least 54 after the last',
+  ],
+  [
+    'leave memory',
+    index => ({ memoryMb: 300 + 60 * index }),
+    'MiB of memory on primary-node: at most 420 after the first, at least 720 after the last',
+  ],
+  [
+    'leave copies on a disk',
+    index => ({ diskMb: 900 + 30 * index }),
+    'MiB on the disk at / on primary-node: at most 960 after the first, at least 1110',
+  ],
 ])('failovers that %s are seen', (_what, turn, seen) => {
   const { verdict, why } = judge(10, turn)
   expect(verdict).toBe('fail')
@@ -24,7 +36,10 @@ test('one slow failover is no trend, and an overloaded host explains slow ones',
 })
 
 test('too few rounds are unknown', () => {
-  expect(judge(3, () => ({}))).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('there were 3 rounds') })
+  expect(judge(3, () => ({}))).toMatchObject({
+    verdict: 'unknown',
+    why: expect.stringContaining('there were 3 rounds'),
+  })
 })
 
 test('what a node prints is understood, and nothing is none', () => {

@@ -167,7 +167,9 @@ test('it explains a late announcement of the VIP, not a missing one', () => {
 })
 
 test('a host that was overloaded throughout calls for a rerun; a healthy run does not', () => {
-  expect(judged(hostLate(tell(plannedHandover), 0, 99_000)).spoiled).toContain('the test host was overloaded: probes ran')
+  expect(judged(hostLate(tell(plannedHandover), 0, 99_000)).spoiled).toContain(
+    'the test host was overloaded: probes ran',
+  )
   expect(judged(tell(plannedHandover)).spoiled).toBeUndefined()
 })
 

@@ -30,7 +30,7 @@ test('one that returns when it is done', () => {
         3500,
       ],
       "verdict": "pass",
-      "why": "what they say was done when they returned: ha_cluster_stop on primary-node",
+      "why": "each command had finished its work when it returned: ha_cluster_stop on primary-node",
     }
   `)
 })
@@ -43,7 +43,7 @@ test('one that returns at once', () => {
         2100,
       ],
       "verdict": "fail",
-      "why": "expected ha_cluster_stop on primary-node to return once HA has stopped; it returned at 2.05 s, and that was so 950 ms later",
+      "why": "expected ha_cluster_stop to return only once HA has stopped; on primary-node it returned at 2.05 s, 950 ms too early",
     }
   `)
   expect(judge(record(9), entered(2, 2.05))).toMatchInlineSnapshot(`
@@ -53,7 +53,7 @@ test('one that returns at once', () => {
         2100,
       ],
       "verdict": "fail",
-      "why": "expected ha_cluster_stop on primary-node to return once HA has stopped; it returned at 2.05 s, and that was never so",
+      "why": "expected ha_cluster_stop to return only once HA has stopped; on primary-node it returned at 2.05 s, but that never happened",
     }
   `)
 })
@@ -65,14 +65,14 @@ test('a command without evidence is unknown', () => {
         3500,
       ],
       "verdict": "unknown",
-      "why": "nobody looked at primary-node within 1 s after ha_cluster_stop returned there, at 3.5 s",
+      "why": "primary-node was not sampled within 1 s after ha_cluster_stop returned at 3.5 s",
     }
   `)
   expect(judge(record(3), entered(2, 2.05, 'info'))).toMatchInlineSnapshot(`
     {
       "at": [],
       "verdict": "unknown",
-      "why": "no such command was entered",
+      "why": "none of these commands was run",
     }
   `)
 })

@@ -200,24 +200,24 @@ test('each outage is measured after its fault, with its error bar', () => {
 test('a planned switchover, as every check words it', () => {
   expect(judgeScenario(viewOf(plannedHandover)).map(({ check, why }) => `${check}: ${why}`)).toMatchInlineSnapshot(`
     [
-      "one-active-at-a-time: never two active servers: 826 flight records of primary-node and secondary-node, sql and vip-arp, and every answer at the VIP agree",
-      "no-acknowledged-account-lost: every acknowledged account is there once (729), through vip, primary-node, secondary-node, and no refused one (0); those of unknown fate may be there or not (2)",
+      "one-active-at-a-time: never two active servers; evidence: 826 flight records of primary-node and secondary-node, sql, vip-arp and every answer at the VIP",
+      "no-acknowledged-account-lost: every acknowledged account is stored once, and no refused one is: 729 acknowledged, 0 refused, 2 without a clear answer; read back through vip, primary-node, secondary-node",
       "no-write-refused-in-service: none of 686 accounts was refused in 35.0 s of service",
-      "no-read-refused-in-service: none of 6905 attempts in service was refused; all were answered",
+      "no-read-refused-in-service: none of 6905 attempts outside an outage was refused; all were answered",
       "replication-runs-from-active-to-standby: the active server streamed to the standby over the heartbeat network at all 2 fault-free checkpoints: primary-node at 10 s, secondary-node at 41.46 s",
       "views-agree: the GUI, consoles, SQL and network agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
       "no-automatic-failback: each change of the active server followed a fault: primary-node → secondary-node at 10.4 s (ha-stop on primary-node)",
       "standby-serves-no-gui: while not active primary-node refused 112 connections, secondary-node refused 28 connections; active servers accepted 166",
-      "cluster-converges: whole again at most 4.46 s after the heal; allowed are 30 s (convergence): 0.15 × the bound",
+      "cluster-converges: healthy again at most 4.46 s after the heal; limit 30 s (convergence), 15 % of it used",
       "every-fault-proven-and-healed: the fault was proven and proven healed: ha-stop on primary-node (at 11 s, at 28 s)",
-      "nothing-left-behind: nothing is left on primary-node and secondary-node",
-      "logs-tell-no-bad-news: no bad news and no unexpected error in the logs of primary-node: journal; secondary-node: journal",
-      "load-high-enough: 19.6 accounts were acknowledged per second while nothing was broken (417 in 21.25 s); needed are 5 (minWriteRate)",
-      "outage-shorter-than-bound: the longest outage was 100 ms ± 10 ms after ha-stop on primary-node, by vip-tcp from harness; allowed are 15 s (outage: T2 8 s, promotion 4 s, slack): 0.01 × the bound",
+      "nothing-left-behind: no leaked state on primary-node and secondary-node",
+      "logs-tell-no-bad-news: no fatal line and no unexpected error in the logs of primary-node: journal; secondary-node: journal",
+      "load-high-enough: 19.6 accounts were acknowledged per second without a fault (417 in 21.25 s); minimum 5 (minWriteRate)",
+      "outage-shorter-than-bound: the longest outage was 100 ms ± 10 ms after ha-stop on primary-node, seen by vip-tcp from harness; limit 15 s (outage: T2 8 s, promotion 4 s, slack), 1 % of it used",
       "recovery-interrupts-nobody: nothing interrupted clients after the heal",
-      "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 2.14 s, from 10.3 s to 12.43 s; allowed are 15 s (writeStall): 0.14 × the bound",
+      "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 2.14 s, from 10.3 s to 12.43 s; limit 15 s (writeStall), 14 % of it used",
       "vip-announced-after-takeover: secondary-node announced the VIP at 10.41 s, 13 ms after taking it; the old owner sent no frame afterwards",
-      "console-as-documented: its one assertion held: the cluster settles",
+      "console-as-documented: the only assertion held: the cluster settles",
     ]
   `)
 })
@@ -231,7 +231,7 @@ test('a standby that is behind stays what it is, as its checks word it', () => {
   expect(verdicts.map(({ check, why }) => `${check}: ${why}`)).toMatchInlineSnapshot(`
     [
       "nothing-stale-promoted: the standby was 140 acknowledged accounts behind and was not promoted from 20.15 s to 30 s while primary-node was down (power-off on primary-node)",
-      "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 7.14 s, from 30 s to 37.14 s; allowed are 15 s (writeStall): 0.48 × the bound",
+      "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 7.14 s, from 30 s to 37.14 s; limit 15 s (writeStall), 48 % of it used",
       "no-automatic-failback: primary-node held the VIP all the time",
     ]
   `)

@@ -62,7 +62,7 @@ test('errors that are expected, and nothing else', () => {
         "expected-log-lines",
       ],
       "verdict": "pass",
-      "why": "no bad news and no unexpected error in the logs of primary-node: journal; 1 expected; secondary-node: journal",
+      "why": "no fatal line and no unexpected error in the logs of primary-node: journal; 1 expected; secondary-node: journal",
     }
   `)
 })
@@ -88,7 +88,7 @@ test('a fatal line of any priority, and an error that is not listed', () => {
         12000,
       ],
       "verdict": "fail",
-      "why": "primary-node: ssm-web told bad news (an exception that nobody caught) in journal at 11 s, 3 times (900 ms after power-off on primary-node was proven (10.1 s)): Traceback (most recent call last): … ValueError: no; secondary-node: pacemaker-execd told an error that nobody expects in journal at 12 s (1.9 s after power-off on primary-node was proven (10.1 s)): error: it did not work",
+      "why": "primary-node: ssm-web logged a fatal line (an exception that nobody caught) in journal at 11 s, 3 times (900 ms after power-off on primary-node was proven at 10.1 s): Traceback (most recent call last): … ValueError: no; secondary-node: pacemaker-execd logged an unexpected error in journal at 12 s (1.9 s after power-off on primary-node was proven at 10.1 s): error: it did not work",
     }
   `)
 })
@@ -122,25 +122,25 @@ test('a fatal line is tolerated only by an entry that says so', () => {
         "expected-log-lines",
       ],
       "verdict": "fail",
-      "why": "secondary-node: postgres told bad news (a process was killed) in journal at 11 s (900 ms after power-off on primary-node was proven (10.1 s)): LOG:  server process (PID 9) was terminated by signal 11: Segmentation fault",
+      "why": "secondary-node: postgres logged a fatal line (a process was killed) in journal at 11 s (900 ms after power-off on primary-node was proven at 10.1 s): LOG:  server process (PID 9) was terminated by signal 11: Segmentation fault",
     }
   `)
 })
 
-test("lines lost with the power are reported, but are not missing evidence", () => {
+test('lines lost with the power are reported, but are not missing evidence', () => {
   expect(judge(logs(primary, [], { startedAt: 21_000, logs: [{ ...journal, from: 22_000 }] }), logs(secondary, [])))
     .toMatchInlineSnapshot(`
-    {
-      "at": [
-        30000,
-      ],
-      "tolerances": [
-        "log-starts-late",
-      ],
-      "verdict": "pass",
-      "why": "no bad news and no unexpected error in the logs of primary-node: journal from 22 s on (started anew at 21 s: its last words before may be gone); secondary-node: journal",
-    }
-  `)
+      {
+        "at": [
+          30000,
+        ],
+        "tolerances": [
+          "log-starts-late",
+        ],
+        "verdict": "pass",
+        "why": "no fatal line and no unexpected error in the logs of primary-node: journal from 22 s on (rebooted at 21 s, so its last lines before that may be missing); secondary-node: journal",
+      }
+    `)
 })
 
 test('what could not be read is not known to be good', () => {
@@ -162,19 +162,19 @@ test('what could not be read is not known to be good', () => {
         30000,
       ],
       "verdict": "unknown",
-      "why": "primary-node: 4 more errors are not in the history; primary-node: journal could not be read: Permission denied; primary-node: 12 lines of /var/log/x were too many to be kept; and 1 more",
+      "why": "primary-node: 4 more errors are not in the history; primary-node: journal could not be read: Permission denied; primary-node: 12 lines of /var/log/x were dropped because there were too many; and 1 more",
     }
   `)
   expect(judge(logs(primary, []), { t: 30_000, type: 'sample', probe: 'logs', node: secondary, error: 'timeout' }))
     .toMatchInlineSnapshot(`
-    {
-      "at": [
-        30000,
-      ],
-      "verdict": "unknown",
-      "why": "the logs of secondary-node could not be read: timeout (at 30 s)",
-    }
-  `)
+      {
+        "at": [
+          30000,
+        ],
+        "verdict": "unknown",
+        "why": "the logs of secondary-node could not be read at 30 s: timeout",
+      }
+    `)
   expect(judge(logs(primary, []))).toMatchInlineSnapshot(`
     {
       "at": [],
@@ -188,7 +188,7 @@ test('what could not be read is not known to be good', () => {
         30000,
       ],
       "verdict": "unknown",
-      "why": "logs of primary-node at 30 s says {"since":1000,"startedAt":-5000,"logs":[{"log":"journal",…, which is no value of this probe",
+      "why": "logs of primary-node at 30 s has the invalid value {"since":1000,"startedAt":-5000,"logs":[{"log":"journal",…",
     }
   `)
 })
@@ -203,7 +203,7 @@ test('without lists there is nothing to judge by', () => {
   expect(wrong.map(begin => verdictOn(begin, [logs(primary, []), logs(secondary, [])]))).toEqual(
     wrong.map(() => ({
       verdict: 'unknown',
-      why: "the scenario's begin carries no lists of bad news and expected lines, so there is nothing to judge by",
+      why: 'the history has no lists of fatal and expected log lines',
       at: [],
     })),
   )

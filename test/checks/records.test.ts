@@ -23,7 +23,7 @@ describe('no-acknowledged-record-lost', () => {
       [
         'a line that is in the history twice is one acknowledgement',
         [[invoke, ok]],
-        'pass: all 1 acknowledged records are stored, and none of the 0 refused; 0 without a clear answer may be stored or not; read back through clients',
+        'pass: every acknowledged record is stored, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through clients',
       ],
       [
         'a second acknowledgement at another time is still a loss',
@@ -145,7 +145,11 @@ describe('failed-writes-work-when-repeated', () => {
         [repeat(10, 'b', 'ok'), readRepeated(11)],
         `${expected} was acknowledged, but is not stored`,
       ],
-      ['not read back', [repeat(10, 'b', 'ok')], 'unknown: the retried writes were not read back: no read was attempted'],
+      [
+        'not read back',
+        [repeat(10, 'b', 'ok')],
+        'unknown: the retried writes were not read back: no read was attempted',
+      ],
       ['not repeated', [], 'unknown: 1 writes failed, and none was retried'],
     ],
   )

@@ -67,7 +67,7 @@ test('the difference is shown as a review shows it', () => {
         20000,
       ],
       "verdict": "fail",
-      "why": "expected the cluster to show what it showed before the first fault; 2 of 14 facts differ: NTP server 1 and Sessions
+      "why": "expected the same output as before the first fault; 2 of 14 facts differ: NTP server 1 and Sessions
     node-2, the Overview, NTP server 1:
     - 10.0.0.9
     + 10.0.0.8
@@ -80,17 +80,17 @@ test('the difference is shown as a review shows it', () => {
 test('roles, times and what this run made may differ', () => {
   expect(judge({ Role: 'Standby', 'System time': '14:09:59 CET', Rules: `${healthy.Rules}\n3 deny hw-test-7` }))
     .toMatchInlineSnapshot(`
-    {
-      "at": [
-        20000,
-      ],
-      "tolerances": [
-        "changing-facts",
-      ],
-      "verdict": "pass",
-      "why": "14 facts are as they were, by 2 readings",
-    }
-  `)
+      {
+        "at": [
+          20000,
+        ],
+        "tolerances": [
+          "changing-facts",
+        ],
+        "verdict": "pass",
+        "why": "14 facts in 2 readings are unchanged",
+      }
+    `)
 })
 
 test('what may be another one than before has to be the same on all nodes', () => {
@@ -106,7 +106,7 @@ test('what may be another one than before has to be the same on all nodes', () =
         "changing-facts",
       ],
       "verdict": "fail",
-      "why": "expected the cluster to show what it showed before the first fault; 1 of 16 facts differ: Serial of the configuration
+      "why": "expected the same output as before the first fault; 1 of 16 facts differ: Serial of the configuration
     node-1, the Overview, Serial of the configuration:
     - node-1: 9
     + node-2: 8",
@@ -121,7 +121,7 @@ test('what cannot be read any more is not known to be the same', () => {
         20000,
       ],
       "verdict": "unknown",
-      "why": "the Overview of node-1 could not be read after the last heal (no answer within 60 s), so it is not known whether it shows what it did",
+      "why": "the Overview of node-1 could not be read after the last heal: no answer within 60 s",
     }
   `)
 })

@@ -38,7 +38,7 @@ test('no-acknowledged-account-lost', () => {
         "unanswered-write",
       ],
       "verdict": "pass",
-      "why": "every acknowledged account is there once (2), through vip, primary-node, secondary-node, and no refused one (1); those of unknown fate may be there or not (1)",
+      "why": "every acknowledged account is stored once, and no refused one is: 2 acknowledged, 1 refused, 1 without a clear answer; read back through vip, primary-node, secondary-node",
     }
   `)
   expect(judge('no-acknowledged-account-lost', view(readAll(10, [17, 17, 19])))).toMatchInlineSnapshot(`
@@ -52,7 +52,7 @@ test('no-acknowledged-account-lost', () => {
         "unanswered-write",
       ],
       "verdict": "fail",
-      "why": "expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 5 s by primary-node, 2.9 s after cut on primary-node was proven (2.1 s)); read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s; expected each account once; found more than once: 17; read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s; expected no refused account; found all the same: 19; read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s",
+      "why": "expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 5 s by primary-node, 2.9 s after cut on primary-node was proven at 2.1 s); read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s; expected each account once; found more than once: 17; read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s; expected no refused account; found anyway: 19; read back through vip at 10 s, primary-node at 10 s, secondary-node at 10 s",
     }
   `)
   expect(judge('no-acknowledged-account-lost', view(ack(9.5, 17), readAll(10, [17, 18])))).toMatchInlineSnapshot(`
@@ -77,7 +77,7 @@ test('no-acknowledged-account-lost', () => {
           "unanswered-write",
         ],
         "verdict": "unknown",
-        "why": "the accounts were read back through vip at 3.99 s, before the last was acknowledged (at 5 s); the accounts were never read back through secondary-node",
+        "why": "the accounts were read back through vip at 3.99 s, before the last was acknowledged at 5 s; the accounts were never read back through secondary-node",
       }
     `)
   const unread = read(10, null, secondary).map(event =>
@@ -105,7 +105,7 @@ test('no-acknowledged-account-lost', () => {
         "unanswered-write",
       ],
       "verdict": "unknown",
-      "why": "the read-back through vip at 10 s is no list of names; the read-back through primary-node at 10 s is no list of names; the read-back through secondary-node at 10 s is no list of names; and 3 more",
+      "why": "the read-back through vip at 10 s is not a list of names; the read-back through primary-node at 10 s is not a list of names; the read-back through secondary-node at 10 s is not a list of names; and 3 more",
     }
   `)
   expect(judge('no-acknowledged-account-lost', viewOf({}, lose(1, 1), readAll(2, [])))).toMatchInlineSnapshot(`
@@ -130,7 +130,7 @@ test('outage-shorter-than-bound', () => {
         5000,
       ],
       "verdict": "pass",
-      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, by vip-tcp from harness; allowed are 4 s (outage): 0.75 × the bound",
+      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, seen by vip-tcp from harness; limit 4 s (outage), 75 % of it used",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 2500 }))).toMatchInlineSnapshot(`
@@ -152,7 +152,7 @@ test('outage-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected answers at the VIP again within 2.5 s (outage); vip-tcp from harness got none for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; expected answers at the VIP again within 2.5 s (outage); vip-https from harness got none for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
+      "why": "expected the VIP to answer again within 2.5 s (outage); vip-tcp from harness got no answer for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; vip-https from harness got no answer for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 3000 }))).toMatchInlineSnapshot(`
@@ -163,14 +163,14 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "whether the VIP answered within 3 s (outage) cannot be told: vip-tcp from harness got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 3 s (outage) cannot be told: vip-https from harness got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
+      "why": "it is unknown whether the VIP answered within 3 s (outage): vip-tcp from harness got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): vip-https from harness got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({}))).toMatchInlineSnapshot(`
     {
       "at": [],
       "verdict": "unknown",
-      "why": "the history holds no bound outage, so there is nothing to judge by",
+      "why": "the history has no value for the limit outage",
     }
   `)
   expect(
@@ -186,34 +186,34 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "whether the VIP answered within 2 s (outage) cannot be told: vip-tcp from harness did not ask for 3.01 s, from 1.99 s to 5 s, after off on primary-node; whether the VIP answered within 2 s (outage) cannot be told: vip-https from harness did not ask for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
+      "why": "it is unknown whether the VIP answered within 2 s (outage): vip-tcp from harness has no samples for 3.01 s, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 2 s (outage): vip-https from harness has no samples for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(
     judge('outage-shorter-than-bound', viewOf({ outageMs: 2000 }, interruption(0, 9), fault(2, 'off'), heal(8, 'off'))),
   ).toMatchInlineSnapshot(`
-      {
-        "at": [
-          0,
-          8990,
-          8800,
-        ],
-        "missedLimits": [
-          {
-            "byMs": 6990,
-            "from": 0,
-            "to": 8990,
-          },
-          {
-            "byMs": 6800,
-            "from": 0,
-            "to": 8800,
-          },
-        ],
-        "verdict": "fail",
-        "why": "expected answers at the VIP again within 2 s (outage); vip-tcp from harness got none for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; expected answers at the VIP again within 2 s (outage); vip-https from harness got none for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
-      }
-    `)
+    {
+      "at": [
+        0,
+        8990,
+        8800,
+      ],
+      "missedLimits": [
+        {
+          "byMs": 6990,
+          "from": 0,
+          "to": 8990,
+        },
+        {
+          "byMs": 6800,
+          "from": 0,
+          "to": 8800,
+        },
+      ],
+      "verdict": "fail",
+      "why": "expected the VIP to answer again within 2 s (outage); vip-tcp from harness got no answer for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; vip-https from harness got no answer for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
+    }
+  `)
 })
 
 test('reads-see-no-gap', () => {
@@ -222,12 +222,12 @@ test('reads-see-no-gap', () => {
   )
   expect(judge('reads-see-no-gap', viewOf({ readGapMs: 0 }, answers(0, 9), pages, fault(2, 'off'), heal(8, 'off'))))
     .toMatchInlineSnapshot(`
-    {
-      "at": [],
-      "verdict": "pass",
-      "why": "all 945 attempts by vip-tcp from harness, vip-https from harness were answered; allowed are 0 ms (readGap)",
-    }
-  `)
+      {
+        "at": [],
+        "verdict": "pass",
+        "why": "all 945 attempts by vip-tcp from harness, vip-https from harness were answered; limit 0 ms (readGap)",
+      }
+    `)
   expect(
     judge(
       'reads-see-no-gap',
@@ -260,14 +260,14 @@ test('reads-see-no-gap', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected no failed attempt for longer than 50 ms (readGap); vip-tcp from harness got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; expected no failed attempt for longer than 50 ms (readGap); vip-https from harness got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
+      "why": "expected no gap longer than 50 ms (readGap); vip-tcp from harness got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; vip-https from harness got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
     }
   `)
   expect(judge('reads-see-no-gap', viewOf({ readGapMs: 0 }, answers(0, 9), pages))).toMatchInlineSnapshot(`
     {
       "at": [],
       "verdict": "unknown",
-      "why": "no fault was injected, so there was nothing to go on through",
+      "why": "no fault was injected",
     }
   `)
 })
@@ -291,7 +291,7 @@ test('writes-stall-shorter-than-bound', () => {
         5000,
       ],
       "verdict": "pass",
-      "why": "the longest time without an acknowledged account was 3 s, from 2 s to 5 s; allowed are 4 s (writeStall): 0.75 × the bound",
+      "why": "the longest time without an acknowledged account was 3 s, from 2 s to 5 s; limit 4 s (writeStall), 75 % of it used",
     }
   `)
   expect(judge('writes-stall-shorter-than-bound', stalled(2000))).toMatchInlineSnapshot(`
@@ -308,7 +308,7 @@ test('writes-stall-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected an acknowledged account at least every 2 s (writeStall) while clients were trying; there was none for 3 s, from 2 s to 5 s (2.9 s after cut on primary-node was proven (2.1 s))",
+      "why": "expected an acknowledged account at least every 2 s (writeStall); there was none for 3 s, from 2 s to 5 s (2.9 s after cut on primary-node was proven at 2.1 s)",
     }
   `)
   expect(
@@ -323,7 +323,7 @@ test('writes-stall-shorter-than-bound', () => {
         8100,
       ],
       "verdict": "unknown",
-      "why": "nobody tried to write all through cut on primary-node (from 2 s to 8.1 s)",
+      "why": "clients did not write throughout cut on primary-node, from 2 s to 8.1 s",
     }
   `)
 })
@@ -351,7 +351,7 @@ test('every-fault-proven-and-healed', () => {
         2000,
       ],
       "verdict": "fail",
-      "why": "expected cut on primary-node to be healed before the scenario ended; it was not: requested at 2 s, proven at 2.1 s",
+      "why": "expected every fault to be healed before the scenario ended; cut on primary-node was not: requested at 2 s, proven at 2.1 s",
     }
   `)
   expect(judge('every-fault-proven-and-healed', viewOf({}, fault(2, 'cut')))).toMatchInlineSnapshot(`
@@ -360,7 +360,7 @@ test('every-fault-proven-and-healed', () => {
         2000,
       ],
       "verdict": "unknown",
-      "why": "cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
+      "why": "cut on primary-node, requested at 2 s: it was never healed, it was never proven healed",
     }
   `)
   expect(
@@ -392,7 +392,7 @@ test('nothing-left-behind', () => {
         9000,
       ],
       "verdict": "pass",
-      "why": "nothing is left on primary-node and secondary-node",
+      "why": "no leaked state on primary-node and secondary-node",
     }
   `)
   expect(
@@ -413,7 +413,7 @@ test('nothing-left-behind', () => {
         9000,
       ],
       "verdict": "fail",
-      "why": "expected primary-node as before; addresses: 10.1.0.5, 10.2.0.4 went (before at 0 ms, after at 9 s); expected primary-node as before; cluster constraints: cli-ban-web-on-primary-node came (before at 0 ms, after at 9 s); expected primary-node as before; maintenance was false and is true (before at 0 ms, after at 9 s); and 2 more",
+      "why": "expected primary-node to be the same at 9 s as at 0 ms; addresses: removed 10.1.0.5, 10.2.0.4; cluster constraints: added cli-ban-web-on-primary-node; maintenance was false and is now true; and 2 more",
     }
   `)
   expect(judge('nothing-left-behind', view({ stoppedProcesses: undefined }))).toMatchInlineSnapshot(`
@@ -422,7 +422,7 @@ test('nothing-left-behind', () => {
         9000,
       ],
       "verdict": "unknown",
-      "why": "primary-node: stoppedProcesses was not recorded after",
+      "why": "primary-node: stoppedProcesses was not recorded after the scenario",
     }
   `)
 })
@@ -459,7 +459,7 @@ test('load-high-enough never fails', () => {
     {
       "at": [],
       "verdict": "pass",
-      "why": "10.2 accounts were acknowledged per second while nothing was broken (81 in 7.91 s); needed are 5 (minWriteRate)",
+      "why": "10.2 accounts were acknowledged per second without a fault (81 in 7.91 s); minimum 5 (minWriteRate)",
     }
   `)
   expect(
@@ -473,7 +473,7 @@ test('load-high-enough never fails', () => {
         4000,
       ],
       "verdict": "unknown",
-      "why": "expected at least 20 (minWriteRate) accounts acknowledged per second while nothing was broken; there were 10.2 (81 in 7.91 s); the host was too busy to measure: probes were 50 ms late or more in one second of twenty; allowed are 20 ms (probeDelay)",
+      "why": "expected a rate of at least 20 (minWriteRate); 10.2 accounts were acknowledged per second without a fault (81 in 7.91 s); the test host was overloaded: probes ran at least 50 ms late in 5 % of the seconds; limit 20 ms (probeDelay)",
     }
   `)
   expect(judge('load-high-enough', viewOf({ loadPerSecond: 5 }, acks(4, 9), fault(3, 'cut'), heal(4, 'cut'))))
@@ -513,7 +513,7 @@ test('checks that consist of assertions', () => {
         ],
         "check": "gui-as-documented",
         "verdict": "pass",
-        "why": "its one assertion held: the page of a healthy cluster",
+        "why": "the only assertion held: the page of a healthy cluster",
       },
     ]
   `)
@@ -549,7 +549,7 @@ test('checks that consist of assertions', () => {
         "at": [],
         "check": "gui-as-documented",
         "verdict": "unknown",
-        "why": "the scenario did not come to look at that",
+        "why": "the scenario did not reach an assertion for this check",
       },
     ]
   `)
@@ -571,7 +571,7 @@ test('an assertion that failed is never lost, whichever checks the scenario list
         ],
         "check": "no-acknowledged-account-lost",
         "verdict": "pass",
-        "why": "every acknowledged account is there once (1), through vip, primary-node, secondary-node, and no refused one (0); those of unknown fate may be there or not (0)",
+        "why": "every acknowledged account is stored once, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through vip, primary-node, secondary-node",
       },
       {
         "at": [

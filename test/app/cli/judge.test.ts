@@ -26,32 +26,32 @@ const everywhere = (seconds: number, names: number[]): HistoryEvent[] =>
 test('all pass: exit 0', async () => {
   expect(told(await judge([run(), ack(1, 17), fault(2, 'cut'), heal(5, 'cut'), everywhere(6, [17])])))
     .toMatchInlineSnapshot(`
-    {
-      "code": 0,
-      "message": "",
-      "verdicts": [
-        {
-          "at": [
-            6000,
-          ],
-          "check": "no-acknowledged-account-lost",
-          "verdict": "pass",
-          "why": "every acknowledged account is there once (1), through vip, primary-node, secondary-node, and no refused one (0); those of unknown fate may be there or not (0)",
-        },
-        {
-          "at": [
-            2000,
-            2100,
-            5000,
-            5100,
-          ],
-          "check": "every-fault-proven-and-healed",
-          "verdict": "pass",
-          "why": "the fault was proven and proven healed: cut on primary-node (at 2.1 s, at 5.1 s)",
-        },
-      ],
-    }
-  `)
+      {
+        "code": 0,
+        "message": "",
+        "verdicts": [
+          {
+            "at": [
+              6000,
+            ],
+            "check": "no-acknowledged-account-lost",
+            "verdict": "pass",
+            "why": "every acknowledged account is stored once, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through vip, primary-node, secondary-node",
+          },
+          {
+            "at": [
+              2000,
+              2100,
+              5000,
+              5100,
+            ],
+            "check": "every-fault-proven-and-healed",
+            "verdict": "pass",
+            "why": "the fault was proven and proven healed: cut on primary-node (at 2.1 s, at 5.1 s)",
+          },
+        ],
+      }
+    `)
 })
 
 test('a history of a system that this version does not know: exit 2', async () => {
@@ -88,7 +88,7 @@ test('one is unknown and none fails: exit 4', async () => {
       {
         "code": 4,
         "message": "INCONCLUSIVE: 1 check inconclusive, 1 passed
-        Faults took effect and were healed (every-fault-proven-and-healed): cut on primary-node, requested at 2 s: it was never proven; cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
+        Faults took effect and were healed (every-fault-proven-and-healed): cut on primary-node, requested at 2 s: it was never proven, it was never healed, it was never proven healed",
         "verdicts": [
           {
             "at": [
@@ -96,7 +96,7 @@ test('one is unknown and none fails: exit 4', async () => {
             ],
             "check": "no-acknowledged-account-lost",
             "verdict": "pass",
-            "why": "every acknowledged account is there once (1), through vip, primary-node, secondary-node, and no refused one (0); those of unknown fate may be there or not (0)",
+            "why": "every acknowledged account is stored once, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through vip, primary-node, secondary-node",
           },
           {
             "at": [
@@ -104,7 +104,7 @@ test('one is unknown and none fails: exit 4', async () => {
             ],
             "check": "every-fault-proven-and-healed",
             "verdict": "unknown",
-            "why": "cut on primary-node, requested at 2 s: it was never proven; cut on primary-node, requested at 2 s: it was never healed; cut on primary-node, requested at 2 s: it was never proven healed",
+            "why": "cut on primary-node, requested at 2 s: it was never proven, it was never healed, it was never proven healed",
           },
         ],
       }

@@ -92,7 +92,7 @@ test('a connected peer is at most one replication cycle behind', () => {
     {
       "it copies every 10 s": "pass: in 22 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
       "it is apart for a while, and says so": "pass: in 10 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
-      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s earlier, as the console of expc02 showed them connected throughout; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed (40.1 s)); limit 15 s (replicationLag)",
+      "it is apart for good, and says that it is not": "fail: expected expc02 to have what expc01 acknowledged 15 s earlier, as the console of expc02 showed them connected throughout; it lacked hw-run-41 at 57.2 s (17.1 s after close-ports on expc02 was proven healed at 40.1 s); limit 15 s (replicationLag)",
       "it never reports that it is connected": "unknown: expc02 was never seen connected to the primary for 15 s",
       "only its gatekeeper is connected for a while": "pass: in 5 samples, each connected peer had what expc01 had acknowledged; limit 15 s (replicationLag)",
     }
@@ -235,7 +235,7 @@ test('the loss of a peer drops no call through another peer', () => {
     [
       "pass: no call was dropped while its peer had no fault",
       "pass: no call was dropped while its peer had no fault",
-      "fail: expected the call through expc01 to continue, as that peer had no fault; it was dropped at 26.2 s (481; 6.11 s after power-off on expc02 was proven (20.1 s))",
+      "fail: expected the call through expc01 to continue, as that peer had no fault; it was dropped at 26.2 s (481; 6.11 s after power-off on expc02 was proven at 20.1 s)",
     ]
   `)
 })

@@ -35,7 +35,7 @@ test('one configuration', () => {
         "pass: all nodes show the same configuration; none lagged longer than 15 s (statusLag)",
       ],
       [
-        "fail: expected all views to agree on the configuration (by its digest) within 15 s (statusLag); the console of nfs-1 said new while the console of nfs-3 said old, for 32.4 s, from 21.8 s to 54.2 s (before any fault); 1 other pair of views disagree on it too",
+        "fail: expected all views to agree on the configuration (by its digest) within 15 s (statusLag); the console of nfs-1 said new while the console of nfs-3 said old, for 32.4 s, from 21.8 s to 54.2 s (before any fault); other pairs of views that disagree: 1",
       ],
       [
         "unknown: the console of nfs-1 never showed its configuration; the console of nfs-2 never showed its configuration; the console of nfs-3 never showed its configuration",
