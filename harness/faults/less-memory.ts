@@ -61,7 +61,7 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     const { leftMiB, totalMiB, isOwn } = await memoryOf(node, context)
     const toLeave = toLeaveMiB({ percent, totalMiB })
     if (!isOwn)
-      throw new Error(`${node} is a container without a memory limit, so this fault would take its host's memory`)
+      throw new Error(`${node} is a container without a memory limit, so this fault would take the memory of its host`)
     if (!(percent >= leastPercent && toLeave >= leastMiB))
       throw new Error(
         `${node} needs ${leastPercent} % of its memory and at least ${leastMiB} MiB; ${percent} % is only ${toLeave} MiB`,

@@ -51,5 +51,5 @@ test('what a node prints is understood, and nothing is none', () => {
     memoryMb: 3,
     processes: 2,
   })
-  expect(() => readWear('== room\n== memory\n')).toThrow('expected the memory of its processes')
+  expect(() => readWear('== room\n== memory\n')).toThrow("expected the memory usage of the node's processes")
 })

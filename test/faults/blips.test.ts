@@ -28,18 +28,18 @@ test.each([
   [
     'all were made, and lost our packets',
     [line(5, 5321, 9120), line(500, 499_000, 503_000)],
-    /^in each of 2 cuts packets of our own were lost on every link where a peer is known; asked for and measured, in ms: 5: 5\.3 to 9\.1, 500: 499\.0 to 503\.0$/,
+    /^in each of 2 flaps, test packets were dropped on every link with a known peer; requested and measured, in ms: 5: 5\.3 to 9\.1, 500: 499\.0 to 503\.0$/,
   ],
-  ['one was not made', [line(5, 5321, 9120)], /^1 of 2 cuts were made;/],
+  ['one was not made', [line(5, 5321, 9120)], /^1 of 2 flaps happened;/],
   [
     'one lost nothing',
     [line(5, 5321, 9120, 0), line(500, 499_000, 503_000)],
-    /^in 1 of 2 cuts no packet of ours was lost on some link;/,
+    /^in 1 of 2 flaps, some link dropped no test packet;/,
   ],
   [
     'one lasted much too long',
     [line(5, 5321, 900_000), line(500, 499_000, 503_000)],
-    /^1 of 2 cuts lasted more than 250 ms too long;/,
+    /^1 of 2 flaps lasted more than 250 ms too long;/,
   ],
 ])('%s', async (_what, lines, said) => {
   const access = new MemoryCluster({
@@ -61,7 +61,7 @@ test.each([
   expect(proof.proven).toBe(String(said).startsWith('/^in each'))
 })
 
-test('where nobody is known nothing is proven', async () => {
+test('without a known peer nothing is proven', async () => {
   const context: FaultContext = {
     access: new MemoryCluster({
       root: {
@@ -81,5 +81,5 @@ test('where nobody is known nothing is proven', async () => {
       'primary-node',
       context,
     ),
-  ).toEqual({ proven: false, why: 'nobody is known on any link of primary-node to send a packet to' })
+  ).toEqual({ proven: false, why: 'no peer is known on any link of primary-node to send a test packet to' })
 })

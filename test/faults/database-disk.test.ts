@@ -22,12 +22,12 @@ test('one without a single device under it', () => {
 
 test('the root is refused, wherever it is mounted once more', () => {
   expect(() => readDisk('8:1 ext4 /data\n8:1\n4096 262144\n/sys/devices/sda1\n', 'node', '/data/pg')).toThrow(
-    '/data/pg is on the root file system of node: whatever harms that harms the whole node, and our way into it',
+    '/data/pg is on the root file system of node: a disk fault there could break the node and lock Haywire out',
   )
 })
 
 test('what is not understood is no answer', () => {
   expect(() => readDisk('8:1 ext4\n', 'node', '/data')).toThrow(
-    'it cannot be told which file system of node /data is on: "8:1 ext4\\n"',
+    'cannot find the file system of /data on node: "8:1 ext4\\n"',
   )
 })

@@ -30,6 +30,6 @@ test('XFS keeps blocks back that it calls free; the failed write is enough', asy
   expect(await diskFullKind.prove({ found }, 'primary-node', context)).toEqual({
     proven: true,
     evidence:
-      'a write of postgres to /data of primary-node ends with: no space; 20480 bytes of 256 MiB are called free, our file takes 229 MiB',
+      'test write by postgres to /data of primary-node: no space; 20480 bytes of 256 MiB are reported free, the fill file takes 229 MiB',
   })
 })

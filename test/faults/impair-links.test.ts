@@ -87,8 +87,8 @@ test('titles say what becomes of what is sent, and to whom', () => {
       impairLinks('primary-node', { kbitPerSecond: 64 }, { peers: ['secondary-node'] }),
     ].map(({ title }) => title),
   ).toEqual([
-    '80 ± 10 ms of delay for what primary-node sends on every network',
-    '5 % lost, 20 % out of order for what primary-node sends on the network heartbeat',
+    '80 ± 10 ms latency for packets from primary-node on every network',
+    '5 % packet loss, 20 % reordering for packets from primary-node on the network heartbeat',
     'no more than 64 kbit/s for what primary-node sends to secondary-node on every network',
   ])
 })

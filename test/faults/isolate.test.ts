@@ -46,6 +46,6 @@ route 10.10.10.1 dev eth0 src 10.10.10.5
   }
   const { parameters } = isolate('primary-node', { from: ['public'] })
   await expect(isolateKind.prepare(parameters, 'primary-node', context)).rejects.toThrow(
-    'nft on primary-node cannot make that cut (at the network card that needs Linux 5.16 and nftables 1.0.1 or newer; iptables makes it where the capabilities of the target are nft: false, iptables: true): primary-node: Error: unknown chain hook',
+    'nft on primary-node cannot create this partition (nft needs Linux 5.16 and nftables 1.0.1 or newer for it; to use iptables instead, set `nft: false` and `iptables: true` under `capabilities`): primary-node: Error: unknown chain hook',
   )
 })

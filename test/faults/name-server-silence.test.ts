@@ -35,7 +35,7 @@ except OSError as error:
     print(error)
 EOF`
 
-describe.skipIf(noSandbox)(`a name server fault${noSandbox}`, () => {
+describe.skipIf(noSandbox)(`a DNS fault${noSandbox}`, () => {
   test("makes the C library's lookup wait for its timeout", async () => {
     const { access, sh } = await sandbox()
     await using _gone = await inject(access, nameServerKind, breakDns(node))

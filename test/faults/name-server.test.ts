@@ -48,7 +48,7 @@ EOF`)
 
 test('the title says how it fails', () => {
   expect([breakDns('a').title, breakDns('a', 'wrong address').title]).toEqual([
-    'the name server of a is gone',
-    'the name server of a has a wrong address for every name',
+    'DNS queries time out on a',
+    'DNS returns a wrong address for every name on a',
   ])
 })

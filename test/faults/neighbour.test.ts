@@ -65,7 +65,7 @@ print(len(held))"`
       await lessMemoryKind.inForce?.({ percent: 20 }, 'primary-node', { ...context(access), lease: taking.id }),
     ).toEqual({
       proven: true,
-      evidence: 'our neighbour on primary-node is at work',
+      evidence: 'the load process on primary-node is running',
     })
   },
 )
@@ -118,16 +118,16 @@ const said = (answer: string): MemoryCluster =>
   })
 
 test.each([
-  ['1000 24000 shared', 10, 'a is a container without a limit: its memory is that of its host'],
+  ['1000 24000 shared', 10, 'a is a container without a memory limit, so this fault would take the memory of its host'],
   ['200 1000 own', 4, 'a needs 5 % of its memory, and 48 MiB; 4 % are 40 MiB'],
-  ['90 1000 own', 10, 'a has only 90 of 1000 MiB left already, and not by us'],
+  ['90 1000 own', 10, 'a has only 90 of 1000 MiB free before the fault'],
 ])('with %s the memory is not taken', async (answer, percent, why) => {
   await expect(lessMemoryKind.prepare?.({ percent }, 'a', context(said(answer)))).rejects.toThrow(why)
 })
 
 test.each([
-  ['tmpfs 100000 4096', '/var/tmp of a is in its memory, and on no disk'],
-  ['ext2/ext3 10000 4096', '/var/tmp of a has 39 MiB of free room, and 80 are needed'],
+  ['tmpfs 100000 4096', '/var/tmp of a is in memory, not on a disk'],
+  ['ext2/ext3 10000 4096', '/var/tmp of a has 39 MiB of free space, and 80 are needed'],
 ])('with %s the disk is left alone', async (answer, why) => {
   await expect(diskTrafficKind.prepare?.({}, 'a', context(said(answer)))).rejects.toThrow(why)
 })

@@ -12,7 +12,7 @@ const access = new MemoryCluster({
 })
 
 test.each([
-  [{}, { proven: false, why: 'somebody else has started consul: it is active' }],
+  [{}, { proven: false, why: 'something else started consul: it is active' }],
   [{ untilStarted: true as const }, { proven: true, evidence: 'consul is active: the product may start it' }],
 ])('a service that runs again before its time, %j', async (options, expected) => {
   const { parameters, node } = stopService('primary-node', 'consul', options)

@@ -88,7 +88,7 @@ test('another process waits for an upgrade that is under way, and then brings th
   expect(runs()).toBe('1')
 })
 
-test('the cluster has time to become whole before a node gets its former version back, and healing has time for both', async () => {
+test('the cluster has time to become healthy before a node is rolled back, and healing has time for both', async () => {
   waited.length = 0
   const leases = new Leases({ access, ...runFiles(), kinds })
   await (await leases.inject(formerVersion(node, how))).heal()

@@ -4,7 +4,7 @@
  * Replaces released phrases with today's. Apply it to both plans: a released scenario may contain an old phrase itself.
  */
 export function inTodaysWords(plan: string): string {
-  return ssm.reduce((text, [released, today]) => text.replaceAll(released, today), plan)
+  return [...generic, ...ssm].reduce((text, [released, today]) => text.replaceAll(released, today), plan)
 }
 
 type Rewording = [released: string | RegExp, today: string]
@@ -44,7 +44,6 @@ const ssm: Rewording[] = [
   ['nobody serves the VIP', 'no server serves the VIP'],
   [/(\d+) products a second register with (.+) from now on/g, 'start registering $1 products per second with $2'],
   ['products that ask now are registered', 'new products can register'],
-  ['a registration asked for now is acknowledged', 'a new registration is acknowledged'],
   ['products with a wrong token', 'products with an invalid token are refused'],
   ['the door of the products', 'the product endpoint'],
   ['and the way to the GUI', 'with a redirect to the GUI'],
@@ -62,4 +61,29 @@ const ssm: Rewording[] = [
   [/Central refuses$/gm, 'Central refuses requests'],
   [/a new account of (\S+) on its own address/g, 'create an account on $1 at its own address'],
   ['is made and activated', 'is created and activated'],
+]
+
+/** The faults and steps that all systems share. */
+const generic: Rewording[] = [
+  [/cut (\S+) off from every network (\d+) times/g, 'flap all links of $1 $2 times'],
+  [/the disk under the database of (\S+) is full/g, 'fill the database disk of $1'],
+  [/the disk under the database of (\S+) turns read-only/g, 'make the database disk of $1 read-only'],
+  [/a neighbour keeps the disk of (\S+) busy/g, 'saturate the disk of $1 with I/O'],
+  [/a neighbour leaves (\S+) (\d+) % of its memory/g, 'leave $1 only $2 % of its memory'],
+  [/the services of (\S+) share (\d+) % of a processor/g, 'throttle the services of $1 to $2 % of one CPU'],
+  [/(\S+)'s link to the network (\S+) goes down/g, 'take down the link of $1 to the network $2'],
+  [/(\S+) has an IPv6 address beside its IPv4 address/g, 'add an IPv6 address to $1'],
+  [/the name server of (\S+) is gone/g, 'DNS queries time out on $1'],
+  [/the name server of (\S+) has a wrong address for every name/g, 'DNS returns a wrong address for every name on $1'],
+  [/let (\S+) hear nothing of (\S+)/g, 'drop packets from $2 to $1'],
+  [/stop (\S+) in good order/g, 'stop $1 gracefully'],
+  [/for what (\S+) sends /g, 'for packets from $1 '],
+  [' ms of delay', ' ms latency'],
+  [' % lost', ' % packet loss'],
+  [', refusing', ', rejecting packets'],
+  [/the cluster is left to itself for (\w+)/g, 'wait $1 without intervening'],
+  [/an? (\w+) asked for now is acknowledged/g, 'a new $1 is acknowledged'],
+  ['that was acknowledged until now', 'acknowledged so far'],
+  ['it hangs for', 'keep the service paused for'],
+  ['the others go on without it for', 'keep the node off for'],
 ]

@@ -14,9 +14,9 @@ test('networks are cut by nft, by iptables, or at their ports; a single peer not
   const lacking = (need: string): unknown =>
     [memoryTarget, iptables, ports, withoutRoot].map(target => lackingFor(target, { needs: [need] }))
   const noCut =
-    'the target memory has no way to cut networks (nft or iptables and a root shell on its nodes, or commands for their ports)'
+    'the target memory has no way to partition the network (add `capabilities.nft` or `.iptables` with a root shell, or `network`)'
   const noFilter =
-    'the target memory has no way to cut a node off from one peer alone (nft or iptables and a root shell on its nodes)'
+    'the target memory has no packet filter (add `capabilities.nft` or `.iptables` with a root shell)'
   expect(lacking('firewall')).toEqual([undefined, undefined, undefined, noCut])
   expect(lacking('packet-filter')).toEqual([undefined, undefined, noFilter, noFilter])
 })
@@ -24,7 +24,7 @@ test('networks are cut by nft, by iptables, or at their ports; a single peer not
 test('machines are frozen by an engine, or by commands of the user', () => {
   const commands = { driver: 'commands' as const, status: '', on: '', off: '' }
   expect(lackingFor({ ...bare, power: commands }, { needs: ['freezer'] })).toBe(
-    'the target memory has no way to freeze a machine',
+    'the target memory has no way to freeze a node (add a `freezer` to `power`)',
   )
   expect(
     lackingFor(
@@ -52,7 +52,7 @@ test('nothing is switched where `power` leaves a node out: a scenario may choose
 
 test('network cards are taken away by an engine only; clocks are set by commands of the target', () => {
   expect(lackingFor(bare, { needs: ['network-cards'] })).toBe(
-    'the target memory has no way to take a network card out of a machine, as a twin has',
+    'the target memory has no removable network cards (twins only)',
   )
   expect(
     lackingFor({ ...bare, power: { driver: 'engine', socket: '', containers: {} } }, { needs: ['network-cards'] }),
@@ -67,7 +67,7 @@ test('network cards are taken away by an engine only; clocks are set by commands
 test('only a twin is loaded as much as it will bear', () => {
   const workload = { prefix: 'hw', perSecond: 1, cleanUp: 'keep' as const }
   expect(lackingFor({ ...bare, workload }, { needs: ['full-load'] })).toBe(
-    'the target memory has no leave to load it as much as it will bear, as a twin gives',
+    'the target memory has no permission for a full load test (twins with a `workload` only)',
   )
   expect(lackingFor({ ...memoryTarget, workload }, { needs: ['full-load'] })).toBeUndefined()
 })
@@ -75,7 +75,7 @@ test('only a twin is loaded as much as it will bear', () => {
 test('a disk is filled and broken where the target names one', () => {
   const { databaseDisk: _, ...without } = memoryTarget
   expect(lackingFor(without, { needs: ['database-disk'] })).toBe(
-    "the target memory has no disk of the database's own that may be filled and broken, as a twin has where the host has loop devices",
+    "the target memory has no separate database disk (add `databaseDisk`; a twin needs loop devices on the host)",
   )
   expect(lackingFor(memoryTarget, { needs: ['database-disk'] })).toBeUndefined()
 })
@@ -86,11 +86,11 @@ test('a twin is asked for what its scenarios need or use, and nothing else', () 
   ).toEqual(['workload', 'power', 'database-disk', 'surroundings'])
 })
 
-test('what only a root shell shows is not promised without one, and the rest is', () => {
+test('checks that need a root shell are left out without one, and the others stay', () => {
   const checks = ['views-agree', 'logs-tell-no-bad-news']
   const withoutRoot = { ...bare, nodes: bare.nodes.map(({ root: _, ...node }) => node) }
   expect([...unseenOn(withoutRoot, { promises: checks })]).toEqual([
-    ['logs-tell-no-bad-news', 'the target memory has no root shell on its nodes'],
+    ['logs-tell-no-bad-news', 'the target memory has no root shell (add `root` to each node)'],
   ])
   const withRoot = { ...bare, nodes: bare.nodes.map(node => ({ ...node, root: node.ssh })) }
   expect([...unseenOn(withRoot, { promises: checks })]).toEqual([])
@@ -102,18 +102,18 @@ test('what only a root shell shows is not promised without one, and the rest is'
   )
 })
 
-test('where nodes keep a new version nobody can tell what else was left on them', () => {
+test('leaked state is not checked if nodes keep a new version', () => {
   const checks = ['nothing-left-behind']
   const how = { command: 'upgrade', version: 'version' }
   const kept = { ...pair, upgrade: { ...how, forGood: true as const } }
   expect([...unseenOn(kept, { promises: checks, needs: ['upgrade'] })]).toEqual([
-    ['nothing-left-behind', 'what a new version has changed cannot be told from what a fault has left'],
+    ['nothing-left-behind', 'changes made by the upgrade cannot be distinguished from state that a fault leaked'],
   ])
   expect([...unseenOn(kept, { promises: checks, needs: ['power'] })]).toEqual([])
   expect([...unseenOn(pair, { promises: checks, needs: ['upgrade'] })]).toEqual([])
 })
 
-test('what a product does not promise meanwhile is named, with why', () => {
+test('a waived check is named, with the reason', () => {
   const waived = { 'cluster-converges': 'two versions' }
   expect([...unseenOn(pair, { promises: ['cluster-converges', 'service-is-held'], waived })]).toEqual([
     ['cluster-converges', 'two versions'],
@@ -125,7 +125,7 @@ test('no command of an upgrade is typed into a console that is no shell', () => 
   const rootless = { ...pair, system: 'ssm', nodes: pair.nodes.map(({ root: _, ...node }) => node) }
   const lacking = target =>
     systems.ssm.capabilities.upgrade.has(target) || systems.ssm.capabilities.upgrade.called(target)
-  expect(lacking(rootless)).toBe('root shell on its nodes, in which the commands of `upgrade` could run')
+  expect(lacking(rootless)).toBe('root shell for the `upgrade` commands (add `root` to each node)')
   expect(lacking({ ...rootless, upgrade: { command: here, version: here, forGood: true } })).toBe(true)
   expect(lacking({ ...rootless, nodes: pair.nodes })).toBe(true)
 })

@@ -67,7 +67,7 @@ test.each(all.map(scenario => [scenario.id, scenario] as const))(
   },
 )
 
-test('every check is promised by a scenario', () => {
+test('every check is used by a scenario', () => {
   expect(
     Object.keys(systems).flatMap(system =>
       checksOf(system).filter(
@@ -89,12 +89,12 @@ test.each(
   expect(breaks.filter(check => !provoking.some(({ promises: checks }) => checks.includes(check)))).toEqual([])
 })
 
-test('every check is named by a defect, but for the one that cannot fail: below its bound nobody knows anything', () => {
+test('every check is named by a defect, except the one that is unknown below its limit and cannot fail', () => {
   const named = new Set(plantedDefects('ssm').flatMap(({ breaks }) => breaks ?? []))
   expect(checksOf('ssm').filter(name => !named.has(name))).toEqual(['load-high-enough'])
 })
 
-test('what is planted without --all needs no long scenario, and breaks every check that its scenarios promise', () => {
+test('what is planted without --all needs no long scenario, and breaks every check that its scenarios use', () => {
   const planted = plantedDefects('ssm').filter(({ long }) => !long)
   const short = all.filter(({ long, system }) => !long && system === 'ssm')
   const provoking = planted.map(({ scenarios = [] }) => short.filter(({ id }) => scenarios.includes(id)))
@@ -115,7 +115,7 @@ test('scenarios are found by id, by short name and by file, each once', async ()
   )
   expect((await chooseScenarios([], 'ssm')).filter(({ onlyWith }) => onlyWith)).toEqual([])
   await expect(chooseScenarios([], 'vax')).rejects.toThrow(
-    /^there are no scenarios for vax; there are some for: .*\bssm\b/,
+    /^there are no scenarios for vax; systems with scenarios: .*\bssm\b/,
   )
 })
 
@@ -173,7 +173,7 @@ test('a defect for another system or for a node that is not there is refused', (
   }
   const nodes = ['a', 'b'].map(name => ({ ...(memoryTarget.nodes[0] as TargetNode), name }))
   expect(() => checkDefects([defect], { system: 'zstack', nodes: nodes.slice(0, 1) })).toThrow(
-    'x is a defect for ssm, but the target is of zstack',
+    "x is a defect for ssm, but the target's system is zstack",
   )
   expect(() => checkDefects([defect], { system: 'ssm', nodes })).toThrow(
     'x is for the node third-node, but the twin has: a, b',
@@ -209,7 +209,7 @@ test('a scenario that is named without a target is run on the twin of its own sy
   )
 })
 
-test("a target's bounds come before the scenario's, what a document states before its twin's, and the report says so", () => {
+test("a target's limits override the scenario's, documented limits override a twin's, and the report says so", () => {
   const limits = {
     outageMs: { limit: 5, source: 'T1' },
     loadPerSecond: { limit: 3, source: 'a third' },
@@ -221,7 +221,7 @@ test("a target's bounds come before the scenario's, what a document states befor
   })
 })
 
-test("a twin's timers are the twin's: what nobody states fails no real cluster, and its load is what its owner allows", () => {
+test("a twin's limits do not fail a real cluster, whose load is what its target file allows", () => {
   const limits = {
     outageMs: { limit: 5, source: 'T1' },
     hostLateMs: { limit: 500, source: 'a tenth of T1' },

@@ -17,7 +17,7 @@ test('a real cluster only with --destroy', async () => {
   expect(await chosen('production', {})).not.toContain('ssm/deploy')
   expect((await chosen('production', { destroy: true })).at(-1)).toBe('ssm/teardown')
   await expect(chosen('production', {}, ['ssm/teardown'])).rejects.toThrow(
-    'ssm/teardown takes the cluster apart: to run it on production, say so with --destroy',
+    'ssm/teardown destroys the cluster: to run it on production, add --destroy',
   )
 })
 
@@ -52,15 +52,15 @@ test('what is to be handed back is not destroyed', async () => {
   expect(all.at(-1)).toBe('ssm/hand-back')
   expect(all).not.toContain('ssm/teardown')
   expect(all).toContain('ssm/deploy')
-  await expect(chosen('production', { handBack: true, destroy: true })).rejects.toThrow('use one of them')
+  await expect(chosen('production', { handBack: true, destroy: true })).rejects.toThrow('cannot be combined')
   await expect(chosen(undefined, { handBack: true }, ['teardown'])).rejects.toThrow(
-    'leaves no cluster that could be handed back',
+    'leaves no cluster to hand back',
   )
   await expect(chosen(undefined, {}, ['hand-back'])).rejects.toThrow(
-    'ssm/hand-back ends a run and is none by itself: add --hand-back',
+    'ssm/hand-back cannot run by itself: add --hand-back',
   )
   await expect(chooseFor([], { system: 'zstack', real: undefined }, { handBack: true })).rejects.toThrow(
-    'there is no scenario that hands a cluster of zstack back: run it without --hand-back',
+    'zstack has no hand-back scenario: run without --hand-back',
   )
 })
 

@@ -21,7 +21,7 @@ test.each([
   ['ssm/planned-stop-of-both', `${only} breaks secondary-node and primary-node at once`],
   ['ssm/switch-outage', `${only} breaks primary-node and secondary-node at once`],
   ['zstack/two-nodes-lost', `${only} breaks nfs-2 and nfs-3 at once`],
-  ['ssm/teardown', `${only} takes the cluster apart`],
+  ['ssm/teardown', `${only} destroys the cluster`],
 ])('%s', async (id, why) => {
   expect(await refused(id, { mayLose: 'one node' })).toBe(why)
   expect(await refused(id, { mayLose: 'the service' })).toBeUndefined()

@@ -73,7 +73,7 @@ test('what the target cannot do is skipped with its reason', async () => {
   expect(lines.join('\n')).toContain('skipped: the target memory has no workload')
 })
 
-test('what only a twin can do, and what needs leave to create accounts, is skipped in plain words', async () => {
+test('what only a twin can do, and what needs permission to create accounts, is skipped in plain words', async () => {
   const lines: string[] = []
   await printPlan(
     memoryTarget,
@@ -81,7 +81,7 @@ test('what only a twin can do, and what needs leave to create accounts, is skipp
     line => lines.push(line),
   )
   expect(lines.join('\n')).toContain(
-    'skipped: the target memory has no workload, which is required to create accounts and no way to install a server anew, as a twin has',
+    'skipped: the target memory has no workload, which is required to create accounts and no way to reinstall a node (twins only)',
   )
 })
 

@@ -107,11 +107,11 @@ test('each missing thing is worth the scenarios and promises that it brings, the
     await additionsTo({ ...bare, capabilities: { ...bare.capabilities, recorder: false, sql: false } }, scenarios),
   ).toEqual([
     { things: ['a root shell'], scenarios: ['by root', 'again by root'], promises: [] },
-    { things: ['a way to switch machines (`power`)'], scenarios: ['by power'], promises: ['logs-tell-no-bad-news'] },
+    { things: ['power control (`power`)'], scenarios: ['by power'], promises: ['logs-tell-no-bad-news'] },
     {
       things: [
-        'leave to create things (`workload`)',
-        'leave to ask the databases (`capabilities.sql`)',
+        'permission to write test data (`workload`)',
+        'permission to query the databases (`capabilities.sql`)',
         "a machine on the clients' network (`client`)",
       ],
       scenarios: ['by three'],
@@ -173,7 +173,7 @@ test('a cluster that can do the most is told what it still lacks, by the keys of
       "an address called \`data\` on each node (\`addresses\`)",
       "an address called \`storage\` on each node (\`addresses\`)",
       "business VMs that may be stopped (\`businessVms\`)",
-      "commands that upgrade a node, and tell its version (\`upgrade\`)",
+      "commands that upgrade a node and print its version (\`upgrade\`)",
       "five nodes (\`nodes\`)",
       "root's login by a key to each node (\`privateKey\` or \`agent\`, in \`ssh\` and \`root\`)",
       "root's login by a key to the management VM (\`privateKey\` or \`agent\`, in \`managementVm.ssh\`)",
@@ -188,10 +188,10 @@ test('nothing is recommended that the nodes have not', async () => {
   const cuts = [scenario('by any firewall', ['firewall']), scenario('by nft alone', ['nft'])]
   const things = async (programs?: string[]) =>
     (await additionsTo(target, cuts, programs)).map(({ things }) => things[0])
-  const withNft = 'leave to cut networks with nft (`capabilities.nft`, from Linux 5.16 on)'
+  const withNft = 'permission to partition the network with nft (`capabilities.nft`, from Linux 5.16 on)'
   expect(await things(['python', 'nft', 'iptables'])).toEqual([withNft])
   expect(await things(['python', 'iptables'])).toEqual([
-    'leave to cut networks with iptables (`capabilities.iptables`)',
+    'permission to partition the network with iptables (`capabilities.iptables`)',
   ])
 })
 

@@ -59,11 +59,11 @@ test('what changed is told with the commands that undo it, and what is as before
   const { left } = await compareConfiguration(parts, signal)
   expect(left).toEqual([
     [
-      'the configuration of the cluster may not be as before: <rsc_location id="cli-ban-vip-on-a" rsc="vip" node="a" score="-INFINITY"/> came; <nvpair id="policy" name="no-quorum-policy" value="ignore"/> came; maintenance came; <nvpair id="policy" name="no-quorum-policy" value="stop"/> went',
+      'the configuration of the cluster may have changed: <rsc_location id="cli-ban-vip-on-a" rsc="vip" node="a" score="-INFINITY"/> came; <nvpair id="policy" name="no-quorum-policy" value="ignore"/> came; maintenance came; <nvpair id="policy" name="no-quorum-policy" value="stop"/> went',
       '  by hand: pcs constraint remove cli-ban-vip-on-a',
       '  by hand: pcs property set maintenance-mode=false; pcs node unmaintenance --all',
       '  by hand: pcs cluster edit',
-      `  as it was: ${path}`,
+      `  saved copy: ${path}`,
     ].join('\n'),
   ])
   expect(journal.read().configuration).toMatchObject({ phase: 'changed', by: 'harness' })
@@ -79,7 +79,7 @@ test('of a run that died the guardian says it, and then `haywire heal` to a pers
   expect((await configurationLeft({ ...parts, by: 'heal' })).left).toEqual([])
 })
 
-test('a twin is thrown away, and without a root shell nobody sees it', async () => {
+test('the configuration is not saved for a twin, or without a root shell', async () => {
   const nodes = memoryTarget.nodes.map(({ root: _, ...node }) => node)
   for (const more of [{ twin: true }, { nodes }]) {
     const { folder, parts, journal } = cluster(more)

@@ -30,7 +30,7 @@ test('a second upgrade is skipped where there is no way back from the first', as
     upgrade('n1', kept.upgrade),
   )
   await lease.heal()
-  const why = 'an earlier scenario has upgraded the nodes, and there is no way back'
+  const why = 'an earlier scenario upgraded the nodes irreversibly'
   expect(await skipped(kept)).toEqual([`any/loss-during-an-upgrade: ${why}`, `any/upgrade: ${why}`])
   expect(await skipped(pair)).toEqual([])
 })

@@ -58,7 +58,7 @@ test.each<[string, Partial<EndedScenario>, string, string, boolean]>([
 
 test('an interruption names the nodes that nothing puts back', () => {
   expect(scenarioResultOf({ ...calm, interrupted: true, destroying: ['node-2'] }).why).toContain(
-    'node-2 had been, or was being',
+    'removing node-2 from the cluster cannot be undone',
   )
 })
 

@@ -40,7 +40,7 @@ function paced({ signal } = {}) {
   return { pace, pauses, held }
 }
 
-test('before a fault it says what comes and what is promised for it, and goes on when somebody says so', async () => {
+test('before a fault it announces the fault and its requirements, and waits for the audience', async () => {
   const { pace, pauses } = paced()
   const waiting = pace.before({ does: 'fault', fault, leftMs: Infinity })
   expect(pauses()).toMatchObject([
@@ -65,7 +65,7 @@ test('before a fault is undone it waits only where something was shown', async (
   await waiting
 })
 
-test('what is being looked at has a limit of time that runs: nobody is waited for', async () => {
+test('there is no pause while a step with a time limit is in progress', async () => {
   const { pace, pauses, held } = paced()
   held('begin')
   await pace.before({ does: 'fault', fault, leftMs: Infinity })

@@ -56,7 +56,7 @@ test('a port that says yes and does nothing, and one that is cut already, are to
     'the network command for primary-node on heartbeat succeeded and printed "port 7 is busy" (echo port 7 is busy), but not within 1s: it is cut',
   )
   await expect(isolateKind.prepare(parameters, node, context({ status: 'echo cut' }))).rejects.toThrow(
-    'primary-node is cut off from the network heartbeat already, and not by us',
+    'primary-node is already cut off from the network heartbeat before the fault',
   )
 })
 
@@ -65,7 +65,7 @@ test('a port that says that it is cut while the node still answers proves nothin
   const found = await isolateKind.prepare(parameters, node, context())
   expect(await isolateKind.inForce(found, node, context({ status: 'echo vnet0 down' }))).toEqual({
     proven: false,
-    why: 'heartbeat is cut by its own word, and 192.168.1.4 answers',
+    why: 'heartbeat is reported down, and 192.168.1.4 answers',
   })
 })
 
@@ -73,7 +73,7 @@ test.each([{ direction: 'out' }, { manner: 'reject' }, { peers: ['secondary-node
   'a port cannot do %o',
   async options => {
     await expect(isolateKind.prepare(isolate(node, options).parameters, node, context())).rejects.toThrow(
-      'a port loses everything in both directions, silently: half of a network, a single peer or a refusal needs nft or iptables and a root shell',
+      'a switch port can only drop all traffic: a one-way, single-peer or rejecting partition needs nft or iptables and a root shell',
     )
     expect(Object.keys(everyPartition({ target }, ['heartbeat']))).toEqual(['dropped, both directions'])
   },

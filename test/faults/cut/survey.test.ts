@@ -49,17 +49,17 @@ test.each([
   [
     'no SSH session',
     'ssh \n',
-    'primary-node has to be reached by SSH at an address of its own, so that this session can be kept; it says: ssh ',
+    'primary-node must be reached by SSH at one of its own addresses, so that the partition can spare that session; it reports: ssh ',
   ],
   [
     "SSH at its link's address",
     'ssh fe80::1%eth0 50000 fe80::2%eth0 22\n',
-    'primary-node has to be reached by SSH at an address of its own, so that this session can be kept; it says: ssh fe80::1%eth0 50000 fe80::2%eth0 22',
+    'primary-node must be reached by SSH at one of its own addresses, so that the partition can spare that session; it reports: ssh fe80::1%eth0 50000 fe80::2%eth0 22',
   ],
   [
     'no route back',
     'ssh 172.16.0.9 50000 10.10.10.5 22\nroute \n',
-    'primary-node says no link by which it reaches us at 172.16.0.9: ssh 172.16.0.9 50000 10.10.10.5 22\nroute \n',
+    'primary-node reports no route to this host at 172.16.0.9: ssh 172.16.0.9 50000 10.10.10.5 22\nroute \n',
   ],
 ])('a node with %s is not cut: we could not heal it', (_how, text, message) => {
   expect(() => parseSurvey(text, 'primary-node')).toThrow(message)

@@ -65,7 +65,7 @@ describe.skipIf(skipped)(`a partition${skipped}`, () => {
     await sh('harness', 'ip address add 10.10.9.1/24 dev prima')
     await sh(node, 'ip link add mgmt link eth0 type macvlan; ip address add 10.10.9.5/24 dev mgmt; ip link set mgmt up')
     await expect(inject(access, linkDownKind, linkDown(node, 'public'))).rejects.toThrow(
-      'eth0 of primary-node is the link by which it is reached',
+      'Haywire reaches primary-node through eth0',
     )
     await using _cut = await inject(access, isolateKind, isolate(node))
     expect([

@@ -79,7 +79,7 @@ test('what a fault made silent is excused until it is heard again', () => {
   ).toMatchObject({ verdict: 'pass' })
 })
 
-test('without a promise of its owner a service may go home', () => {
+test('a failback is allowed unless the target file guarantees that there is none', () => {
   const back = [
     record('n1', 0, 60, seconds => seconds < 10 || seconds > 50),
     record('n2', 0, 60, seconds => seconds > 11 && seconds < 49),
@@ -89,7 +89,7 @@ test('without a promise of its owner a service may go home', () => {
   expect(describedChecks.find(({ name }) => name === 'no-automatic-failback')?.needs).toContain('no-failback')
 })
 
-test('a takeover may come late after a short fault, unless the holder had recovered', () => {
+test('a takeover may come late after a short fault, unless the primary had recovered', () => {
   const short = [...fault(10, 'cut', 'isolate', 'n1'), ...heal(13, 'cut', 'isolate', 'n1')]
   const heldAgainUntil = (until: number) =>
     judge(
@@ -121,7 +121,7 @@ test('a thawed node has taken the service back only where the other one gives wa
   expect(verdict(Boolean, seconds => seconds > 14 && untilItKnows(seconds))).toBe('fail')
 })
 
-test('a service that moves between two questions is whole all the same', () => {
+test('a cluster that fails over between two samples is still healthy', () => {
   const word = (node: string, holds: (seconds: number) => boolean) =>
     sampleSeries(0, 40, 2000, seconds =>
       sample(seconds, 'word', { holds: holds(seconds), whole: true }, { node, tookMs: 50 }),
@@ -134,7 +134,7 @@ test('a service that moves between two questions is whole all the same', () => {
   )
 })
 
-test('a fault may come before the cluster is whole again, unless that is promised', () => {
+test('a fault may come before the cluster is healthy again, unless recovery is checked', () => {
   const again = [...fault(28, 'again', 'isolate', 'n1'), ...heal(32, 'again', 'isolate', 'n1')]
   const words = ['n1', 'n2'].flatMap(node =>
     sampleSeries(0, 50, 2000, s =>

@@ -51,7 +51,7 @@ test('a command that knows one name removes one after the other', async () => {
   expect(await records.remove('hw-', untilEnd())).toEqual({ removed: 2, left: 0 })
 })
 
-test('a script that wants one name, where nobody can see that, removes nothing else', async () => {
+test('a script that reads HAYWIRE_NAME without saying so removes nothing else', async () => {
   const records = recordsBy({ remove: 'sh ./remove' })
   writeFileSync(join(folder, 'remove'), 'rm -rf "$PWD/$HAYWIRE_NAME"')
   await records.create('hw-1')

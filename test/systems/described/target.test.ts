@@ -1,7 +1,8 @@
-// A target file needs its doors and nothing else; what is left out leaves out what rests on it.
+// A target file needs only its endpoints. Scenarios and checks that need an omitted key are skipped.
 import { expect, test } from 'vitest'
 import { readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { additionsTo, reachOf } from '../../../app/catalogue/would-add.ts'
+import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { chooseScenarios } from '../../../app/catalogue/catalogue.ts'
 import { probedEndpointsOf } from '../../../harness/systems/described/probed-endpoints.ts'
 import { described } from '../../../harness/systems/described/system.ts'
@@ -23,7 +24,7 @@ const read = (...lines: string[]): DescribedTarget =>
 const bare = ['doors: { web: "http://192.0.2.10/" }']
 const power = 'power: { driver: commands, status: s, on: o, off: f }'
 
-test("root's login is a root shell, and NODE in a door is each node's own address", () => {
+test("root's login is a root shell, and NODE in an endpoint is each node's own address", () => {
   const target = read('doors: { web: "https://192.0.2.10/up?x=1", redis: "tcp://NODE:6379" }')
   expect(target.nodes.map(({ root }) => root?.user)).toEqual(['root', 'root'])
   expect(probedEndpointsOf(target)).toEqual([
@@ -66,7 +67,7 @@ test.each([
   expect(() => read(lines)).toThrow(why)
 })
 
-test('a file with doors and power alone can lose all nodes; each command adds what rests on it', async () => {
+test('a file with only endpoints and power can lose all nodes; each command enables more', async () => {
   const scenarios = await chooseScenarios([], 'described')
   const target = read(...bare, power)
   expect((await reachOf(target, scenarios)).runs).toEqual(['any/loss-of-all'])
@@ -77,6 +78,16 @@ test('a file with doors and power alone can lose all nodes; each command adds wh
   expect(adding('`onNodes.healthCheck`')?.promises).toEqual(['cluster-converges'])
   expect(adding('`clientCommands.write`')?.promises).toContain('writes-stall-shorter-than-bound')
   expect(adding('`clientCommands.read`')?.promises).toEqual(['lists-are-current', 'no-acknowledged-record-lost'])
+})
+
+test.each([
+  [['primary', 'holder'], 'isPrimary', 'command that identifies the primary'],
+  [['health-check', 'whole'], 'healthCheck', 'health check'],
+])('the needs %j both ask for onNodes.%s', (names, key, what) => {
+  for (const name of names) {
+    expect(lackingFor(read(...bare), { needs: [name] })).toBe(`the target pair has no ${what} (add \`onNodes.${key}\`)`)
+    expect(lackingFor(read(...bare, `onNodes: { ${key}: c }`), { needs: [name] })).toBeUndefined()
+  }
 })
 
 test('an upgrade runs on the node or here, and the file is written again as it is', () => {
