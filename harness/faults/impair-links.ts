@@ -217,7 +217,9 @@ function sayImpairment({ delayMs, jitterMs, lossPercent, reorderPercent, kbitPer
             ms: jitterMs === undefined ? delayMs : `${delayMs} ± ${jitterMs}`,
           }),
         ]),
-    ...(lossPercent === undefined ? [] : [message('fault.packet-loss', '{percent} % packet loss', { percent: lossPercent })]),
+    ...(lossPercent === undefined
+      ? []
+      : [message('fault.packet-loss', '{percent} % packet loss', { percent: lossPercent })]),
     ...(reorderPercent === undefined
       ? []
       : [message('fault.reordering', '{percent} % reordering', { percent: reorderPercent })]),

@@ -61,7 +61,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
       has: mayMakeAccounts,
       called: target =>
         target.workload === undefined
-          ? 'workload, which is required to create accounts'
+          ? 'workload (add `workload`; it is needed to create accounts)'
           : 'permission to create local accounts: on a real server, each needs an approval with a Cisco login',
     },
     upgrade: byOwnCommands({ consoleIsShell: false }),

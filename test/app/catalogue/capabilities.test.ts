@@ -15,8 +15,7 @@ test('networks are cut by nft, by iptables, or at their ports; a single peer not
     [memoryTarget, iptables, ports, withoutRoot].map(target => lackingFor(target, { needs: [need] }))
   const noCut =
     'the target memory has no way to partition the network (add `capabilities.nft` or `.iptables` with a root shell, or `network`)'
-  const noFilter =
-    'the target memory has no packet filter (add `capabilities.nft` or `.iptables` with a root shell)'
+  const noFilter = 'the target memory has no packet filter (add `capabilities.nft` or `.iptables` with a root shell)'
   expect(lacking('firewall')).toEqual([undefined, undefined, undefined, noCut])
   expect(lacking('packet-filter')).toEqual([undefined, undefined, noFilter, noFilter])
 })
@@ -47,7 +46,9 @@ test('nothing is switched where `power` leaves a node out: a scenario may choose
     'the target memory has no entry for secondary-node in its `power`',
   )
   const { power: _, ...powerless } = bare
-  expect(lackingFor(withFullPowerControl(powerless), { needs: ['power'] })).toBe('the target memory has no power')
+  expect(lackingFor(withFullPowerControl(powerless), { needs: ['power'] })).toBe(
+    'the target memory has no power control (add `power`)',
+  )
 })
 
 test('network cards are taken away by an engine only; clocks are set by commands of the target', () => {
@@ -59,7 +60,7 @@ test('network cards are taken away by an engine only; clocks are set by commands
   ).toBeUndefined()
   const { clocks: _, ...clockless } = bare
   expect(lackingFor(clockless, { needs: ['clocks'] })).toBe(
-    'the target memory has no way to set the clock of its services',
+    'the target memory has no way to shift clocks (add `clocks`)',
   )
   expect(lackingFor(bare, { needs: ['clocks'] })).toBeUndefined()
 })
@@ -75,7 +76,7 @@ test('only a twin is loaded as much as it will bear', () => {
 test('a disk is filled and broken where the target names one', () => {
   const { databaseDisk: _, ...without } = memoryTarget
   expect(lackingFor(without, { needs: ['database-disk'] })).toBe(
-    "the target memory has no separate database disk (add `databaseDisk`; a twin needs loop devices on the host)",
+    'the target memory has no separate database disk (add `databaseDisk`; a twin needs loop devices on the host)',
   )
   expect(lackingFor(memoryTarget, { needs: ['database-disk'] })).toBeUndefined()
 })
@@ -98,7 +99,7 @@ test('checks that need a root shell are left out without one, and the others sta
     ['logs-tell-no-bad-news', 'the target memory has no Python 2.7 or newer on each of its nodes'],
   ])
   expect(lackingFor({ ...withRoot, python: false }, { needs: ['recorder'] })).toBe(
-    'the target memory has no flight recorder (leave for one, and Python 2.7 or newer on each of its nodes)',
+    'the target memory has no flight recorder (add `capabilities.recorder`; needs Python 2.7 or newer)',
   )
 })
 

@@ -111,7 +111,7 @@ test('scenarios are found by id, by short name and by file, each once', async ()
   )
   expect(ids).toEqual([first?.id])
   await expect(chooseScenarios(['ssm/faiover'], 'ssm')).rejects.toThrow(
-    /unknown scenario "ssm\/faiover"; there are:\n(?: {2}.*\n)* {2}ssm\//,
+    /unknown scenario "ssm\/faiover"; available scenarios:\n(?: {2}.*\n)* {2}ssm\//,
   )
   expect((await chooseScenarios([], 'ssm')).filter(({ onlyWith }) => onlyWith)).toEqual([])
   await expect(chooseScenarios([], 'vax')).rejects.toThrow(

@@ -53,9 +53,7 @@ test('what is to be handed back is not destroyed', async () => {
   expect(all).not.toContain('ssm/teardown')
   expect(all).toContain('ssm/deploy')
   await expect(chosen('production', { handBack: true, destroy: true })).rejects.toThrow('cannot be combined')
-  await expect(chosen(undefined, { handBack: true }, ['teardown'])).rejects.toThrow(
-    'leaves no cluster to hand back',
-  )
+  await expect(chosen(undefined, { handBack: true }, ['teardown'])).rejects.toThrow('leaves no cluster to hand back')
   await expect(chosen(undefined, {}, ['hand-back'])).rejects.toThrow(
     'ssm/hand-back cannot run by itself: add --hand-back',
   )

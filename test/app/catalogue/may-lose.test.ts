@@ -11,7 +11,7 @@ async function refused(id, more) {
   return refusedBy({ ...twinOf(scenario.system).described(), name: 'lab', ...more }, scenario)
 }
 
-const only = 'the target lab may lose only one node at a time (`blastRadius` in its file), and this'
+const only = 'the target lab may lose only one node at a time (`blastRadius` in its file), and this scenario'
 
 test.each([
   ['ssm/power-loss-of-the-active', undefined],
@@ -37,7 +37,7 @@ test('the only node is the service, and what is broken around the nodes is none'
   })
   const [first] = target.nodes
   const alone = { ...target, name: 'lab', mayLose: 'one node', nodes: [first] }
-  expect(await refusedBy(alone, breaking(first.name, {}))).toBe(`${only} breaks primary-node, which is all there is`)
+  expect(await refusedBy(alone, breaking(first.name, {}))).toBe(`${only} breaks primary-node, the only node`)
   expect(
     await refusedBy(
       { ...target, mayLose: 'one node' },

@@ -81,7 +81,7 @@ test('what only a twin can do, and what needs permission to create accounts, is 
     line => lines.push(line),
   )
   expect(lines.join('\n')).toContain(
-    'skipped: the target memory has no workload, which is required to create accounts and no way to reinstall a node (twins only)',
+    'skipped: the target memory has no workload (add `workload`; it is needed to create accounts) and no way to reinstall a node (twins only)',
   )
 })
 

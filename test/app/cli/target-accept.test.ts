@@ -89,6 +89,8 @@ notChecked:
 test('whoever needs what cannot be read is told why', async () => {
   const read = showing('Alerts')
   const target = { ...memoryTarget, unwatched: uncheckedBy(await read(memoryTarget)) }
-  expect(lackingFor(target, { needs: ['event-log', 'power'] })).toBe('the event-log cannot be read on this target: no Message')
+  expect(lackingFor(target, { needs: ['event-log', 'power'] })).toBe(
+    'the event-log cannot be read on this target: no Message',
+  )
   expect(lackingFor(target, { needs: ['alarm-list'] })).toBeUndefined()
 })

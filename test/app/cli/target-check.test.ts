@@ -84,7 +84,7 @@ test('what works and what does not, by machines and by people', async () => {
   expect(printed.stderr).toMatch(
     /^none of \d+ scenarios can run until this is fixed: root of primary-node, console of secondary-node, pages\nthen \d+ can: .*ssm\/power-loss-of-the-active/m,
   )
-  expect(wouldAdd[0].things).toEqual(['a root shell'])
+  expect(wouldAdd[0].things).toEqual(['a root shell (`root` on each node)'])
   expect(printed.stderr).toContain(`then ${wouldAdd[1].things[0]} would add `)
 })
 
@@ -106,7 +106,7 @@ test('each missing thing is worth the scenarios and promises that it brings, the
   expect(
     await additionsTo({ ...bare, capabilities: { ...bare.capabilities, recorder: false, sql: false } }, scenarios),
   ).toEqual([
-    { things: ['a root shell'], scenarios: ['by root', 'again by root'], promises: [] },
+    { things: ['a root shell (`root` on each node)'], scenarios: ['by root', 'again by root'], promises: [] },
     { things: ['power control (`power`)'], scenarios: ['by power'], promises: ['logs-tell-no-bad-news'] },
     {
       things: [

@@ -177,7 +177,10 @@ test('what the target lacks skips it, and nothing is touched', async () => {
     scenario(async () => expect.fail('it ran'), { needs: ['root-shell'] }),
     run,
   )
-  expect(result).toMatchObject({ verdict: 'skipped', why: 'the target memory has no root shell (add `root` to each node)' })
+  expect(result).toMatchObject({
+    verdict: 'skipped',
+    why: 'the target memory has no root shell (add `root` to each node)',
+  })
   expect(run.access.done).toEqual([])
 })
 

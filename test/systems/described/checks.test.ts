@@ -33,7 +33,7 @@ test('two nodes that hold the service at the same time are two too many', () => 
     ),
   ).toMatchObject({
     verdict: 'fail',
-    why: expect.stringContaining('n2 and n1: by their own word both held it from 8'),
+    why: expect.stringContaining('n2 and n1: both reported being primary from 8'),
   })
 })
 

@@ -25,7 +25,7 @@ test('a file that writes only names says that content was not checked', () => {
     'login-survives',
   ])
   expect(unseen.get('content-is-intact')).toBe(
-    "the target one has no command that prints each record's content (`clientCommands.readContent`)",
+    "the target one has no command that prints each record's content (add `clientCommands.readContent`)",
   )
 })
 
