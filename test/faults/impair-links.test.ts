@@ -89,7 +89,7 @@ test('titles say what becomes of what is sent, and to whom', () => {
   ).toEqual([
     '80 ± 10 ms latency for packets from primary-node on every network',
     '5 % packet loss, 20 % reordering for packets from primary-node on the network heartbeat',
-    'no more than 64 kbit/s for what primary-node sends to secondary-node on every network',
+    'a bandwidth limit of 64 kbit/s for packets from primary-node to secondary-node on every network',
   ])
 })
 

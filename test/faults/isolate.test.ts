@@ -17,7 +17,7 @@ test('titles say what is cut', () => {
     'isolate primary-node from the network heartbeat, both directions',
     'isolate primary-node from secondary-node on every network, incoming only',
     'isolate primary-node from secondary-node on the network public, outgoing only',
-    'isolate primary-node from every network, both directions, refusing',
+    'isolate primary-node from every network, both directions, rejecting packets',
   ])
 })
 

@@ -96,7 +96,7 @@ test('checks that need a root shell are left out without one, and the others sta
   const withRoot = { ...bare, nodes: bare.nodes.map(node => ({ ...node, root: node.ssh })) }
   expect([...unseenOn(withRoot, { promises: checks })]).toEqual([])
   expect([...unseenOn({ ...withRoot, python: false }, { promises: checks })]).toEqual([
-    ['logs-tell-no-bad-news', 'the target memory has no Python 2.7 or newer on each of its nodes'],
+    ['logs-tell-no-bad-news', 'the target memory has no Python 2.7 or newer on every node'],
   ])
   expect(lackingFor({ ...withRoot, python: false }, { needs: ['recorder'] })).toBe(
     'the target memory has no flight recorder (add `capabilities.recorder`; needs Python 2.7 or newer)',

@@ -67,6 +67,8 @@ test('all scenarios for any cluster upgrade real peers for good only with --dest
     (await chooseFor(names, { system: 'expressway', real: 'edge' }, asked)).map(({ id }) => id)
   expect((await of(['any'], {})).filter(id => id.includes('upgrade'))).toEqual([])
   expect(await of(['any'], { destroy: true })).toContain('any/upgrade')
-  await expect(of(['any', 'any/upgrade'], {})).rejects.toThrow('to run it on edge, say so with --destroy')
-  await expect(of(['any/upgrade'], { queued: true })).rejects.toThrow('book that, and use `haywire run --destroy`')
+  await expect(of(['any', 'any/upgrade'], {})).rejects.toThrow('to run it on edge, add --destroy')
+  await expect(of(['any/upgrade'], { queued: true })).rejects.toThrow(
+    'reserve that cluster and use `haywire run --destroy`',
+  )
 })

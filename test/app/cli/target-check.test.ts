@@ -169,7 +169,7 @@ test('a cluster that can do the most is told what it still lacks, by the keys of
   )
   expect(added.flatMap(({ things }) => things).toSorted()).toMatchInlineSnapshot(`
     [
-      "a way to freeze machines (a \`freezer\` in \`power\`)",
+      "a way to freeze nodes (a \`freezer\` in \`power\`)",
       "an address called \`data\` on each node (\`addresses\`)",
       "an address called \`storage\` on each node (\`addresses\`)",
       "business VMs that may be stopped (\`businessVms\`)",

@@ -46,7 +46,7 @@ export const describedChecks: Check[] = [
     onePrimaryAtATime({
       name: 'one-holder-at-a-time',
       statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
-      holder: 'holder',
+      holder: 'primary',
       witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
       door: endpoint,
       applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
@@ -79,7 +79,7 @@ export const describedChecks: Check[] = [
     'holder',
     noAutomaticFailback({
       statement: 'The primary changes only if a fault hit it, never because another node returned.',
-      holder: 'holder',
+      holder: 'primary',
       stays: 'the primary',
       what: service,
       node: 'node',
