@@ -10,6 +10,7 @@ export function inTodaysWords(plan: string): string {
 type Rewording = [released: string | RegExp, today: string]
 
 const ssm: Rewording[] = [
+  ['the cluster is steady', 'the cluster is healthy'],
   [
     'one master and its streaming slave on the consoles, nothing under way, Normal on the page, and the VIP served ' +
       'by the master',

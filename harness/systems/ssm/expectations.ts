@@ -311,7 +311,7 @@ export class Ssm {
   }
 
   async #expectHealth(check: 'cluster-converges' | 'console-as-documented', wait: ExpectOptions): Promise<void> {
-    await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
       check,
       expected: message(
         'reason.one-master-and-its-streaming-slave',

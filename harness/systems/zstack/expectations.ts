@@ -256,7 +256,7 @@ export class Zstack {
 
   /** Expects a healthy cluster: all consoles agree that every node is up, and all hosts are connected. */
   async expectSteady(wait: ExpectOptions): Promise<void> {
-    await this.story.expect(message('step.cluster-steady', 'the cluster is steady'), {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
       check: 'cluster-converges',
       expected: message(
         'reason.all-consoles-name-one-node',
