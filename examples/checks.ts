@@ -3,6 +3,7 @@ import { defineCheck, fail, observations, pass, unknown } from 'haywire/checks'
 
 export const sameConfiguration = defineCheck({
   name: 'same-configuration',
+  title: 'No configuration drift', // for summaries; default: the name as words
   description: 'All nodes have the same nginx configuration.',
   judge(history) {
     const [first, ...others] = observations(history, 'configuration')
