@@ -95,7 +95,8 @@ export async function replace(zstack: Zstack, node: ClusterNode, rows: string[])
 }
 
 /** Prints what remains of the suite. The unit names come from the manual's `Stop Service consul&z`. */
-const left = `command -v zsha
+const left = `command -v pgrep >/dev/null || exit 127
+command -v zsha
 for unit in consul z; do if systemctl is-active --quiet $unit; then echo "the service $unit"; fi; done
 pgrep -l -x consul
 pgrep -f '[m]nvm[.]img'
@@ -119,8 +120,9 @@ export async function expectNoSuite(
       every: '500ms',
       look: async signal => {
         const { code, stdout } = await cluster.access.console(node.name).run(left, { signal, timeoutMs: 10_000 })
+        if (code !== 0) throw new Error(`cannot list the processes on ${node}: exit code ${code}. Is pgrep installed?`)
         const found = stdout.trim().replaceAll('\n', ', ')
-        return { value: found, satisfied: code === 0 && found === '', observed: found || 'none of them' }
+        return { value: found, satisfied: found === '', observed: found || 'none of them' }
       },
     },
   )

@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { readHistory } from '../../../harness/history/history.ts'
 import { Story } from '../../../harness/steps/story.ts'
 import { expectGoOn, expectProcess } from '../../../harness/systems/zstack/business-vms.ts'
+import { expectNoSuite } from '../../../harness/systems/zstack/installing.ts'
+import { localShell } from '../../local-shell.ts'
 import { runFiles } from '../../run-files.ts'
 
 const host = { name: 'nfs-1', addresses: { management: '192.0.2.1' } }
@@ -52,3 +54,12 @@ function clusterWith(pgrep) {
     lastStep: () => readHistory(join(folder, 'history.jsonl')).findLast(({ type }) => type === 'step'),
   }
 }
+
+test('a node without pgrep is not taken for one without the HA suite', async () => {
+  const { zstack, lastStep } = clusterWith(undefined)
+  const withoutPrograms = { run: (command: string) => localShell.run(`PATH=/nonexistent\n${command}`) }
+  Object.assign(zstack.cluster.access, { console: () => withoutPrograms })
+  Object.assign(zstack.timeouts, { rejoined: '1s' })
+  await expect(expectNoSuite(zstack, host, [])).rejects.toThrow()
+  expect(lastStep()).toMatchObject({ outcome: 'unknown' })
+})
