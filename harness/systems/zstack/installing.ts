@@ -1,4 +1,5 @@
 // Scenario steps that install the HA suite, uninstall it, and replace a node with a newly installed machine.
+import { AccessError } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { message } from '../../message.ts'
@@ -120,7 +121,11 @@ export async function expectNoSuite(
       every: '500ms',
       look: async signal => {
         const { code, stdout } = await cluster.access.console(node.name).run(left, { signal, timeoutMs: 10_000 })
-        if (code !== 0) throw new Error(`cannot list the processes on ${node}: exit code ${code}. Is pgrep installed?`)
+        if (code !== 0)
+          throw new AccessError(
+            'broken',
+            `cannot list the processes on ${node}: exit code ${code}. Is pgrep installed?`,
+          )
         const found = stdout.trim().replaceAll('\n', ', ')
         return { value: found, satisfied: found === '', observed: found || 'none of them' }
       },
