@@ -49,7 +49,9 @@ test('the first failure is shown in one line, and the others are counted', () =>
   const said = 'expc02 has the alarm: expected 20004; timed out after 65 s, last observed: none'
   expect(assertions?.summary).toBe(said)
   expect(assertions && sayOthers(assertions)).toBe('1 more failed, 2 passed')
-  expect(shown.reasons).toEqual([{ check, why: `${said}\n1 more failed, 2 passed` }])
+  expect(shown.reasons).toEqual([
+    { check, title: 'Alarms as documented', verdict: 'fail', why: `${said}\n1 more failed, 2 passed` },
+  ])
   expect(html).toContain('<a href="#s1-2">expc02 has the alarm</a>: expected 20004; timed out after 65 s')
 })
 
