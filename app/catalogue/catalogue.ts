@@ -105,7 +105,8 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
   if (own) return own
   throw new ExitError(
     exitCodes.usage,
-    `unknown scenario ${JSON.stringify(name)}; available scenarios:\n${[...new Set(all.map(({ id }) => `  ${id}`))].join('\n')}`,
+    `unknown scenario ${JSON.stringify(name)}; ` +
+      `available scenarios:\n${[...new Set(all.map(({ id }) => `  ${id}`))].join('\n')}`,
   )
 }
 

@@ -38,7 +38,8 @@ export function scenarioResultOf(ended: EndedScenario): ScenarioResult {
     return result(
       'interrupted',
       destroying.length > 0
-        ? `interrupted; every fault was healed, but removing ${destroying.join(' and ')} from the cluster cannot be undone`
+        ? `interrupted; every fault was healed, ` +
+            `but removing ${destroying.join(' and ')} from the cluster cannot be undone`
         : 'interrupted; everything was healed',
     )
   // A failed expectation has its own verdict. After any other error, the outcome of the remaining steps is unknown.

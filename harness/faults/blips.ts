@@ -81,7 +81,9 @@ export const blipsKind: FaultKind<LinkFlaps> = {
         index => (counted.get(`packets_out_${index}`) ?? 0) + (counted.get(`questions_out_${index}`) ?? 0) === 0,
       ),
     )
-    const said = `requested and measured, in ms: ${flapLinks.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
+    const said =
+      `requested and measured, in ms: ` +
+      `${flapLinks.map(({ widthMs, leastMs, mostMs }) => `${widthMs}: ${leastMs.toFixed(1)} to ${mostMs.toFixed(1)}`).join(', ')}`
     const wide = flapLinks.filter(({ widthMs, mostMs }) => mostMs > widthMs + slackMs)
     if (links.length === 0)
       return { proven: false, why: `no peer is known on any link of ${node} to send a test packet to` }
@@ -95,7 +97,9 @@ export const blipsKind: FaultKind<LinkFlaps> = {
     return missed.length === 0
       ? {
           proven: true,
-          evidence: `in each of ${flapLinks.length} flaps, test packets were dropped on every link with a known peer; ${said}`,
+          evidence:
+            `in each of ${flapLinks.length} flaps, test packets were dropped on every link with a known peer; ` +
+            `${said}`,
         }
       : {
           proven: false,

@@ -157,7 +157,8 @@ function clockOf({ service }: ClockOffset, { access: { target } }: Pick<FaultCon
   if (!clock)
     throw new AccessError(
       'missing',
-      `the target ${target.name} has no way to set the clock of ${service}; services under \`clocks\`: ${Object.keys(target.clocks ?? {}).join(', ') || 'no service'}`,
+      `the target ${target.name} has no way to set the clock of ${service}; services under \`clocks\`: ` +
+        `${Object.keys(target.clocks ?? {}).join(', ') || 'no service'}`,
     )
   return clock
 }

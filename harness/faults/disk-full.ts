@@ -44,7 +44,8 @@ export const diskFullKind: FaultKind<DiskFull> = {
     const largest = context.access.target.databaseDisk?.largestGiB ?? 0
     if (found.sizeGiB > largest)
       throw new Error(
-        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, above the limit of ${largest} GiB; raise databaseDisk.maxSize in the target file`,
+        `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, ` +
+          `above the limit of ${largest} GiB; raise databaseDisk.maxSize in the target file`,
       )
     const end = await tryWrite(found, node, context)
     if (end !== 'written')

@@ -46,7 +46,8 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     const options = await asRoot(node, `cat /proc/fs/ext4/${device}/options`, context)
     if (!options.split('\n').includes('errors=remount-ro'))
       throw new Error(
-        `the file system at ${disk.mountPoint} of ${node} is not mounted with errors=remount-ro, so an error would be ignored or crash the node`,
+        `the file system at ${disk.mountPoint} of ${node} is not mounted with errors=remount-ro, ` +
+          `so an error would be ignored or crash the node`,
       )
     const end = await tryWrite(disk, node, context)
     if (end !== 'written')

@@ -73,7 +73,9 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
           return {
             value: written,
             satisfied: read >= fileMiB && written >= fileMiB,
-            observed: `the load process has read ${read} MiB from the disk under ${folder} of ${node}, and written ${written} MiB`,
+            observed:
+              `the load process has read ${read} MiB from the disk under ${folder} of ${node}, ` +
+              `and written ${written} MiB`,
           }
         },
         { within: busyWithin, every: '200ms', signal: context.signal },

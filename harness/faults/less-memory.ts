@@ -64,7 +64,8 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
       throw new Error(`${node} is a container without a memory limit, so this fault would take the memory of its host`)
     if (!(percent >= leastPercent && toLeave >= leastMiB))
       throw new Error(
-        `${node} needs ${leastPercent} % of its memory and at least ${leastMiB} MiB; ${percent} % is only ${toLeave} MiB`,
+        `${node} needs ${leastPercent} % of its memory and at least ${leastMiB} MiB; ` +
+          `${percent} % is only ${toLeave} MiB`,
       )
     if (leftMiB <= toLeave) throw new Error(`${node} has only ${leftMiB} of ${totalMiB} MiB free before the fault`)
     return { percent, totalMiB }

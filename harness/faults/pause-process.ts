@@ -65,7 +65,8 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
     const stopped = processes.filter(({ state }) => state === 'T')
     if (stopped.length > 0)
       throw new Error(
-        `${sayService({ names })} on ${node} is already paused before the fault: ${stopped.map(({ pid }) => pid).join(', ')}`,
+        `${sayService({ names })} on ${node} is already paused before the fault: ` +
+          `${stopped.map(({ pid }) => pid).join(', ')}`,
       )
     return { ...wanted, found: { service, processes: processes.map(({ pid, startTime }) => ({ pid, startTime })) } }
   },

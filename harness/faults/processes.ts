@@ -190,7 +190,8 @@ function safeToSignal({ names, unit }: Service, { processes, ourselves }: Matche
   const fatal = processes.find(({ pid }) => ourselves.has(pid))
   if (fatal)
     throw new Error(
-      `${service} carries Haywire's connection to the node (process ${fatal.pid}, ${fatal.name}), so the fault could not be healed`,
+      `${service} carries Haywire's connection to the node (process ${fatal.pid}, ${fatal.name}), ` +
+        `so the fault could not be healed`,
     )
   for (const name of unit ? [] : names) {
     const groups = Map.groupBy(

@@ -52,7 +52,7 @@ test('two primaries for 20 s between scenarios fail, with no scenario in the ver
       check: 'one-holder-at-a-time',
       verdict: 'fail',
       why: expect.stringContaining(
-        'after first: expected one primary; n2 and n1: both reported being primary from 36 s',
+        'after first: expected one primary node; n2 and n1: both reported being primary from 36 s',
       ),
       at: expect.any(Array),
     },

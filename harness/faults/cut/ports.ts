@@ -146,7 +146,9 @@ async function inspect(
       ])
       return {
         satisfied: isCut === cut && (!answered || speaks !== cut),
-        observed: `${network} is reported ${isCut ? 'down' : 'up'}, and ${address} ${answered ? (speaks ? 'answers' : 'is silent') : 'cannot be tested from this host'}`,
+        observed:
+          `${network} is reported ${isCut ? 'down' : 'up'}, ` +
+          `and ${address} ${answered ? (speaks ? 'answers' : 'is silent') : 'cannot be tested from this host'}`,
       }
     }),
   )

@@ -171,7 +171,8 @@ export function parseSurvey(text: string, node: string): Survey {
   const [, harness, own, port] = /^ssh ([0-9a-f.:]+) \d+ ([0-9a-f.:]+) (\d+)$/m.exec(text) ?? []
   if (!harness || !own || !port)
     throw new Error(
-      `${node} must be reached by SSH at one of its own addresses, so that the partition can spare that session; it reports: ${/^ssh.*$/m.exec(text)?.[0] ?? text}`,
+      `${node} must be reached by SSH at one of its own addresses, ` +
+        `so that the partition can spare that session; it reports: ${/^ssh.*$/m.exec(text)?.[0] ?? text}`,
     )
   const route = /^route (.*)$/m.exec(text)?.[1] ?? ''
   const sshDevice = / dev (\S+)/.exec(route)?.[1]

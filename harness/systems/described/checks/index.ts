@@ -46,7 +46,7 @@ export const describedChecks: Check[] = [
     onePrimaryAtATime({
       name: 'one-holder-at-a-time',
       statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
-      holder: 'primary',
+      holder: 'primary node',
       witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
       door: endpoint,
       applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
