@@ -150,7 +150,7 @@ export async function startSshServer({
           channel.end()
           return
         }
-        const [program = 'sh', ...words] = [...launcher, 'sh', '-c', `${rcFile}\n${command}`]
+        const [program, ...words] = [...launcher, 'sh', '-c', `${rcFile}\n${command}`]
         const child = spawn(program, words)
         // ssh2's server ends a channel when the client has no more input; a real one waits for the command.
         channel.removeAllListeners('end')
