@@ -17,11 +17,12 @@ export async function cut(bench: Bench, times = 20): Promise<Figure> {
     alone.push(nftMs)
   }
   return {
-    name: 'node cut off: undo armed → cut proven',
+    name: 'isolate a node and prove it',
     samplesMs,
     shown: 0.95,
     primitive: { name: 'nft alone', samplesMs: alone },
-    mostRatio: 2,
+    // Plain nft proves nothing. The proof adds commands on this node and on its peers.
+    mostRatio: 5,
   }
 }
 

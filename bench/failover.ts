@@ -21,7 +21,7 @@ export async function failover(run: Watched): Promise<Figure> {
   const seen = scenarioOutagesByObserver(view).find(({ seenBy }) => seenBy === `${endpoint.name}-tcp from harness`)
   if (!seen) throw new Error('the failover was not seen at all')
   return {
-    name: 'failover after a power loss: time without service',
+    name: 'outage after a power loss',
     samplesMs: [seen.ms],
     shown: 1,
     primitive: { name: 'fping -o', samplesMs: [pingSaidMs] },

@@ -17,14 +17,14 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
   const samplesOf = (read: (round: Round) => number): number[] => rounds.map(read)
   return [
     {
-      name: `outage of ${lengthMs / 1000} s: measured length off by`,
+      name: `outage of ${lengthMs / 1000} s: error of the measured length`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
       primitive: { name: 'fping -o', samplesMs: samplesOf(({ pingErrorMs }) => pingErrorMs) },
       mostRatio: 0.5,
     },
     {
-      name: 'service back → wait for it ends',
+      name: 'notice that service is back',
       samplesMs: samplesOf(({ wokenMs }) => wokenMs),
       shown: 0.95,
       primitive: { name: "fping's next answer", samplesMs: samplesOf(({ pingedMs }) => pingedMs) },

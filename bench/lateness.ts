@@ -25,7 +25,7 @@ export async function lateness<T>(
     return {
       result,
       figure: {
-        name: `probe every ${everyMs} ms, ${when}: late by`,
+        name: `probe every ${everyMs} ms, ${when}: delay`,
         samplesMs: events.flatMap(event =>
           event.type === 'sample' && event.probe === `${name}-tcp` && event.from === 'harness'
             ? [event.slipMs ?? 0]

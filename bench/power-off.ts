@@ -25,7 +25,7 @@ export async function powerOff(bench: Bench, times = 5): Promise<Figure> {
   }
   await promotable(standby, bench)
   return {
-    name: 'power off: asked → silent and gone',
+    name: 'power a node off and prove it',
     samplesMs,
     shown: 1,
     primitive: { name: "the engine's kill", samplesMs: alone },

@@ -12,7 +12,7 @@ export async function start(target: Target, startedInMs: number): Promise<Figure
   const asked = performance.now()
   await Promise.all(containers.map(container => engine.start(container)))
   return {
-    name: 'twin: asked → formed cluster, page loads',
+    name: 'start a twin, until its web UI loads',
     samplesMs: [startedInMs],
     shown: 1,
     primitive: { name: 'its containers alone', samplesMs: [performance.now() - asked] },

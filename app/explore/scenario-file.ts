@@ -46,7 +46,7 @@ ${body(sequence, mayLose)
 
 function titleOf(sequence: Sequence): string {
   const text = saySequence(sequence)
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}: afterwards the cluster is whole, and nothing is lost`
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}: the cluster recovers, with no data loss`
 }
 
 /**

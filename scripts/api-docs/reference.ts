@@ -90,8 +90,14 @@ const expandedDuration = /(?:`` )?`\$\{number\}ms`[ `\\|]+\$\{number\}s`[ `\\|]+
 /** Listeners with a higher priority run first. */
 const beforeTypeDoc = 100_000
 
-/** Names each module as it is imported, and moves the exports of the general ones to the first page. */
+/**
+ * Leaves out deprecated names, names each module as it is imported, and moves the exports of the general ones to the
+ * first page.
+ */
 function arrange(project: ProjectReflection): void {
+  for (const reflection of Object.values(project.reflections))
+    if (reflection.comment?.getTag('@deprecated'))
+      project.removeReflection((reflection.kindOf(ReflectionKind.SomeSignature) && reflection.parent) || reflection)
   project.comment = new Comment([{ kind: 'text', text: introduction }])
   for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
     module.name = module.name === 'index' ? 'haywire' : `haywire/${basename(module.name)}`
