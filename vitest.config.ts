@@ -4,8 +4,7 @@ import { defineConfig } from 'vitest/config'
 export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
-    // Scenarios import `haywire`, which has to be the source and not the last build.
-    setupFiles: ['app/catalogue/import-hook.ts'],
+    setupFiles: ['test/setup.ts'],
     // A process runs many files, one after the other: five times quicker, and no test changes what another one sees.
     isolate: false,
     // Node itself loads TypeScript, quicker than Vite transforms it.

@@ -35,7 +35,7 @@ const silentAtTheEnd: Tolerance = {
 export function outageShorterThanLimit({
   name = 'outage-shorter-than-bound',
   limit = 'outageMs',
-  title = 'Outage within the limit',
+  title = 'Outage duration',
   statement,
   doors: endpoints,
   writes,

@@ -29,7 +29,7 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
   const { thing } = writes
   return {
     name: 'writes-stall-shorter-than-bound',
-    title: 'Write stall within the limit',
+    title: 'Write stall duration',
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
