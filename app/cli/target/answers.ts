@@ -63,7 +63,7 @@ export class Answers {
     return `env:${variable}`
   }
 
-  /** Throws ExitError 2 that names the the flags that a non-interactive run still needs. */
+  /** Throws ExitError 2 that names the flags that a non-interactive run still needs. */
   requireAll(): void {
     if (this.missing.length > 0)
       throw new ExitError(
