@@ -1,10 +1,10 @@
 // A scenario for any cluster becomes one scenario for each system that it runs on, all with the same id.
+import { genericScenario } from '../../harness/compat/generic-scenario.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import type { PortableScenario, ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
-import { withDefaults } from '../../harness/disruption.ts'
+import type { ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
 import { systems } from '../../harness/systems/index.ts'
-import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness/systems/released-names.ts'
-import { contextOf } from '../../harness/systems/scenario-context.ts'
+import { portableOf } from '../../harness/systems/portable-scenario.ts'
+import { definitionOf, type AnyScenario } from '../../harness/systems/released-names.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
@@ -33,21 +33,14 @@ export function idOf(exported: Exported, name: string): string {
 /** `name` is that of its file, without the extension. */
 export function perSystem(exported: Exported, name: string): Scenario[] {
   if (isPlainForAny(exported)) return scenariosOf(definitionOf(exported), name)
-  if (!isDefinition(exported)) return [exported]
+  if (!isDefinition(exported)) return [exported.system === 'described' ? genericScenario(exported) : exported]
   const { disruption = {} } = exported.options
   return scenariosOf(exported, name).map(scenario => ({ ...scenario, disruption }))
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
-  const { title, needs = [], disruption = {}, checks = [], systems: only } = definition.options
-  const portable: PortableScenario = {
-    id: `any/${name}`,
-    title,
-    needs,
-    facts: withDefaults(disruption),
-    checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
-    body: driver => definition.body(withReleasedNames(contextOf(driver))),
-  }
+  const { checks = [], systems: only } = definition.options
+  const portable = portableOf(definition, `any/${name}`)
   const overlaps = portable.facts.failure === 'overlapping'
   const customChecks = checks.filter(check => typeof check !== 'string')
   return Object.values(systems)
@@ -58,7 +51,7 @@ function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
       // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
       promises: [...new Set(scenario.promises)].filter(check => !overlaps || check !== 'cluster-converges'),
       ...(overlaps && { faultsMayOverlap: true }),
-      ...(needs.includes('upgrade') && { limit: upgradeTimeout }),
+      ...(portable.needs.includes('upgrade') && { limit: upgradeTimeout }),
       ...(customChecks.length > 0 && { customChecks }),
     }))
 }

@@ -2,9 +2,9 @@
 import type { Check } from '../check.ts'
 import type { Cluster, ClusterNode } from '../cluster.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Disruption, DisruptionFacts } from '../disruption.ts'
+import type { Disruption } from '../disruption.ts'
 import type { SystemName } from './index.ts'
-import type { ClusterDriver, ScenarioContext } from './scenario-context.ts'
+import type { ScenarioContext } from './scenario-context.ts'
 
 /** The first argument of `scenario()`: its title, what it needs, and what it does to the cluster. */
 export interface ScenarioOptions {
@@ -50,13 +50,4 @@ export function othersThan(node: ClusterNode, { nodes }: Pick<Cluster, 'nodes'>)
   const [first, ...more] = nodes.filter(other => other !== node)
   if (!first) throw new Error(`${node} is the only node of its cluster`)
   return [first, ...more]
-}
-
-/** A definition with its defaults filled in, from which each system makes a scenario of its own. */
-export interface PortableScenario extends Pick<Scenario, 'title' | 'needs'> {
-  id: `any/${string}`
-  facts: DisruptionFacts
-  /** The ids of the checks that it adds to the standard ones. */
-  checks: string[]
-  body(driver: ClusterDriver): Promise<void>
 }

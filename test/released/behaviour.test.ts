@@ -9,6 +9,7 @@ import { signalEach } from 'haywire/faults/processes'
 import { removeAccounts } from 'haywire/heal'
 import { inLanes } from 'haywire/lanes'
 import { identityOf } from 'haywire/process-identity'
+import { forAny as ssmForAny } from 'haywire/systems/ssm/for-any'
 import { holds, readFlight, surelyHolds } from 'haywire/systems/ssm/checks/readings'
 import { telling } from 'haywire/systems/ssm/telling'
 import { running } from 'haywire/systems/zstack/checks/readings'
@@ -82,4 +83,14 @@ test('inLanes takes `lanes`', async () => {
   const job = async lane => void used.push(await Promise.resolve(lane))
   await inLanes([job, job], { lanes: 1, others: Promise.resolve(), signal: new AbortController().signal })
   expect(used).toEqual([0, 0])
+})
+
+test("a system's `forAny` takes a scenario with `befalls`, and refuses one that the system cannot judge", () => {
+  const old = { id: 'any/old', title: 'old', needs: ['power'], body: async () => undefined }
+  expect(ssmForAny({ ...old, befalls: 'the holder is lost' })).toMatchObject({
+    id: 'any/old',
+    system: 'ssm',
+    promises: expect.arrayContaining(['vip-announced-after-takeover']),
+  })
+  expect(ssmForAny({ ...old, befalls: "the holder's services hang" })).toBeUndefined()
 })

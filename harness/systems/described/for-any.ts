@@ -1,6 +1,6 @@
 // How a generic cluster is judged in a scenario for any cluster: by the standard checks, with no differences.
 import type { Scenario } from '../../scenario.ts'
-import type { PortableScenario } from '../any-cluster.ts'
+import type { PortableScenario } from '../portable-scenario.ts'
 import { losesQuorum } from '../../disruption.ts'
 import { primaryStays, standardChecks } from '../standard-checks.ts'
 import { limits, readGap, writeGap } from './limits.ts'

@@ -1,6 +1,6 @@
 // Runs the scenarios for any cluster on Expressway, where every peer serves and the primary owns the configuration.
 import { message } from '../../message.ts'
-import type { PortableScenario } from '../any-cluster.ts'
+import type { PortableScenario } from '../portable-scenario.ts'
 import { losesQuorum, losesThePrimary, mixesVersions } from '../../disruption.ts'
 import type { ClusterDriver } from '../scenario-context.ts'
 import { primaryStays, standardChecks, survivorsOfNodeLossOnly, type Rules } from '../standard-checks.ts'

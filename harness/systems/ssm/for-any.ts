@@ -1,6 +1,6 @@
 // The checks and limits that SSM On-Prem, an active/standby pair, gets in the scenarios for any cluster.
 import { message } from '../../message.ts'
-import type { PortableScenario } from '../any-cluster.ts'
+import type { PortableScenario } from '../portable-scenario.ts'
 import { losesQuorum, losesThePrimary, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
 import type { ChecksAndLimits } from '../released-names.ts'

@@ -1,6 +1,6 @@
 // Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
 import { message } from '../../message.ts'
-import type { PortableScenario } from '../any-cluster.ts'
+import type { PortableScenario } from '../portable-scenario.ts'
 import { losesQuorum, type DisruptionFacts } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
 import type { ChecksAndLimits } from '../released-names.ts'

@@ -9,7 +9,7 @@ import { knownNeeds } from '../../../harness/needs.ts'
 import type { Scenario } from '../../../harness/scenario.ts'
 import { scenario } from '../../../harness/systems/any-cluster.ts'
 import { targetReadings, systems } from '../../../harness/systems/index.ts'
-import { befallings, type AnyScenario } from '../../../harness/systems/released-names.ts'
+import { befallings, type AnyCluster, type AnyScenario } from '../../../harness/systems/released-names.ts'
 import { pair } from '../../systems/described/pair.ts'
 
 const shippedForAny = (await catalogue()).filter(isForAny)
@@ -91,6 +91,28 @@ test('a released scenario injects its faults by the names that it knew', async (
       "cluster-converges",
     ]
   `)
+})
+
+test("a released scenario with `system: 'described'` keeps the members that it knew", async () => {
+  const old: Scenario = {
+    id: 'described/old',
+    system: 'described',
+    title: 'old',
+    covers: [],
+    promises: [],
+    bounds: {},
+    limit: '1min',
+    needs: [],
+    async body(described: AnyCluster) {
+      expect(described).toHaveProperty('workload')
+      await described.expectStays(await described.holder())
+      await described.expectWhole()
+    },
+  }
+  const asserted: string[] = []
+  for (const each of perSystem(old, 'old'))
+    await dryRun(pair, each, step => step.does === 'expect' && asserted.push(step.check))
+  expect(asserted).toEqual(['service-stays', 'cluster-converges'])
 })
 
 test.each(Object.values(systems))('all that $name offers is a known need', ({ name, capabilities }) => {

@@ -1,0 +1,13 @@
+// Gives a released scenario with `system: 'described'` the members that it knew, such as `holder()`.
+import type { Scenario } from '../scenario.ts'
+import type { Described } from '../systems/described/expectations.ts'
+import { withReleasedNames } from '../systems/released-names.ts'
+import { contextOf } from '../systems/scenario-context.ts'
+
+export function genericScenario(scenario: Scenario): Scenario {
+  return {
+    ...scenario,
+    body: (driver: Described) =>
+      scenario.body({ ...withReleasedNames(contextOf(driver)), workload: driver.workload } as never),
+  }
+}
