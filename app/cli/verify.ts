@@ -91,7 +91,7 @@ function describe(found: Verified, { digest }: Options): string[] {
     ...(more > 0 ? [`  and ${more} more; use --json to see all`] : []),
     ...notLookedAt.map(run => `  run ${oneLine(run)} not found: give its parent folder with --runs`),
     ...laterRemarks.map(
-      ({ path, remarks }) => `  ${oneLine(path)} has ${count(remarks, 'remark')} added after the report was written`,
+      ({ path, remarks }) => `  ${oneLine(path)} has ${count(remarks, 'comment')} added after the report was written`,
     ),
     ...notCovered.map(what => `NOT COVERED  ${oneLine(what)}`),
     `digest   ${grouped(found.seal)}`,
