@@ -1,7 +1,7 @@
 // The checks and limits that SSM On-Prem, an active/standby pair, gets in the scenarios for any cluster.
 import { message } from '../../message.ts'
 import type { PortableScenario } from '../portable-scenario.ts'
-import { losesQuorum, losesThePrimary, type DisruptionFacts } from '../../disruption.ts'
+import { losesQuorum, losesThePrimary } from '../../disruption.ts'
 import { withOwnUpgrades } from '../own-upgrades.ts'
 import type { ChecksAndLimits } from '../released-names.ts'
 import {
@@ -45,14 +45,26 @@ const differences: Rules = {
   'vip-announced-after-takeover': facts => losesThePrimary(facts) && !facts.duringUpgrade,
 }
 
+type Allowed = Pick<ChecksAndLimits, 'limits'> & Pick<SsmScenario, 'expectedLines'>
+
 /** How long clients may wait, and which log lines the fault explains. */
-function allowedFor(facts: DisruptionFacts): Pick<ChecksAndLimits, 'limits'> & Pick<SsmScenario, 'expectedLines'> {
-  if (primaryStays(facts)) return { limits: { readGapMs: readGap, writeStallMs: writeStall } }
+function allowedFor({ facts, needs }: Pick<PortableScenario, 'facts' | 'needs'>): Allowed {
+  if (primaryStays(facts)) {
+    const limits = { readGapMs: readGap, writeStallMs: writeStall }
+    return facts.failure === 'disk-full'
+      ? { limits: { ...limits, convergenceMs: convergenceOfTheFailed }, expectedLines: diskIsFull }
+      : { limits }
+  }
   const bothDown = { outageMs: bothLost, writeStallMs: bothLost }
   const failover = { outageMs: unplannedOutage, writeStallMs: writeOutage }
   switch (facts.failure) {
-    case 'node-loss':
-      return { limits: losesQuorum(facts) ? bothDown : failover, expectedLines: cardTaken }
+    case 'node-loss': {
+      const limits = losesQuorum(facts) ? bothDown : failover
+      // A frozen server resumes as the active one, until its guard steps down.
+      return needs.includes('freezer')
+        ? { limits: { ...limits, letGoMs: letGo }, expectedLines: [...cardTaken, ...guardGivesUp] }
+        : { limits, expectedLines: cardTaken }
+    }
     case 'partition':
       return {
         limits: losesQuorum(facts)
@@ -86,7 +98,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     {
       title,
       needs,
-      ...allowedFor(facts),
+      ...allowedFor({ facts, needs }),
       limit: '10min',
       covers: [],
       checks: [...standardChecks(facts, ssmChecks, differences), ...checks],

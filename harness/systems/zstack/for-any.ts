@@ -43,7 +43,9 @@ function limitsFor(facts: DisruptionFacts): ChecksAndLimits['limits'] {
 export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): ZstackScenario | undefined {
   // The nodes hold no database: the management VM keeps it on the shared volume.
   if (facts.failure === 'disk-full') return undefined
-  const judged = { checks: [...standardChecks(facts, zstackChecks, differences), ...checks], limits: limitsFor(facts) }
+  // A frozen node resumes with its copy of the VM, until it fences itself.
+  const limits = { ...limitsFor(facts), ...(needs.includes('freezer') && { letGoMs: letGo }) }
+  const judged = { checks: [...standardChecks(facts, zstackChecks, differences), ...checks], limits }
   return zstackScenario(id, { title, needs, ...judged, limit: '10min' }, zstack => {
     const { cluster, story, timeouts } = zstack
     return body(

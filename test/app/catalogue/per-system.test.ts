@@ -7,9 +7,10 @@ import { twinOf } from '../../../app/targets/twins.ts'
 import { disruptionValues } from '../../../harness/disruption.ts'
 import { knownNeeds } from '../../../harness/needs.ts'
 import type { Scenario } from '../../../harness/scenario.ts'
-import { scenario } from '../../../harness/systems/any-cluster.ts'
+import { scenario, type ScenarioOptions } from '../../../harness/systems/any-cluster.ts'
 import { targetReadings, systems } from '../../../harness/systems/index.ts'
 import { befallings, type AnyCluster, type AnyScenario } from '../../../harness/systems/released-names.ts'
+import { diskIsFull, guardGivesUp } from '../../../harness/systems/ssm/expected-lines.ts'
 import { pair } from '../../systems/described/pair.ts'
 
 const shippedForAny = (await catalogue()).filter(isForAny)
@@ -57,6 +58,25 @@ test('no disruption goes without the checks for data loss, recovery and proven f
       expect(checks.includes('cluster-converges')).toBe(disruption.failure !== 'overlapping')
     }
 })
+
+function onSystem(name: string, options: Omit<ScenarioOptions, 'title'>): Scenario | undefined {
+  return perSystem(scenario({ title: 'x', ...options }, body), 'x').find(({ system }) => system === name)
+}
+
+test.each(['ssm', 'zstack'])('on %s, only a primary that may be frozen has time to step down as it resumes', name => {
+  expect(onSystem(name, { needs: ['freezer'] })?.bounds.letGoMs?.limit).toBe(1000)
+  expect(onSystem(name, { needs: ['power'] })?.bounds.letGoMs).toBeUndefined()
+})
+
+test.each([
+  ['a frozen active server', { needs: ['freezer'] }, guardGivesUp],
+  ['a full disk on the standby', { disruption: { failure: 'disk-full', affects: 'standby' } }, diskIsFull],
+] satisfies [string, Partial<ScenarioOptions>, unknown][])(
+  'SSM may log the errors that %s causes',
+  (_, options, lines) => {
+    expect(onSystem('ssm', options)?.expectedLines).toEqual(expect.arrayContaining(lines))
+  },
+)
 
 test('a released scenario injects its faults by the names that it knew', async () => {
   const old: AnyScenario = {
