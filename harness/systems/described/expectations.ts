@@ -68,7 +68,11 @@ export class Described implements ClusterDriver, ServiceFaults {
         every: '500ms',
         look: async signal => {
           const { holding, explained } = await this.#holding(by, signal)
-          return { value: holding, satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
+          return {
+            value: holding,
+            satisfied: holding.length === 1,
+            observed: explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`),
+          }
         },
       })
     await this.story.expect(message('step.clients-answered', 'clients are served'), {
