@@ -1,4 +1,5 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
+import { checkTitle, type Check } from '../../harness/check.ts'
 import { disruptionValues, withDefaults, type Disruption } from '../../harness/disruption.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
@@ -63,12 +64,12 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   const faults = steps.flatMap(step => (step.does === 'fault' ? [step.fault] : []))
   const asserted = steps.flatMap(step => (step.does === 'expect' ? [step.check] : []))
   const { needs, uses = [], promises: checkNames, customChecks = [], disruption } = scenario
-  const checks = [...systemOf(target).checks, ...customChecks].map(({ name }) => name)
+  const checks = [...systemOf(target).checks, ...customChecks]
   const unknown = [
     ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], knownNeeds),
     ...unknownAmong('fault', [...new Set(faults.map(({ kind }) => kind))], Object.keys(faultKinds)),
     // A scenario may name a check that consists of its own assertions.
-    ...(failed ? [] : unknownAmong('check', checkNames, [...new Set([...checks, ...asserted])])),
+    ...(failed ? [] : unknownChecks(checkNames, checks, asserted)),
   ]
   if (unknown.length > 0 || !disruption || lackingFor(target, scenario) !== undefined) return unknown
   // A body that runs commands on the nodes cannot finish a dry run, and may still work in a real one.
@@ -77,10 +78,57 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   return [
     ...wrongDefaults(disruption, faults, target),
     ...Object.entries(assertedOnlyBy)
-      .filter(([check]) => checkNames.includes(check) && !asserted.includes(check))
+      .filter(([check]) => checkNames.includes(check))
       .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
-      .map(([check, call]) => `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`),
+      .flatMap(([check, call]) => {
+        if (!asserted.includes(check))
+          return `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`
+        if (faults.length === 0 || assertedInTime(check, steps, disruption, faults)) return []
+        return (
+          `the scenario never calls ${call} while a fault is in effect, so the check ${check} would prove nothing. ` +
+          'Call it between inject() and heal().'
+        )
+      }),
   ]
+}
+
+/** Users know a check by the title that the reports show, so a name that resembles a title gets that check's id. */
+function unknownChecks(names: readonly string[], checks: readonly Check[], asserted: string[]): string[] {
+  const ids = [...new Set([...checks.map(({ name }) => name), ...asserted])]
+  return names
+    .filter(name => !ids.includes(name))
+    .flatMap(name => {
+      const title = nearName(name, ids) ? undefined : nearName(name.replaceAll('-', ' '), checks.map(checkTitle))
+      const meant = checks.find(check => checkTitle(check) === title)
+      if (!meant) return unknownAmong('check', [name], ids)
+      return `unknown check ${JSON.stringify(name)}. Did you mean "${meant.name}" (${title})?`
+    })
+}
+
+/** The faults of `t.killService()` and `t.pauseService()`. A cluster may wait for the service instead of failing over. */
+const serviceFaults = new Set(['kill-service', 'pause-process'])
+
+/** Whether the check is asserted during a fault, or after one if the cluster need not serve while it lasts. */
+function assertedInTime(
+  check: string,
+  steps: DryRunEvent[],
+  { failure, affects }: Disruption,
+  faults: Fault[],
+): boolean {
+  // Each step of an upgrade makes its own assertions.
+  if (failure === 'upgrade') return true
+  const afterIsEnough =
+    affects === 'all' ||
+    failure === 'overlapping' ||
+    failure === 'blips' ||
+    (failure === 'degraded' && faults.every(({ kind }) => serviceFaults.has(kind)))
+  let inEffect = 0
+  for (const step of steps) {
+    if (step.does === 'fault') inEffect += 1
+    if (step.does === 'heal' && !afterIsEnough) inEffect -= 1
+    if (step.does === 'expect' && step.check === check && inEffect > 0) return true
+  }
+  return false
 }
 
 /** Standard checks that have nothing to judge unless the scenario makes this call. */

@@ -36,6 +36,12 @@ export interface CheckDefinition {
 export function defineCheck(definition: CheckDefinition): Check {
   validate(definitionSchema, definition, placeOf('defineCheck', definition))
   const { name, title, description, judge } = definition
+  // `judge` first runs after the scenario, so only its source can show this mistake in time.
+  const [, bare] = /(?:return|=>|\s[?:])\s*(pass|fail|unknown)\(\s*\)/.exec(String(judge)) ?? []
+  if (bare)
+    throw new TypeError(
+      `${placeOf('defineCheck', definition)}: ${bare}() needs a reason, as in ${bare}('what was seen')`,
+    )
   return {
     name,
     ...(title !== undefined && { title }),

@@ -45,9 +45,19 @@ export function scenario(options: ScenarioOptions, body: ScenarioDefinition['bod
   return { options, body }
 }
 
-/** All nodes except this one. Throws if the cluster has no other node. */
-export function othersThan(node: ClusterNode, { nodes }: Pick<Cluster, 'nodes'>): [ClusterNode, ...ClusterNode[]] {
-  const [first, ...more] = nodes.filter(other => other !== node)
+/** All nodes except this one. Throws if it is not a node of the cluster, or if there is no other. */
+export function othersThan(node: ClusterNode, cluster: Pick<Cluster, 'nodes'>): [ClusterNode, ...ClusterNode[]] {
+  // A scenario file is run without a type check, so the arguments may be anything.
+  const nodes = cluster?.nodes
+  if (!nodes) throw new TypeError('othersThan() needs the cluster too: othersThan(node, t.cluster)')
+  if (node instanceof Promise)
+    throw new TypeError('othersThan() was given a promise. Add `await`: othersThan(await t.primary(), t.cluster)')
+  if (!nodes.some(({ name }) => name === node?.name))
+    throw new TypeError(
+      `othersThan() takes a node of the cluster, but was given ${JSON.stringify(node)}. ` +
+        'Use `await t.primary()` or `t.cluster.node(name)`.',
+    )
+  const [first, ...more] = nodes.filter(({ name }) => name !== node.name)
   if (!first) throw new Error(`${node} is the only node of its cluster`)
   return [first, ...more]
 }

@@ -1,10 +1,10 @@
 // A user's scenario is refused before it runs if it has a mistake, with a message that says how to correct it.
 import { spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { chooseScenarios } from '../../../app/catalogue/catalogue.ts'
-import { requireSound } from '../../../app/catalogue/own-scenario.ts'
+import { ownScenario, requireSound } from '../../../app/catalogue/own-scenario.ts'
 import { ExitError } from '../../../app/exit.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import type { Target } from '../../../harness/target.ts'
@@ -20,6 +20,7 @@ function fileWith(options: string, body: string): string {
   writeFileSync(
     file,
     `import { othersThan, scenario } from 'haywire'
+import { defineCheck, pass } from 'haywire/checks'
 import { isolate, killProcess, powerOff } from 'haywire/faults'
 export default scenario({ title: 'Mine', ${options} }, async t => {
   const primary = await t.primary()
@@ -59,6 +60,10 @@ test.each([
   ["needs: 'power'", '`needs` must be a list, in square brackets.'],
   ["need: ['power']", 'unknown option "need". Did you mean "needs"?'],
   ["checks: ['no-write-fail']", 'unknown check "no-write-fail". Did you mean "no-write-fails"?'],
+  [
+    "checks: ['no-split-brain']",
+    'unknown check "no-split-brain". Did you mean "one-holder-at-a-time" (No split brain)?',
+  ],
   ['checks: [null]', 'each of `checks` must be the id of a check, or come from defineCheck().'],
   ["systems: ['zstak']", 'unknown system "zstak". Did you mean "zstack"?'],
   ['systems: []', 'it runs on none of the systems in its `systems`.'],
@@ -103,6 +108,61 @@ test.each([
 ])('a scenario that %s is accepted', async (_, options, more) => {
   expect(await refusal(options, `${failover}; ${more}`)).toBeUndefined()
 })
+
+const injected = 'await using fault = await t.cluster.inject(powerOff(primary))'
+
+test.each([
+  ['othersThan(t.primary(), t.cluster)', 'was given a promise. Add `await`'],
+  ['othersThan(primary.name, t.cluster)', 'takes a node of the cluster, but was given "'],
+  ['othersThan(primary)', 'needs the cluster too'],
+  ['await t.expectServed(primary)', 'takes a list of one or more nodes'],
+  ['await t.expectServed([])', 'takes a list of one or more nodes'],
+  ["await t.expectServed([standby], '5s')", 'takes no second argument'],
+  ['await fault.hold(30)', "not a duration: 30; write it like '250ms'"],
+  ['await t.cluster.inject(powerOff)', 'inject() was given a function'],
+  ['await using more = t.cluster.inject(powerOff(standby))', 'needs its own `await`'],
+  ["fault.hold('5s', t.signal)", 'does not wait for hold(). Put `await`'],
+  ['t.cluster.inject(powerOff(standby))', 'does not wait for t.cluster.inject(). Put `await`'],
+  ["t.observe('x', standby, 'true')", 'does not wait for t.observe(). Put `await`'],
+  ["defineCheck({ name: 'mine', description: 'x', judge: () => pass() })", 'pass() needs a reason'],
+])('the call %s is refused', async (call, message) => {
+  expect(await refusal('', `${injected}; ${call}; ${served}`)).toContain(message)
+})
+
+test('a promise may be awaited later', async () => {
+  const body = `${injected}; const held = fault.hold('5s', t.signal).finally(() => {}); ${served}; await held`
+  expect(await refusal('', body)).toBeUndefined()
+})
+
+test.each([
+  ['', `${served}; ${injected}`, 't.expectServed()'],
+  ['', `${injected}; await fault.heal(); ${served}`, 't.expectServed()'],
+  ["disruption: { failure: 'overlapping' }", `${served}; ${injected}`, 't.expectServed()'],
+  [
+    "disruption: { affects: 'standby' }",
+    `await t.expectPrimaryStays(primary); ${injecting('powerOff(standby)')}`,
+    't.expectPrimaryStays()',
+  ],
+])('an assertion at the wrong time is refused: %s %s', async (options, body, call) => {
+  expect(await refusal(options, body)).toContain(`never calls ${call} while a fault is in effect`)
+})
+
+test.each(['described', 'ssm', 'zstack', 'expressway'])(
+  "on %s every shipped scenario is accepted as a user's",
+  async system => {
+    const folder = join(import.meta.dirname, '../../../scenarios/any')
+    const loaded = await Promise.all(readdirSync(folder).map(name => ownScenario(join(folder, name))))
+    const scenarios = loaded.flatMap(each => each ?? []).filter(scenario => scenario.system === system)
+    expect(scenarios).not.toEqual([])
+    const onNodes = { ...pair.onNodes, services: ['nginx'], stop: 'true', start: 'true' }
+    const target = system === 'described' ? { ...pair, onNodes } : twinOf(system).described()
+    // Without its needs, no scenario is skipped.
+    const unskipped = scenarios.map(each =>
+      system === 'described' && !each.needs.includes('upgrade') ? { ...each, needs: [] } : each,
+    )
+    await expect(requireSound(target, unskipped)).resolves.toBeUndefined()
+  },
+)
 
 test('a fault that only a generic cluster has is refused on a product', async () => {
   expect(await refusal('', 't.partitionFromPeers(primary)', twinOf('ssm').described())).toBe(
