@@ -105,7 +105,7 @@ function unknownChecks(names: readonly string[], checks: readonly Check[], asser
     })
 }
 
-/** The faults of `t.killService()` and `t.pauseService()`. A cluster may wait for the service instead of failing over. */
+/** The faults of `t.killService()` and `t.pauseService()`. A cluster need not fail over for them. */
 const serviceFaults = new Set(['kill-service', 'pause-process'])
 
 /** Whether the check is asserted during a fault, or after one if the cluster need not serve while it lasts. */

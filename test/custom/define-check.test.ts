@@ -28,7 +28,7 @@ test.each([
     '"mine": `judge` is missing; it must be a function that takes the history ' +
       'and returns pass(…), fail(…) or unknown(…)',
   ],
-  [{ check: 1 }, '"mine": the definition has no field `check`; its fields are name, description, judge'],
+  [{ check: 1 }, '"mine": the definition has no field `check`; its fields are name, title, description, judge'],
 ])('the mistake %j is refused with its field', (mistake, message) => {
   expect(() => defineCheck({ ...definition, ...mistake } as never)).toThrow(new TypeError(`defineCheck ${message}`))
 })
