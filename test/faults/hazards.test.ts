@@ -37,7 +37,7 @@ describe.skipIf(noSandbox)(`a node${noSandbox}`, () => {
     await sh(`mkdir /run/live /run/backup; echo schema | tee /run/live/schema.DAT /run/backup/schema.DAT
 printf '#!/bin/sh\\nshift; exec /usr/bin/find /run "$@"' > /run/bin/find; chmod +x /run/bin/find`)
     await expect(inject(access, databaseDamagedKind, databaseDamaged(node))).rejects.toThrow(
-      `${node} has several files schema.DAT, and some may belong to a backup`,
+      `${node} has several files named schema.DAT, and some may belong to a backup`,
     )
     expect(await sh('cat /run/*/schema.DAT')).toBe('schema\nschema')
   })

@@ -119,7 +119,7 @@ const said = (answer: string): MemoryCluster =>
 
 test.each([
   ['1000 24000 shared', 10, 'a is a container without a memory limit, so this fault would take the memory of its host'],
-  ['200 1000 own', 4, 'a needs 5 % of its memory, and 48 MiB; 4 % are 40 MiB'],
+  ['200 1000 own', 4, 'a needs 5 % of its memory and at least 48 MiB; 4 % is only 40 MiB'],
   ['90 1000 own', 10, 'a has only 90 of 1000 MiB free before the fault'],
 ])('with %s the memory is not taken', async (answer, percent, why) => {
   await expect(lessMemoryKind.prepare?.({ percent }, 'a', context(said(answer)))).rejects.toThrow(why)

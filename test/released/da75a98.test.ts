@@ -22,7 +22,6 @@ importFromPackage(folder)
 
 /** What is done, or undone, otherwise than then, and better. */
 const mended = [
-  ['note the states of all hosts and VMs, ', 'note the states of the hosts and their VMs, '],
   // Asked for the old password, it kept the new one.
   [/(?<=undo: ).*in the management VM, which ran on (\S+): .*/, 'in the management VM, which ran on $1'],
 ]

@@ -4,7 +4,10 @@
  * Replaces released phrases with today's. Apply it to both plans: a released scenario may contain an old phrase itself.
  */
 export function inTodaysWords(plan: string): string {
-  return [...generic, ...ssm].reduce((text, [released, today]) => text.replaceAll(released, today), plan)
+  return [...generic, ...ssm, ...zstack, ...expressway].reduce(
+    (text, [released, today]) => text.replaceAll(released, today),
+    plan,
+  )
 }
 
 type Rewording = [released: string | RegExp, today: string]
@@ -62,6 +65,40 @@ const ssm: Rewording[] = [
   [/Central refuses$/gm, 'Central refuses requests'],
   [/a new account of (\S+) on its own address/g, 'create an account on $1 at its own address'],
   ['is made and activated', 'is created and activated'],
+]
+
+const zstack: Rewording[] = [
+  [
+    /note the states of (?:all hosts and VMs|the hosts and their VMs), and the HA switch/g,
+    'save the states of the hosts, their VMs and the HA switch',
+  ],
+  [
+    /: (\S+) to what it was, hosts to what they were, and start the VMs that ran/g,
+    ': set $1 to its previous value, set the hosts to their previous states, and start the VMs that were running',
+  ],
+  ['nothing has to be undone; zsha migrate moves', 'nothing to undo; use zsha migrate if you want to move'],
+  [
+    /nothing is left to undo on (\S+): the product starts the VM again/g,
+    'nothing to undo on $1: the HA suite restarts the VM',
+  ],
+  ['put the file right', 'correct the file'],
+  ['import-config with another', 'import-config with a changed'],
+  ['import-config with what there is', 'import-config with the current configuration'],
+]
+
+const expressway: Rewording[] = [
+  [/(change the configuration on \S+): (\S+) may not register/g, '$1: add $2 to the deny list'],
+  [
+    'put each schema.DAT.undamaged back in the place of the schema.DAT beside it, and restart its software',
+    'copy each schema.DAT.undamaged over the schema.DAT beside it, and restart the software',
+  ],
+  ['then a restart where the page asks for one', 'then restart if the page asks for it'],
+  ['stays away for', 'stays down for'],
+  ['leave the cluster alone', 'leave the cluster undisturbed'],
+  [/the return of (\S+) has time to be noticed/g, 'wait for the peers to detect that $1 is back'],
+  ['a certificate of an unknown authority', 'a certificate from an unknown CA'],
+  ['a certificate that has expired', 'an expired certificate'],
+  ['a certificate with another name', 'a certificate with the wrong name'],
 ]
 
 /** The faults and steps that all systems share. */

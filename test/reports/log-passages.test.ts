@@ -26,7 +26,7 @@ test('the lines at a fault and at its heal are shown as text, and those far from
   const page = htmlReport(report(events, 'inconclusive'), events, new Exhibits(folder))
   const shown = [100, 2990, 3100, 4412, 6100, 8990].filter(ms => page.includes(`&lt;b&gt;line ${ms}&lt;/b&gt;`))
   expect(shown).toEqual([2990, 3100, 4412, 6100])
-  expect(page).toMatch(/journal 0 s to 9 s\n\n<span class="cut">… [\d,]+ lines left out here/)
+  expect(page).toMatch(/journal 0 s to 9 s\n\n<span class="cut">… [\d,]+ lines omitted/)
 })
 
 test('a log without times is left to the usual excerpt', () => {

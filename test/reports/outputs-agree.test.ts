@@ -88,7 +88,7 @@ describe.each([
     ['cut in a line', run => rewrite(run, text => text.slice(0, text.indexOf('"fault"'))), 'the history is truncated'],
     ['cut at a line end', run => rewrite(run, text => text.replace(/(?<="healed".*\n)[^]*/, '')), 'has no end'],
     ['with a torn last line', run => rewrite(run, text => `${text}{"t":3`), 'the history is truncated'],
-    ['without its begin line', run => withoutLines(run, /"phase":"begin"/), 'ssm/cut has no begin'],
+    ['without its begin line', run => withoutLines(run, /"phase":"begin"/), 'ssm/cut has no start'],
     ['without its first line', run => withoutLines(run, /"type":"run"/), 'the first line of the history is missing'],
     ['without an evidence file', run => rmSync(join(run, evidencePath)), `1 evidence file missing: ${evidencePath}`],
     [
@@ -123,7 +123,7 @@ describe.each([
     const folder = asStored(recordRun({ found: [17] }))
     writeFileSync(join(folder, 'run.json'), JSON.stringify({ ...runJson(recordRun()), outages: [] }))
     expect(await outputsOf(folder)).toEqual(expected('fail', 1))
-    expect(consoleOf(folder)).toContain('without service: ')
+    expect(consoleOf(folder)).toContain('outage: ')
   })
 })
 

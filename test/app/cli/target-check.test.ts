@@ -169,14 +169,14 @@ test('a cluster that can do the most is told what it still lacks, by the keys of
   )
   expect(added.flatMap(({ things }) => things).toSorted()).toMatchInlineSnapshot(`
     [
+      "SSH key login for root on each node (\`privateKey\` or \`agent\`, in \`ssh\` and \`root\`)",
+      "SSH key login for root on the management VM (\`privateKey\` or \`agent\`, in \`managementVm.ssh\`)",
       "a way to freeze nodes (a \`freezer\` in \`power\`)",
       "an address called \`data\` on each node (\`addresses\`)",
       "an address called \`storage\` on each node (\`addresses\`)",
       "business VMs that may be stopped (\`businessVms\`)",
       "commands that upgrade a node and print its version (\`upgrade\`)",
       "five nodes (\`nodes\`)",
-      "root's login by a key to each node (\`privateKey\` or \`agent\`, in \`ssh\` and \`root\`)",
-      "root's login by a key to the management VM (\`privateKey\` or \`agent\`, in \`managementVm.ssh\`)",
       "the HA suite's installer on each node (\`suite\`)",
     ]
   `)
