@@ -17,6 +17,11 @@ export class PageReader {
     this.#within = within
   }
 
+  /** A reader of the same page with another timeout. */
+  within(within: Duration): PageReader {
+    return new PageReader(this.#page, { within })
+  }
+
   /** Reads the page as it is now. */
   async look(signal: AbortSignal): Promise<Seen> {
     const seen = await readPage(this.#page, { signal, timeout: milliseconds(this.#within) })

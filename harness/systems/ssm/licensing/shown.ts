@@ -1,5 +1,6 @@
 // The base of the licensing assertions: access to SSM's pages, the surrounding machines and the scenario's steps.
 import type { Access } from '../../../access.ts'
+import { longTimeouts } from '../../../access/exchange.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { shows, unlike, type Partially } from '../../../steps/matching.ts'
 import type { Story } from '../../../steps/story.ts'
@@ -49,7 +50,9 @@ export class LicensingShown {
       smartLicensing,
       async (reader, signal) => {
         await showAccount(reader, account, 'Product Instances', signal, prefix)
-        return reader.until(
+        // Reading a page takes time for each row, and a workload registers hundreds of products. So this list gets the
+        // timeout of the other bulk reads.
+        return reader.within(`${longTimeouts.answerMs}ms`).until(
           `the product instances ${prefix}`,
           seen => {
             const found = readInstances(seen)
