@@ -26,6 +26,10 @@ export interface RootAccess extends SshAccess {
 
 export interface TargetNode {
   name: string
+  /** a witness votes, but never serves and has no data */
+  role?: 'witness'
+  /** nodes with the same site can be lost or partitioned together */
+  site?: string
   /** by network name, such as `public` or `heartbeat` */
   addresses: Record<string, string>
   /** the product's console */

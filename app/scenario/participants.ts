@@ -14,6 +14,7 @@ import { watchServiceClocks } from '../../harness/probes/service-clock.ts'
 import type { ProductLog } from '../../harness/logs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Story } from '../../harness/steps/story.ts'
+import type { ScenarioTeardown } from '../../harness/systems/observer.ts'
 import { now } from '../../harness/time/clock.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
@@ -39,17 +40,6 @@ interface Participant {
   ends: string
   start?(signal: AbortSignal): Promise<unknown>
   stop?(ending: ScenarioTeardown): Promise<unknown>
-}
-
-export interface ScenarioTeardown {
-  /** the deadline that all participants share for fetching evidence */
-  signal: AbortSignal
-  /** The verdict is already decided: skip further observation, but still clean up. */
-  decided: boolean
-  /** every fault was undone */
-  healed: boolean
-  /** the scenario's body ran to its end */
-  finished: boolean
 }
 
 interface Around {
@@ -85,6 +75,7 @@ export function participantsIn(around: Around): Participant[] {
     ...(has('root-shell') ? [nodeStateAudit(session)] : []),
     ...(log && has('root-shell') && has('python') ? [productLogs(around, log(target))] : []),
     ...(record && has('recorder') && asksFor(scenario, 'recorder') ? [flightRecorders(session, record)] : []),
+    ...observers(around),
     {
       begins: '',
       ends: 'read back',
@@ -94,6 +85,20 @@ export function participantsIn(around: Around): Participant[] {
     // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
     ...(snapshots ? [snapshotsBefore(snapshots, around.found)] : []),
   ]
+}
+
+function observers({
+  session: { system, access, browser, history },
+  facts,
+  story,
+  promises: checks,
+}: Around): Participant[] {
+  return system.observers({ access, browser, history, facts, story, checks }).map(observer => ({
+    begins: observer.name,
+    ends: observer.name,
+    start: async signal => observer.start?.(signal),
+    stop: async ending => observer.stop?.(ending),
+  }))
 }
 
 function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | undefined): Participant {

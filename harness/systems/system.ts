@@ -22,6 +22,7 @@ import type { Writer } from '../workload/workload.ts'
 import type { PortableScenario } from './portable-scenario.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
+import type { Observer, ObserverParts } from './observer.ts'
 import type { Reading } from './reading.ts'
 import type { Setup } from './setup.ts'
 import type { Words } from './words.ts'
@@ -98,6 +99,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   doors(target: T): Endpoint[]
   /** its own slow probes; a run waits only for those that ask for it */
   watch(target: T): SlowProbe<T>[]
+  /** what records evidence before, during and after each scenario */
+  observers(parts: ObserverParts<T>): Observer[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */
   recoveryWatch(target: T): Limit
   /** what a flight recorder samples on its nodes; absent if none can run there */
@@ -143,6 +146,7 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
 const usual = {
   commands: [],
   watch: () => [],
+  observers: () => [],
   recoveryWatch: ({ bounds: { outageMs = 0 } }: Target) => ({
     limit: Math.max(30_000, outageMs),
     source: 'most clusters notice a change and act on it within 30 s; a slower one within its `limits.outage`',

@@ -3,6 +3,7 @@ import type { Scenario } from '../../scenario.ts'
 import type { PortableScenario } from '../portable-scenario.ts'
 import { losesQuorum } from '../../disruption.ts'
 import { primaryStays, standardChecks } from '../standard-checks.ts'
+import { merged } from './features.ts'
 import { limits, readGap, writeGap } from './limits.ts'
 import { describedChecks } from './checks/index.ts'
 
@@ -12,8 +13,19 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     system: 'described',
     title,
     covers: [],
-    promises: [...standardChecks(facts, describedChecks), ...checks],
-    bounds: { ...limits, ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }) },
+    promises: [
+      ...standardChecks(
+        facts,
+        describedChecks,
+        merged(feature => feature.rules),
+      ),
+      ...checks,
+    ],
+    bounds: {
+      ...limits,
+      ...merged(feature => feature.limits),
+      ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }),
+    },
     limit: '30min',
     // A fault on every node does not have to know which one is the primary.
     needs: losesQuorum(facts) ? needs : [...needs, 'holder'],

@@ -2,6 +2,7 @@
 import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { endpointProbe, presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
+import { merged } from './features.ts'
 import type { NodeWord } from './on-nodes.ts'
 import { records } from './writes.ts'
 
@@ -24,6 +25,7 @@ function calledIn({ probe }: SampleEvent): Record<string, string> {
 const presenters: Record<string, (sample: SampleEvent) => Lane> = {
   flight: sample => told(sample, ''),
   word: sample => told(sample, 'from here'),
+  ...merged(feature => feature.presenters),
 }
 
 function told({ node = '', value, error }: SampleEvent, by: string): Lane {

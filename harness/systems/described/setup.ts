@@ -3,6 +3,7 @@ import type { Access } from '../../access.ts'
 import { endpointCaveatsOf } from '../../endpoints/caveats.ts'
 import type { SetupQuestion, Setup } from '../setup.ts'
 import { commandTests } from './command-tests.ts'
+import { features } from './features.ts'
 import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
 import { askNode, askNodes, withFailures, type NodeWord } from './on-nodes.ts'
@@ -107,7 +108,7 @@ export const setup: Setup<DescribedTarget> = {
   user: 'root',
   entries: [undefined],
   networks: ['public'],
-  asks,
+  asks: [...asks, ...features.flatMap(feature => feature.questions ?? [])],
   looks: described => [
     ...Object.entries(described.doors).map(([name, endpoint]) => ({
       key: `endpoints.${name}` as const,
@@ -115,6 +116,7 @@ export const setup: Setup<DescribedTarget> = {
     })),
     ...(described.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
     ...commandTests(described),
+    ...features.flatMap(feature => feature.trials?.(described) ?? []),
   ],
   async introduce(access, node, signal) {
     const { stdout } = await access.console(node).run('uname -n', { signal })

@@ -10,6 +10,7 @@ import { Described, RehearsedDescribed } from './expectations.ts'
 import { killServiceKind } from './faults/kill-service.ts'
 import { stopNodeKind } from './faults/stop-node.ts'
 import { unheardNodeKind } from './faults/unheard-node.ts'
+import { features, merged } from './features.ts'
 import { forAny } from './for-any.ts'
 import { health } from './health.ts'
 import { heldLogins } from './login.ts'
@@ -31,8 +32,13 @@ export const described = systemWith<Described, DescribedTarget>({
   setup,
   consoleLook: ':',
   doors: probedEndpointsOf,
-  watch: target => [...slowProbes(target), ...commandProbes(target)],
-  noted: target => ({ doors: notedEndpoints(target) }),
+  watch: target => [
+    ...slowProbes(target),
+    ...commandProbes(target),
+    ...features.flatMap(feature => feature.probes?.(target) ?? []),
+  ],
+  noted: target => ({ doors: notedEndpoints(target), ...merged(feature => feature.noted?.(target)) }),
+  observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
   described: ({ nodes, doors: endpoints }) =>
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
   record: {
@@ -44,9 +50,9 @@ export const described = systemWith<Described, DescribedTarget>({
   },
   log: productLog,
   readings,
-  capabilities,
+  capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },
   services: ({ onNodes }) => onNodes.services ?? [],
-  faults: [stopNodeKind, killServiceKind, unheardNodeKind],
+  faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
   writer: target => new CommandWriter(target),
   held: heldLogins,
   async open({ cluster, story, workload }) {

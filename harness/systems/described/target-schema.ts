@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, nodes, targetSchema } from '../target-schema.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
+import { features, merged } from './features.ts'
 import { command, pattern } from './field-schemas.ts'
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 
@@ -52,6 +53,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
         })
         .refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`')
         .optional(),
+      ...merged(feature => feature.onNodes),
     })
     .prefault({}),
   onThisHost: z
@@ -68,12 +70,17 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
       logOut: command.optional(),
       loginEnded: pattern.optional(),
       folder,
+      ...merged(feature => feature.clientCommands),
     })
     .prefault({}),
   promises: z.array(z.enum(guaranteeNames)).default([]),
-}).superRefine(({ workload, onThisHost, onNodes }, context) => {
+  ...merged(feature => feature.keys),
+}).superRefine((target, context) => {
+  const { workload, onThisHost, onNodes } = target
   const { write, read, remove } = onThisHost
-  const wrong = (path: string[], message: string): void => context.addIssue({ code: 'custom', path, message })
+  const wrong = (path: (string | number)[], message: string): void =>
+    context.addIssue({ code: 'custom', path, message })
+  for (const feature of features) feature.validate?.(target, wrong)
   if (remove !== undefined && read === undefined && removesOne(remove))
     wrong(
       ['onThisHost', 'remove'],

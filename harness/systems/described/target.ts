@@ -1,8 +1,24 @@
 // The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
 import type { Target } from '../../target.ts'
 import type { DescribedEndpoint, NetworkEndpoint } from './endpoint.ts'
+import type { FencingKeys } from './fencing/keys.ts'
+import type { InspectionKeys } from './inspections/keys.ts'
+import type { OperationKeys } from './operations/keys.ts'
+import type { QuorumKeys } from './quorum/keys.ts'
+import type { RegisterKeys } from './registers/keys.ts'
+import type { ReplicationKeys } from './replication/keys.ts'
+import type { TopologyKeys } from './topology/keys.ts'
 
-export interface DescribedTarget extends Target {
+export type DescribedTarget = BasicKeys &
+  FencingKeys &
+  InspectionKeys &
+  OperationKeys &
+  QuorumKeys &
+  RegisterKeys &
+  ReplicationKeys &
+  TopologyKeys
+
+interface BasicKeys extends Target {
   /** `endpoints`, by name */
   doors: Record<string, DescribedEndpoint>
   /** commands that run on each node, as root if possible, with the node's HAYWIRE_NODE and HAYWIRE_ADDRESS */

@@ -28,7 +28,7 @@ import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { probesAt } from '../../../checks/analysis/surfaces.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
-import type { Need } from '../../../needs.ts'
+import { features } from '../features.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -36,6 +36,7 @@ import { readers, recordChecks } from './records.ts'
 import { leakedState } from './leaked-state.ts'
 import { health } from './health.ts'
 import { lostNode } from './lost-node.ts'
+import { needing } from './needing.ts'
 
 const endpoint = 'an endpoint'
 const service = 'the service'
@@ -146,6 +147,7 @@ export const describedChecks: Check[] = [
   ),
   needing('whole', clusterConverges(health)),
   ...recordChecks,
+  ...features.flatMap(feature => feature.checks ?? []),
   needing('whole', lostNodesAreTold(lostNode), 'cluster-health'),
   needing('workload', listsAreCurrent, 'read-back'),
   survivorsAnswer,
@@ -160,7 +162,3 @@ export const describedChecks: Check[] = [
     doors: endpoints,
   }),
 ]
-
-function needing(capability: Need, check: Check, ...more: Need[]): Check {
-  return { ...check, needs: [...(check.needs ?? []), capability, ...more] }
-}

@@ -1,0 +1,16 @@
+// The optional parts of a generic cluster.
+import type { Feature } from './feature.ts'
+import { fencing } from './fencing/index.ts'
+import { inspections } from './inspections/index.ts'
+import { operations } from './operations/index.ts'
+import { quorum } from './quorum/index.ts'
+import { registers } from './registers/index.ts'
+import { replication } from './replication/index.ts'
+import { topology } from './topology/index.ts'
+
+export const features: Feature[] = [topology, quorum, fencing, replication, inspections, registers, operations]
+
+/** One object with the entries that each feature gives. */
+export function merged<Entries extends object>(entriesOf: (feature: Feature) => Entries | undefined): Entries {
+  return Object.assign({}, ...features.map(entriesOf))
+}

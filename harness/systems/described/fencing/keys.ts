@@ -1,0 +1,3 @@
+// The keys of a target file for fencing.
+
+export interface FencingKeys {}

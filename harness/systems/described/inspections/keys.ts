@@ -1,0 +1,3 @@
+// The keys of a target file for inspections.
+
+export interface InspectionKeys {}

@@ -1,0 +1,3 @@
+// The keys of a target file for operations.
+
+export interface OperationKeys {}

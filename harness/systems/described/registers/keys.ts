@@ -1,0 +1,3 @@
+// The keys of a target file for registers.
+
+export interface RegisterKeys {}

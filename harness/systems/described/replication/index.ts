@@ -1,0 +1,4 @@
+// The replication of a generic cluster.
+import type { Feature } from '../feature.ts'
+
+export const replication: Feature = {}

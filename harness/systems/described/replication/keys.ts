@@ -1,0 +1,3 @@
+// The keys of a target file for replication.
+
+export interface ReplicationKeys {}
