@@ -2,17 +2,23 @@
 import type { Access } from './access.ts'
 import type { Fault } from './fault.ts'
 import type { InjectOptions, Lease, Leases } from './leases/lease.ts'
-import type { Target, TargetNode } from './target.ts'
+import { dataNodesOf, type Target, type TargetNode } from './target.ts'
 
 /** One node of the cluster, with its name and addresses. In a template string it prints as its name. */
 export class ClusterNode {
   readonly name: string
   /** IP addresses by network name, such as `public` or `heartbeat` */
   readonly addresses: Readonly<Record<string, string>>
+  /** `witness` if the node votes, but never serves and has no data */
+  readonly role: 'witness' | undefined
+  /** the data center, room or rack that the target file gives for the node */
+  readonly site: string | undefined
 
-  constructor({ name, addresses }: TargetNode) {
+  constructor({ name, addresses, role, site }: TargetNode) {
     this.name = name
     this.addresses = addresses
+    this.role = role
+    this.site = site
   }
 
   /** The node's address on `network`. Throws if it has none, so that a typo cannot make an assertion meaningless. */
@@ -48,12 +54,15 @@ export class Cluster<T extends Target = Target> {
   readonly access: Access<T>
   /** all nodes, in the order of the target file */
   readonly nodes: readonly ClusterNode[]
+  /** all nodes except the witnesses */
+  readonly dataNodes: readonly ClusterNode[]
   readonly #leases: Pick<Leases, 'inject'>
 
   constructor(target: T, access: Access<T>, leases: Pick<Leases, 'inject'>) {
     this.target = target
     this.access = access
     this.nodes = target.nodes.map(node => new ClusterNode(node))
+    this.dataNodes = dataNodesOf(this.nodes)
     this.#leases = leases
   }
 

@@ -155,3 +155,8 @@ export interface Target {
 export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
   return addresses.public ?? Object.values(addresses)[0] ?? ''
 }
+
+/** The nodes that have data and may serve: all except the witnesses. */
+export function dataNodesOf<Node extends { role?: 'witness' | undefined }>(nodes: readonly Node[]): Node[] {
+  return nodes.filter(({ role }) => role !== 'witness')
+}

@@ -46,7 +46,12 @@ export function beginRun(
       client: client !== undefined,
       lacks: lackedBy(target),
       ...(power && { power: power.driver }),
-      nodes: target.nodes.map(({ name, addresses }) => ({ name, addresses })),
+      nodes: target.nodes.map(({ name, addresses, role, site }) => ({
+        name,
+        addresses,
+        ...(role && { role }),
+        ...(site && { site }),
+      })),
     },
     bounds: target.bounds,
     seed,

@@ -29,7 +29,11 @@ export type RunEvent = {
     lacks?: string[]
     /** the driver that switches the nodes' power; `engine` means that they are containers */
     power?: string
-    nodes: { name: string; addresses: Record<string, string> }[]
+    nodes: { name: string; addresses: Record<string, string>; role?: 'witness'; site?: string }[]
+    /** the services that each have their own primary, with the names of their endpoints */
+    services?: { name: string; endpoints: string[] }[]
+    /** every node except the witnesses serves at the same time */
+    activeActive?: true
   }
   bounds: LimitValues
   /** The source of each limit, by the limit's name. */

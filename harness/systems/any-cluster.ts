@@ -45,7 +45,7 @@ export function scenario(options: ScenarioOptions, body: ScenarioDefinition['bod
   return { options, body }
 }
 
-/** All nodes except this one. Throws if it is not a node of the cluster, or if there is no other. */
+/** All nodes except this one, witnesses last. Throws if it is not a node of the cluster, or if there is no other. */
 export function othersThan(node: ClusterNode, cluster: Pick<Cluster, 'nodes'>): [ClusterNode, ...ClusterNode[]] {
   // A scenario file is run without a type check, so the arguments may be anything.
   const nodes = cluster?.nodes
@@ -57,7 +57,9 @@ export function othersThan(node: ClusterNode, cluster: Pick<Cluster, 'nodes'>): 
       `othersThan() takes a node of the cluster, but was given ${JSON.stringify(node)}. ` +
         'Use `await t.primary()` or `t.cluster.node(name)`.',
     )
-  const [first, ...more] = nodes.filter(({ name }) => name !== node.name)
+  const [first, ...more] = nodes
+    .filter(({ name }) => name !== node.name)
+    .toSorted((a, b) => Number(a.role === 'witness') - Number(b.role === 'witness'))
   if (!first) throw new Error(`${node} is the only node of its cluster`)
   return [first, ...more]
 }

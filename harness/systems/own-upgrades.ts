@@ -6,7 +6,7 @@ import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
 import { message } from '../message.ts'
-import type { OwnUpgrade, Target } from '../target.ts'
+import { dataNodesOf, type OwnUpgrade, type Target } from '../target.ts'
 import { othersThan } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
 import type { BasicDriver, ClusterDriver, Upgrades } from './scenario-context.ts'
@@ -28,10 +28,10 @@ export class OwnUpgrades implements Upgrades {
     this.#driver = driver
   }
 
-  /** The primary comes last, so that there is only one switchover. */
+  /** The primary comes last, so that there is only one switchover. A witness is not upgraded. */
   async inTurn(): Promise<ClusterNode[]> {
     const primary = await this.#driver.primary()
-    return [...othersThan(primary, this.#driver.cluster), primary]
+    return [...dataNodesOf(othersThan(primary, this.#driver.cluster)), primary]
   }
 
   async upgrade(node: ClusterNode): Promise<void> {

@@ -52,16 +52,18 @@ export const serviceClock = z.strictObject({
 
 /**
  * The schema of `nodes`, given how many the cluster may have, the default console prompt, and the network on which
- * each node needs an address.
+ * each node needs an address. `own` holds the keys that the system adds to a node.
  */
 export function nodes({
   count,
   prompt,
   network = 'public',
+  own = {},
 }: {
   count: { min: number; max: number; else: string }
   prompt: string
   network?: string
+  own?: object
 }) {
   const node = z.strictObject({
     name,
@@ -73,6 +75,7 @@ export function nodes({
       .strictObject({ entry: z.string().min(1).optional(), prompt: z.string().min(1).default(prompt) })
       .prefault({}),
     root: rootAccess.optional(),
+    ...own,
   })
   return z
     .array(node)

@@ -9,6 +9,6 @@ export default scenario(
     systems: ['described'],
   },
   async t => {
-    for (let turn = 0; turn < t.cluster.nodes.length; turn += 1) await loseThePrimary(t)
+    for (let turn = 0; turn < t.cluster.dataNodes.length; turn += 1) await loseThePrimary(t)
   },
 )

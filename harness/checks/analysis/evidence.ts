@@ -1,6 +1,6 @@
 // Indexes a scenario's history by type and probe. Invalid lines are set aside and reported; they never throw.
 import type { ScenarioView } from '../../check.ts'
-import type { FaultEvent, OpEvent, SampleEvent, StepEvent } from '../../history/history.ts'
+import type { FaultEvent, OpEvent, RunEvent, SampleEvent, StepEvent } from '../../history/history.ts'
 import { finding, type Finding } from './findings.ts'
 import { atTime } from './say.ts'
 
@@ -100,12 +100,20 @@ export function nodesOf(view: ScenarioView): string[] {
   return [...seen].sort()
 }
 
+/** The nodes that have data and may serve: all except the witnesses. */
+export function dataNodesIn(view: ScenarioView): string[] {
+  const witnesses = targetNodes(view).flatMap(({ name, role }) => (role === 'witness' ? name : []))
+  return nodesOf(view).filter(node => !witnesses.includes(node))
+}
+
+type RecordedNode = RunEvent['target']['nodes'][number]
+
 /** The run's nodes with their addresses by network; empty if the run event is missing or invalid. */
-export function targetNodes(view: ScenarioView): { name: string; addresses: Record<string, string> }[] {
+export function targetNodes(view: ScenarioView): RecordedNode[] {
   const nodes: unknown = view.run?.target?.nodes
   if (!Array.isArray(nodes)) return []
   return nodes.filter(
-    (node: unknown): node is { name: string; addresses: Record<string, string> } =>
+    (node: unknown): node is RecordedNode =>
       isRecord(node) && typeof node.name === 'string' && isRecord(node.addresses),
   )
 }

@@ -13,7 +13,7 @@ import { shortly } from '../../probes/sampling.ts'
 import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf } from '../../target.ts'
 import type { SlowProbe } from '../system.ts'
-import type { CommandEndpoint } from './endpoint.ts'
+import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
 
 /** Each run starts processes on this host. */
@@ -29,8 +29,8 @@ export interface EndpointCommand extends CommandEndpoint {
 export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'doors' | 'nodes'>): EndpointCommand[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]): EndpointCommand[] => {
     if ('url' in endpoint) return []
-    if (!/\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(endpoint.command)) return [{ ...endpoint, name, env: {} }]
-    return nodes.map(node => ({
+    if (!isOnEachNode(endpoint)) return [{ ...endpoint, name, env: {} }]
+    return nodesWith(endpoint, nodes).map(node => ({
       ...endpoint,
       name,
       node: node.name,

@@ -2,6 +2,7 @@
 import { quote, type Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { shellOn } from '../../own-commands.ts'
+import { dataNodesOf } from '../../target.ts'
 import type { CommandInspection } from '../setup.ts'
 import { heldLogins } from './login.ts'
 import { contentsOn, CommandWriter } from './records.ts'
@@ -64,7 +65,9 @@ async function readContent({ target }: Access<DescribedTarget>, signal: AbortSig
 
 async function readContentOnNodes(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
   const { nodes, onNodes } = access.target
-  await Promise.all(nodes.map(({ name }) => contentsOn(name, onNodes.readContent ?? '', { access, prefix, signal })))
+  await Promise.all(
+    dataNodesOf(nodes).map(({ name }) => contentsOn(name, onNodes.readContent ?? '', { access, prefix, signal })),
+  )
   return 'it exits 0 on every node'
 }
 

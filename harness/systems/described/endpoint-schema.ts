@@ -36,6 +36,7 @@ const keys = z.strictObject(
   {
     url: url.optional(),
     command: command.optional(),
+    nodes: z.array(z.string()).min(1, 'needs at least one node').optional(),
     expect: payload.optional(),
     serves: z.array(z.int().min(100).max(599)).optional(),
     answeredBy: pattern.optional(),
@@ -92,7 +93,7 @@ function mistakesIn(endpoint: Keys): Mistake[] {
   const kind = endpoint.url?.split(':')[0] ?? 'command'
   // `lab up` writes an empty list of statuses for every URL.
   const given = Object.keys(endpoint).filter(key => key !== 'serves' || endpoint.serves?.length !== 0)
-  const foreign = given.filter(key => !keysByKind[kind]?.includes(key))
+  const foreign = given.filter(key => key !== 'nodes' && !keysByKind[kind]?.includes(key))
   if (foreign.length > 0) return foreign.map(key => [[key], `does not apply to ${kind} endpoints`])
   if (kind === 'tcp' || kind === 'udp')
     return [...requestMistakes(endpoint), ...(kind === 'udp' ? udpMistakes(endpoint) : [])]

@@ -1,11 +1,13 @@
 // An endpoint as a target file describes it: where clients connect, what they send, and what a good answer is.
-import type { SecretRef } from '../../target.ts'
+import { dataNodesOf, type SecretRef, type TargetNode } from '../../target.ts'
 
 export type DescribedEndpoint = NetworkEndpoint | CommandEndpoint
 
 export interface NetworkEndpoint {
   /** `http://192.0.2.10/`, `tcp://192.0.2.10:5432`, `udp://192.0.2.10:53`; with NODE as the host, one on each node */
   url: string
+  /** the nodes that have this endpoint; default: all except the witnesses */
+  nodes?: string[]
   /** what a good answer contains */
   expect?: Payload
   /** HTTP statuses that are good answers, in addition to 2xx */
@@ -35,6 +37,8 @@ export interface NetworkEndpoint {
 /** A client program that runs on this host and exits 0 if it was served. */
 export interface CommandEndpoint {
   command: string
+  /** the nodes that have this endpoint; default: all except the witnesses */
+  nodes?: string[]
   answeredBy?: never
   /** text that it prints if it was served */
   expect?: string
@@ -46,3 +50,13 @@ export type MaybeSecret = string | { secret: SecretRef }
 
 /** What stands for a node's own address in a URL. */
 export const eachNode = /^(\w+:\/\/)NODE(?=[:/]|$)/
+
+/** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
+export function isOnEachNode(endpoint: DescribedEndpoint): boolean {
+  return 'url' in endpoint ? eachNode.test(endpoint.url) : /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(endpoint.command)
+}
+
+/** The nodes that have an endpoint of which each node has its own. */
+export function nodesWith({ nodes: only }: DescribedEndpoint, nodes: readonly TargetNode[]): TargetNode[] {
+  return dataNodesOf(nodes).filter(({ name }) => only?.includes(name) ?? true)
+}

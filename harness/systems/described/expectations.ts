@@ -5,6 +5,7 @@ import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
 import { message } from '../../message.ts'
 import type { Story } from '../../steps/story.ts'
+import { dataNodesOf } from '../../target.ts'
 import { eventually } from '../../time/eventually.ts'
 import { othersThan } from '../any-cluster.ts'
 import { expectWritten } from '../expectations.ts'
@@ -50,7 +51,7 @@ export class Described implements ClusterDriver, ServiceFaults {
     const { value } = await eventually(
       'exactly one node is primary (`isPrimary`)',
       async signal => {
-        const { holding, explained } = await this.#holding(this.cluster.nodes, signal)
+        const { holding, explained } = await this.#holding(this.cluster.dataNodes, signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
       },
       { within: primaryWithin, every: '500ms', signal: this.story.signal },
@@ -58,7 +59,9 @@ export class Described implements ClusterDriver, ServiceFaults {
     return value as ClusterNode
   }
 
-  async expectServed(by: readonly ClusterNode[]): Promise<void> {
+  async expectServed(nodes: readonly ClusterNode[]): Promise<void> {
+    const by = dataNodesOf(nodes)
+    if (by.length === 0) throw new Error(`${sayNodes(nodes)} cannot serve: a witness only votes`)
     const { target, access } = this.cluster
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'the primary'), {
@@ -164,7 +167,7 @@ export class Described implements ClusterDriver, ServiceFaults {
 /** For dry runs: no node is asked, and the first one counts as the primary. */
 export class RehearsedDescribed extends Described {
   override async primary(): Promise<ClusterNode> {
-    const [first] = this.cluster.nodes
+    const [first] = this.cluster.dataNodes
     if (!first) throw new Error('the cluster has no nodes')
     return first
   }

@@ -3,12 +3,14 @@ import type { Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { signalTargets } from '../../faults/processes.ts'
 import { shellOn } from '../../own-commands.ts'
+import { dataNodesOf } from '../../target.ts'
 import { serviceCalled } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
 /** Finds processes as the faults do. A service that runs on only some nodes may belong to the primary. */
 export async function inspectServices(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  const { nodes, onNodes } = access.target
+  const { onNodes } = access.target
+  const nodes = dataNodesOf(access.target.nodes)
   const lines: string[] = []
   const problems: string[] = []
   for (const service of onNodes.services ?? []) {

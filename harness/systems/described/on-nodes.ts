@@ -9,7 +9,11 @@ import { statusCommandKeys, type DescribedTarget } from './target.ts'
 export interface NodeWord {
   holds?: boolean | null
   whole?: boolean | null
+  /** a witness is never primary, so it is not asked */
+  witness?: true
 }
+
+export type StatusCommand = keyof typeof statusCommandKeys
 
 /** Timeout for each command on a node, in s. */
 const answerWithinS = 5
@@ -18,7 +22,7 @@ const nothingSaid = 124
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */
 export interface ExplainedWord extends NodeWord {
-  failures: Partial<Record<keyof NodeWord, string>>
+  failures: Partial<Record<StatusCommand, string>>
 }
 
 /** Without what the commands printed: probes write this to the history every few seconds. */
@@ -45,7 +49,7 @@ export function withFailures(message: string, words: readonly (readonly [string,
   const failures = words.flatMap(([node, { holds, failures }]) =>
     Object.entries(failures)
       .filter(([command]) => command !== 'holds' || holds === null || !hasPrimary)
-      .map(([command, failure]) => `\`${statusCommandKeys[command as keyof NodeWord]}\` on ${node} ${failure}`),
+      .map(([command, failure]) => `\`${statusCommandKeys[command as StatusCommand]}\` on ${node} ${failure}`),
   )
   const more = failures.length - mostFailures
   return [message, ...failures.slice(0, mostFailures), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')
@@ -59,17 +63,19 @@ async function explainedWord(
   name: string,
   signal: AbortSignal,
 ): Promise<ExplainedWord> {
+  const node = nodeOf(access.target, name)
   const { holds, whole } = access.target.onNodes
-  const asked = Object.entries({ holds, whole }).filter(
-    (entry): entry is [keyof NodeWord, string] => entry[1] !== undefined,
+  const isWitness = node?.role === 'witness'
+  const asked = Object.entries(isWitness ? { whole: access.target.onWitnesses?.healthCheck } : { holds, whole }).filter(
+    (entry): entry is [StatusCommand, string] => entry[1] !== undefined,
   )
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
-  const { stdout } = await shellOn(access, name).run(
+  const { code: exitCode, stdout } = await shellOn(access, name).run(
     [
-      introduced(nodeOf(access.target, name)),
+      introduced(node),
       // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
-      `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS})`,
+      `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS} || :)`,
       // A pipe, because the disk may be full. sed stops at the mark even if a background process keeps the pipe open.
       ...asked.map(
         ([, command]) =>
@@ -80,8 +86,11 @@ async function explainedWord(
     { signal, timeoutMs: (asked.length * answerWithinS + 2) * 1000 },
   )
   const parts = stdout.split(new RegExp(`${mark} (\\d+)`))
-  if (parts.length <= 2 * asked.length) throw new Error(`${name} gave no answer`)
-  const word: ExplainedWord = { failures: {} }
+  if (asked.length === 0 ? exitCode !== 0 : parts.length <= 2 * asked.length) throw new Error(`${name} gave no answer`)
+  const word: ExplainedWord = {
+    failures: {},
+    ...(isWitness && { witness: true, ...(holds !== undefined && { holds: false }) }),
+  }
   for (const [index, [command]] of asked.entries()) {
     const code = Number(parts[2 * index + 1])
     word[command] = saidBy(code)

@@ -31,10 +31,11 @@ const presenters: Record<string, (sample: SampleEvent) => Lane> = {
 function told({ node = '', value, error }: SampleEvent, by: string): Lane {
   const lane = { about: 'node', name: node, by } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
-  const { holds, whole: healthy } = value as NodeWord
+  const { holds, whole: healthy, witness } = value as NodeWord
   if (holds === null || healthy === null)
     return { ...lane, style: 'down', text: message('state.no-answer', 'no answer') }
   const lacking = healthy === false ? { more: 'health check fails' } : {}
+  if (witness) return { ...lane, ...lacking, style: 'standby', text: message('state.witness', 'witness') }
   if (holds === undefined)
     return {
       ...lane,

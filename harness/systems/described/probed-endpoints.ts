@@ -6,7 +6,7 @@ import type { Endpoint, EndpointHttp, EndpointExchange } from '../../endpoints/e
 import { longestMs } from '../../time/duration.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { addressOf } from '../../target.ts'
-import { eachNode, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
+import { eachNode, isOnEachNode, nodesWith, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
 
 /** Probe intervals in ms. A request costs about ten times as much as a connection. */
@@ -28,8 +28,8 @@ export function probedEndpointsOf({
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []
     const endpoint = { clientTimeoutMs, ...written }
-    if (!eachNode.test(endpoint.url)) return [endpointAt(name, endpoint)]
-    return nodes.map(node => ({
+    if (!isOnEachNode(endpoint)) return [endpointAt(name, endpoint)]
+    return nodesWith(endpoint, nodes).map(node => ({
       ...endpointAt(name, {
         ...endpoint,
         url: endpoint.url.replace(eachNode, `$1${inUrl(addressOf(node))}`),

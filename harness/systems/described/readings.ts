@@ -1,6 +1,7 @@
 // The user's own commands as readings: they must also answer on the surviving nodes while another node is lost.
 import { quote } from '../../access.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { dataNodesOf } from '../../target.ts'
 import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
@@ -11,7 +12,7 @@ export function readings({ nodes, onNodes }: DescribedTarget): Reading<Described
   return (['holds', 'whole'] as const).flatMap(key => {
     const command = onNodes[key]
     if (command === undefined) return []
-    return nodes.map(({ name: node }) => ({
+    return dataNodesOf(nodes).map(({ name: node }) => ({
       name: `${key}-command`,
       called: `the command \`onNodes.${statusCommandKeys[key]}\``,
       source: 'the target file',

@@ -12,6 +12,7 @@ import {
 } from '../../workload/workload.ts'
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { dataNodesOf } from '../../target.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
 
@@ -76,7 +77,7 @@ export class CommandWriter implements Writer {
     const nodes =
       access === undefined || command === undefined
         ? []
-        : access.target.nodes.map(({ name: node }) =>
+        : dataNodesOf(access.target.nodes).map(({ name: node }) =>
             readerOf(node, async (prefix, signal) => {
               const wanted = await ofClients(prefix, signal)
               const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>

@@ -1,12 +1,13 @@
 // The questions of `haywire target new` for a generic cluster, and the tests that `haywire target check` runs on it.
 import type { Access } from '../../access.ts'
 import { endpointCaveatsOf } from '../../endpoints/caveats.ts'
+import { dataNodesOf } from '../../target.ts'
 import type { SetupQuestion, Setup } from '../setup.ts'
 import { commandTests } from './command-tests.ts'
 import { features } from './features.ts'
 import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
-import { askNode, askNodes, withFailures, type NodeWord } from './on-nodes.ts'
+import { askNode, askNodes, withFailures, type NodeWord, type StatusCommand } from './on-nodes.ts'
 import { CommandWriter } from './records.ts'
 import { inspectServices } from './inspect-services.ts'
 import type { DescribedTarget } from './target.ts'
@@ -136,9 +137,9 @@ async function served(target: DescribedTarget): Promise<string> {
   return ['it answers', ...caveats].join('; ')
 }
 
-function sayWord({ holds, whole: healthCheck }: NodeWord): string {
+function sayWord({ holds, whole: healthCheck, witness }: NodeWord): string {
   const says = [
-    ...(holds === undefined ? [] : [holds ? 'primary' : 'not primary']),
+    ...(witness ? ['witness'] : holds === undefined ? [] : [holds ? 'primary' : 'not primary']),
     ...(healthCheck === false ? ['unhealthy'] : []),
   ]
   return says.join(', ') || 'login works'
@@ -147,18 +148,18 @@ function sayWord({ holds, whole: healthCheck }: NodeWord): string {
 /** Each node's answer to that command. Rejects if the answers together cannot be right. */
 async function saidBy(
   access: Access<DescribedTarget>,
-  command: keyof NodeWord,
+  command: StatusCommand,
   {
     right,
     isRight,
   }: {
     /** which nodes must say yes */
     right: string
-    isRight(answers: NodeWord[keyof NodeWord][]): boolean
+    isRight(answers: NodeWord[StatusCommand][]): boolean
   },
   signal: AbortSignal,
 ): Promise<string> {
-  const words = await askNodes(access, signal)
+  const words = await askNodes(access, signal, dataNodesOf(access.target.nodes))
   const said = words.map(([node, { [command]: answer }]) => `${node} ${sayAnswer(answer)}`).join(', ')
   if (!isRight(words.map(([, word]) => word[command])))
     throw new Error(withFailures(`${said}; ${right} must say yes`, words))

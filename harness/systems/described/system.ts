@@ -45,6 +45,7 @@ export const described = systemWith<Described, DescribedTarget>({
     script: join(import.meta.dirname, 'on-node/flight-look.py'),
     options: ({ nodes, onNodes: { holds = 'exit 125' } }) => ({
       holds,
+      witnesses: nodes.flatMap(({ name, role }) => (role === 'witness' ? name : [])),
       nodes: Object.fromEntries(nodes.map(node => [node.name, addressOf(node)])),
     }),
   },

@@ -1,7 +1,7 @@
 // The schema of a generic cluster's target file. Of its own keys, only `endpoints` is required.
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
-import { absolutePath, nodes, targetSchema } from '../target-schema.ts'
+import { absolutePath, name, nodes, targetSchema } from '../target-schema.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
 import { command, pattern } from './field-schemas.ts'
@@ -30,6 +30,10 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
   nodes: nodes({
     count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
     prompt: '$',
+    own: {
+      role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
+      site: name.optional(),
+    },
   }).transform(all =>
     // A login as root is also a root shell.
     all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),

@@ -57,6 +57,9 @@ def looker(options):
     def look(now):
         if now < due[0]:
             return None
+        if name in options.get('witnesses', []):
+            due[0] = now + EVERY_NS
+            return {'holds': False, 'witness': True}
         holds = asked.ask()
         ended = time.monotonic_ns()
         due[0] = max(now + EVERY_NS, ended + min(MOST_NS, REST * (ended - now)))

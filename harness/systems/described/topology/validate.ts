@@ -1,0 +1,28 @@
+// Refuses a topology whose keys contradict each other.
+import { dataNodesOf } from '../../../target.ts'
+import { isOnEachNode } from '../endpoint.ts'
+import type { DescribedTarget } from '../target.ts'
+
+type Wrong = (path: (string | number)[], message: string) => void
+
+export function validate(target: DescribedTarget, wrong: Wrong): void {
+  validateNodes(target, wrong)
+  validateEndpoints(target, wrong)
+}
+
+function validateNodes({ nodes, onWitnesses }: DescribedTarget, wrong: Wrong): void {
+  const dataNodes = dataNodesOf(nodes)
+  if (nodes.length > 0 && dataNodes.length === 0) wrong(['nodes'], 'needs at least one node that is not a witness')
+  if (onWitnesses && dataNodes.length === nodes.length) wrong(['onWitnesses'], 'needs a node with `role: witness`')
+}
+
+function validateEndpoints({ nodes, doors: endpoints }: DescribedTarget, wrong: Wrong): void {
+  const names = dataNodesOf(nodes).map(({ name }) => name)
+  for (const [name, endpoint] of Object.entries(endpoints)) {
+    if (!endpoint.nodes) continue
+    const path = ['doors', name, 'nodes']
+    if (!isOnEachNode(endpoint)) wrong(path, 'needs NODE as the host of the URL, or HAYWIRE_ADDRESS in the command')
+    for (const [index, node] of endpoint.nodes.entries())
+      if (!names.includes(node)) wrong([...path, index], `must be one of the nodes that serve: ${names.join(', ')}`)
+  }
+}
