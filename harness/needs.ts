@@ -43,6 +43,8 @@ const generic = [
   'stop',
   'stored-in-order',
   'stored-once',
+  'switchover', // `faults.switchover`
+  'target-faults', // any other key of `faults`
   'whole', // the earlier name of `health-check`
   'whole-command',
 ] as const

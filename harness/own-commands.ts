@@ -46,7 +46,8 @@ export function introduced(node: Pick<TargetNode, 'name' | 'addresses'> | undefi
   return `export ${words.join(' ')}`
 }
 
-function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Record<string, string> {
+/** The variables that tell a user's command which node it is for. */
+export function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Record<string, string> {
   return { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }
 }
 

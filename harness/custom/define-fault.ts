@@ -5,13 +5,16 @@ import { z } from 'zod'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import type { Fault } from '../fault.ts'
-import { customKind, type CustomFault, type FaultCommands } from '../faults/custom.ts'
-import type { Effect } from '../history/history.ts'
+import {
+  customKind,
+  faultEffects,
+  longestTimeoutMs,
+  type CustomFault,
+  type FaultCommands,
+  type FaultEffect,
+} from '../faults/custom.ts'
 import { faultKinds } from '../systems/index.ts'
 import { callable, fields, mustBe, newName, placeOf, text, validate } from './definition.ts'
-
-/** What a fault does to its node. The built-in checks use it to decide what the node still has to do. */
-export type FaultEffect = 'degraded' | 'stopped' | 'partitioned' | 'isolated' | 'none'
 
 /** What `defineFault` takes: how to inject a fault, prove that it took effect, and undo it. */
 export interface FaultDefinition<Args extends unknown[] = []> {
@@ -72,7 +75,7 @@ export function defineFault<Args extends unknown[] = []>(
       title: line,
       parameters: {
         commands: built,
-        effect: effects[effect],
+        effect: faultEffects[effect],
         timeoutMs: milliseconds(timeout),
         mayEndByItself: mayEndByItself ?? false,
         module,
@@ -80,17 +83,6 @@ export function defineFault<Args extends unknown[] = []>(
     }
   }
 }
-
-const effects: Record<FaultEffect, Effect> = {
-  degraded: 'hurt',
-  stopped: 'stopped',
-  partitioned: 'cut-apart',
-  isolated: 'cut-off',
-  none: 'unharmed',
-}
-
-/** Two commands and a proof have to fit into the shortest `faultLimitMs`. */
-const longestTimeoutMs = 60_000
 
 const commandsSchema = fields({
   inject: text('a shell command that causes the fault'),
@@ -104,7 +96,7 @@ const definitionSchema = fields({
   description: text('one sentence that says what the fault does'),
   commands: z.custom(value => value !== undefined, mustBe('four shell commands: inject, prove, undo and proveUndone')),
   title: callable('a function, such as node => `stop nginx on ${node}`').optional(),
-  effect: z.enum(Object.keys(effects), mustBe(`one of ${Object.keys(effects).join(', ')}`)).optional(),
+  effect: z.enum(Object.keys(faultEffects), mustBe(`one of ${Object.keys(faultEffects).join(', ')}`)).optional(),
   timeout: z.custom(isTimeout, mustBe("a duration from '1s' to '60s'")).optional(),
   mayEndByItself: z.boolean(mustBe('true or false')).optional(),
 })

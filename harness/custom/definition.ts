@@ -1,5 +1,6 @@
 // Validates what a user passes to defineFault and defineCheck, with messages that name the field.
 import { z } from 'zod'
+import { customName } from '../faults/custom.ts'
 
 /** A field's message: that it is missing, or what it must be. */
 export function mustBe(what: string): { error: (issue: { input?: unknown }) => string } {
@@ -19,7 +20,7 @@ export function newName(thing: 'fault' | 'check', builtIn: readonly string[]): z
   const id = mustBe('lowercase words joined by hyphens, such as "my-name"')
   return z
     .string(id)
-    .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, id)
+    .regex(customName, id)
     .refine(name => !builtIn.includes(name), `is taken by a built-in ${thing}; choose another name`)
 }
 

@@ -21,8 +21,28 @@ export interface FaultCommands {
   proveUndone: string
 }
 
+/** What a fault does to its node. The built-in checks use it to decide what the node still has to do. */
+export type FaultEffect = 'degraded' | 'stopped' | 'partitioned' | 'isolated' | 'none'
+
+export const faultEffects: Record<FaultEffect, Effect> = {
+  degraded: 'hurt',
+  stopped: 'stopped',
+  partitioned: 'cut-apart',
+  isolated: 'cut-off',
+  none: 'unharmed',
+}
+
+/** Two commands and a proof have to fit into the shortest `faultLimitMs`. */
+export const longestTimeoutMs = 60_000
+
+/** The form of the name of a user's fault or check. */
+export const customName = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/
+
 export interface CustomFault {
-  commands: FaultCommands
+  /** without `proveUndone`, every heal runs `undo`, and its exit code is the proof */
+  commands: Omit<FaultCommands, 'proveUndone'> & Partial<FaultCommands>
+  /** environment variables for the commands */
+  env?: Record<string, string>
   effect: Effect
   /** how long each command may take, and how long a proof is repeated */
   timeoutMs: number
@@ -34,18 +54,13 @@ export interface CustomFault {
 
 export const customKind: FaultKind<CustomFault> = {
   name: 'custom',
-  what: 'A fault of your own: shell commands that you give to defineFault.',
+  what: 'A fault of your own: shell commands from defineFault, or from `faults` in the target file.',
   effect: ({ effect }) => effect,
   needs: ['root-shell'],
 
   async prepare(fault, node, context) {
-    for (const [field, command] of Object.entries(fault.commands))
-      await succeed(field, `printf '%s\\n' ${quote(command)} | sh -n`, { fault, node, context })
-    const on = { fault, node, context }
-    if ((await observe('prove', on)).satisfied)
-      throw new Error(`\`prove\` already exits 0 on ${node}, so it cannot show that the fault took effect`)
-    const { satisfied, observed } = await observe('proveUndone', on)
-    if (!satisfied) throw new Error(`${observed}. It must exit 0 before the fault, or it cannot prove the undo`)
+    const why = await whyNotReady(fault, node, context)
+    if (why !== undefined) throw new Error(why)
     return fault
   },
 
@@ -73,25 +88,52 @@ export const customKind: FaultKind<CustomFault> = {
   async heal(fault, node, context) {
     const on = { fault, node, context }
     // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
-    if (!(await isArmed(on)) && (await observe('proveUndone', on)).satisfied) return
+    const provable = fault.commands.proveUndone !== undefined
+    if (provable && !(await isArmed(on)) && (await observe('proveUndone', on)).satisfied) return
     await succeed('undo', `${undoScript(fault, context.lease)} || exit\n${disarm(context.lease)}`, on)
   },
 
   async proveHealed(fault, node, context) {
     const on = { fault, node, context }
     if (await isArmed(on)) return { proven: false, why: `the undo on ${node} is still armed` }
+    if (fault.commands.proveUndone === undefined) return { proven: true, evidence: `\`undo\` exited 0 on ${node}` }
     return untilItSucceeds('proveUndone', on)
   },
 
   by: ({ commands }, node) => `as root on ${node}: ${commands.inject.trim()}`,
 
-  undo: ({ commands }, node, lease) => `as root on ${node}: ${forPeople(commands.undo)}; ${disarmByHand(lease)}`,
+  undo: ({ commands, env }, node, lease) =>
+    `as root on ${node}: ${forPeople(commands.undo, env)}; ${disarmByHand(lease)}`,
 }
 
-interface OnNode {
+/** Why the fault could not be injected and proven on this node, if so. It changes nothing. */
+export async function whyNotReady(
+  fault: CustomFault,
+  node: string,
+  context: OnNode['context'],
+): Promise<string | undefined> {
+  const on = { fault, node, context }
+  for (const [field, command] of Object.entries(fault.commands)) {
+    const { satisfied, observed } = await run(field, `printf '%s\\n' ${quote(command)} | sh -n`, on)
+    if (!satisfied) return `${observed} (defined in ${fault.module})`
+  }
+  if ((await observe('prove', on)).satisfied)
+    return `\`prove\` already exits 0 on ${node}, so it cannot show that the fault took effect`
+  if (fault.commands.proveUndone === undefined) return undefined
+  const { satisfied, observed } = await observe('proveUndone', on)
+  return satisfied ? undefined : `${observed}. It must exit 0 before the fault, or it cannot prove the undo`
+}
+
+/** The command in a shell of its own, which stops at the first error. */
+export function inShell(command: string, env: CustomFault['env'] = {}): string {
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quote(value)} `)
+  return `${variables.join('')}sh -ec ${quote(command.trim())}`
+}
+
+interface OnNode<Context = Pick<FaultContext, 'access' | 'signal'>> {
   fault: CustomFault
   node: string
-  context: FaultContext
+  context: Context
 }
 
 type ProofField = 'prove' | 'proveUndone'
@@ -99,14 +141,13 @@ type ProofField = 'prove' | 'proveUndone'
 /** Holds the process group of an `inject` that is still running. */
 const injectingFile = (lease: string): string => `/run/haywire-${lease}.injecting`
 
-const inShell = (command: string): string => `sh -ec ${quote(command.trim())}`
+/** As the user wrote it, if it needs no variables and another command can follow it on the same line. */
+const forPeople = (command: string, env: CustomFault['env']): string =>
+  /[\n#]|[;&]\s*$|HAYWIRE_/.test(command) ? inShell(command, env) : command
 
-/** As the user wrote it, if another command can follow it on the same line. */
-const forPeople = (command: string): string => (/[\n#]|[;&]\s*$/.test(command) ? inShell(command) : command)
-
-function injectScript({ commands }: CustomFault, lease: string): string {
+function injectScript({ commands, env }: CustomFault, lease: string): string {
   const script = `echo $$ > ${injectingFile(lease)}
-(${onlyIfArmed(lease)}) && ${inShell(commands.inject)}
+(${onlyIfArmed(lease)}) && ${inShell(commands.inject, env)}
 code=$?
 rm -f ${injectingFile(lease)}
 [ $code = 0 ] || echo "\\\`inject\\\` exited $code" >&2
@@ -115,13 +156,13 @@ exit $code`
 }
 
 /** If Haywire was killed during `inject`, that command still runs and could cause the fault after the undo. */
-function undoScript({ commands }: CustomFault, lease: string): string {
+function undoScript({ commands, env }: CustomFault, lease: string): string {
   const file = injectingFile(lease)
   return `if [ -s ${file} ]; then kill -s KILL -- "-$(cat ${file})" 2>/dev/null; rm -f ${file}; fi
-${inShell(commands.undo)}`
+${inShell(commands.undo, env)}`
 }
 
-async function isArmed(on: OnNode): Promise<boolean> {
+async function isArmed(on: OnNode<FaultContext>): Promise<boolean> {
   return (await succeed('undo', whetherArmed(on.context.lease), on)) !== ''
 }
 
@@ -136,7 +177,7 @@ function untilItSucceeds(field: ProofField, on: OnNode): Promise<Proof> {
 }
 
 function observe(field: ProofField, on: OnNode): Promise<PollResult<string>> {
-  return run(field, inShell(on.fault.commands[field]), on)
+  return run(field, inShell(on.fault.commands[field] ?? '', on.fault.env), on)
 }
 
 async function succeed(field: string, script: string, on: OnNode): Promise<string> {

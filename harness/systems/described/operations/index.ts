@@ -1,4 +1,40 @@
-// The operations of a generic cluster.
+// Faults that the target file defines as commands, such as a switchover or maintenance mode.
 import type { Feature } from '../feature.ts'
+import { switchoverName, targetFaultNames } from './faults.ts'
+import { faultsSchema } from './schema.ts'
+import { tryFault } from './trials.ts'
 
-export const operations: Feature = {}
+export const operations: Feature = {
+  keys: { faults: faultsSchema.optional() },
+  capabilities: {
+    switchover: {
+      has: ({ faults }) => faults?.[switchoverName] !== undefined,
+      called: 'switchover command (add `faults.switchover`)',
+      remedy: {
+        name: 'a command that moves the primary role to another node (`faults.switchover`)',
+        apply: target => ({ ...target, faults: { ...target.faults, [switchoverName]: { do: ':' } } }),
+      },
+    },
+    'target-faults': {
+      has: target => targetFaultNames({ target }).length > 0,
+      called: 'faults of its own (add `faults`)',
+      remedy: {
+        name: 'commands that cause and undo a fault of your own (`faults`)',
+        apply: target => ({ ...target, faults: { ...target.faults, own: { do: ':', prove: ':', undo: ':' } } }),
+      },
+    },
+  },
+  questions: [
+    {
+      key: 'faults.switchover.do',
+      after: 'onNodes.isPrimary',
+      asks: 'Command on the primary that hands its role to the node $HAYWIRE_CANDIDATE (optional; not run now)',
+      usual: () => '',
+    },
+  ],
+  trials: ({ faults = {} }) =>
+    Object.keys(faults).map(name => ({
+      key: `faults.${name}`,
+      see: (access, signal) => tryFault(name, access, signal),
+    })),
+}

@@ -1,0 +1,32 @@
+// The primary hands its role to another node with the target's `faults.switchover`, and that node hands it back.
+import { othersThan, scenario, type ClusterNode } from 'haywire'
+import { switchover } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Planned switchover and back: no split brain, no data loss',
+    needs: ['switchover', 'root-shell'],
+    disruption: { failure: 'graceful-stop' },
+    systems: ['described'],
+  },
+  async t => {
+    const handOver = async (from: ClusterNode, to: ClusterNode): Promise<void> => {
+      t.stage('fault')
+      await using fault = await t.cluster.inject(switchover(from, to, t.cluster))
+      t.stage('observe')
+      // The command may leave the choice of the new primary to the cluster.
+      await t.expectServed(othersThan(from, t.cluster))
+
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+    }
+
+    const first = await t.primary()
+    await t.expectServed([first])
+    const [candidate] = othersThan(first, t.cluster)
+    await handOver(first, candidate)
+    await handOver(t.dryRun ? candidate : await t.primary(), first)
+  },
+)

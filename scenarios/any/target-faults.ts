@@ -1,0 +1,30 @@
+// Each fault that the target file defines under `faults` hits the primary, one after the other.
+import { scenario } from 'haywire'
+import { targetFault, targetFaultNames } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: "The target file's own faults hit the primary: service continues, no data loss",
+    needs: ['target-faults', 'root-shell'],
+    disruption: { failure: 'degraded' },
+    systems: ['described'],
+  },
+  async t => {
+    for (const name of targetFaultNames(t.cluster)) {
+      const primary = await t.primary()
+      await t.expectServed([primary])
+
+      t.stage('fault')
+      await using fault = await t.cluster.inject(targetFault(name, primary, t.cluster))
+      t.stage('observe')
+      // Some faults cause a failover and others must not, so any node may be the one that serves.
+      await fault.hold(t.detectionTime, t.signal)
+      await t.expectServed(t.cluster.nodes)
+
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+    }
+  },
+)
