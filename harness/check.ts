@@ -46,6 +46,8 @@ export interface Check {
   tolerances?: readonly Tolerance[]
   /** the capabilities that it requires; on a target without them, it is reported as not checked */
   needs?: Need[]
+  /** It concerns only some clusters: a target that lacks its `needs` leaves it out, and does not report it. */
+  optIn?: true
   /** Whether the history has anything for this check to judge. Called only if the history does not list its checks. */
   applies(view: ScenarioView): boolean
   /** Why it must be reported as not checked, if that became clear only while the scenario ran. */

@@ -4,6 +4,7 @@ import type { Unit } from './units.ts'
 /** Each limit that a target file can set: its id and its name. */
 export const limitNames: ReadonlyMap<string, string> = new Map([
   ['outageMs', 'outage'],
+  ['dataLossMs', 'dataLoss'],
   ['writeStallMs', 'writeStall'],
   ['readGapMs', 'readGap'],
   ['recoveryGapMs', 'recoveryGap'],

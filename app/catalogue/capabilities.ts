@@ -145,7 +145,7 @@ export function unseenOn(
   const { checks } = systemOf(target)
   const changesNodes = upgradesForGood(target, { needs })
   return new Map(
-    checkNames.flatMap(check => {
+    concerning(target, checkNames).flatMap(check => {
       const lacking =
         changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
           ? 'changes made by the upgrade cannot be distinguished from state that a fault leaked'
@@ -154,6 +154,18 @@ export function unseenOn(
       return why === undefined ? [] : [[check, why] as const]
     }),
   )
+}
+
+/** The scenario's checks that are judged on this target. */
+export function checksOn(target: Target, scenario: Parameters<typeof unseenOn>[1]): string[] {
+  const unseen = unseenOn(target, scenario)
+  return concerning(target, scenario.promises).filter(check => !unseen.has(check))
+}
+
+/** Leaves out the `optIn` checks that the target has not opted in to. */
+function concerning(target: Target, checkNames: string[]): string[] {
+  const left = systemOf(target).checks.filter(({ optIn, needs = [] }) => optIn && lackingFor(target, { needs }))
+  return checkNames.filter(check => !left.some(({ name }) => name === check))
 }
 
 /** Whether the scenario upgrades the target's nodes irreversibly. */

@@ -3,7 +3,7 @@ import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { addressOf, type Target } from '../../harness/target.ts'
-import { unseenOn } from './capabilities.ts'
+import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchOf, recoveryWatchTitle } from './recovery-watch.ts'
 import { refusedBy, dryRun } from './dry-run.ts'
@@ -53,7 +53,7 @@ function damageBy({ destroys, needs }: CatalogueEntry): string {
 
 function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
   const unchecked = unseenOn(target, scenario)
-  const checked = scenario.promises.filter(check => !unchecked.has(check))
+  const checked = checksOn(target, scenario)
   say(`checks: ${checked.join(', ') || 'none'}`)
   for (const [why, checks] of Map.groupBy(unchecked, ([, why]) => why))
     say(`not checked: ${checks.map(([check]) => check).join(', ')}, because ${why}`)

@@ -4,7 +4,7 @@ import { hasFirewall, hasRoot } from '../../harness/faults/cut/ports.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Remedy } from '../../harness/systems/capability.ts'
 import type { SshAccess, Target } from '../../harness/target.ts'
-import { unseenOn } from './capabilities.ts'
+import { checksOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { refusedBy } from './dry-run.ts'
 
@@ -33,8 +33,7 @@ export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Prom
       continue
     }
     reach.runs.push(scenario.id)
-    const unseen = unseenOn(target, scenario)
-    for (const check of scenario.promises) if (!unseen.has(check)) checks.add(check)
+    for (const check of checksOn(target, scenario)) checks.add(check)
   }
   return { ...reach, promises: [...checks].sort() }
 }

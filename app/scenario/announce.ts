@@ -3,7 +3,7 @@ import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-bef
 import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { limitsFor, hostCrowded, type Scenario } from '../../harness/scenario.ts'
-import { lackingFor, unseenOn } from '../catalogue/capabilities.ts'
+import { checksOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf, type Session } from './session.ts'
@@ -17,7 +17,7 @@ export function announce(
   const common = { hostCrowdedMs: hostCrowded, ...recoveryWatchOf(target, scenario)?.limits }
   const { bounds, boundSources } = limitsFor({ bounds: { ...common, ...scenario.bounds } }, target)
   const unseen = unseenOn(target, scenario)
-  const checks = scenario.promises.filter(check => !without.includes(check) && !unseen.has(check))
+  const checks = checksOn(target, scenario).filter(check => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
   const unused = (scenario.uses ?? []).flatMap(capability => {
     const lacking = lackingFor(target, { needs: [capability] })

@@ -17,6 +17,8 @@ const topics: [id: RegExp, topic: string][] = [
   [/^records-keep-their-order$/, 'record order'],
   [/^nothing-stale-promoted$/, 'promotion of a stale standby'],
   [/^(replication-runs-from-active-to-standby|configuration-follows-the-primary|joined-peers-keep-up)$/, 'replication'],
+  [/^standbys-follow-the-primary$/, 'replication direction'],
+  [/^replicas-have-the-same-records$/, 'diverged replicas'],
   [/^(one-configuration|one-cluster-configuration)$/, 'configuration drift'],
   [/^(service-stays|one-start-for-each-fault)$/, 'needless failovers'],
   [/-announced-after-takeover$/, 'address announcement'],
