@@ -32,10 +32,15 @@ const generic = [
   'health-check', // `onNodes.healthCheck`
   'holder', // the earlier name of `primary`
   'holds-command',
+  'in-sync', // `inSync`
   'lasting-login',
   'login',
   'logs',
   'majority',
+  'named-checks', // `checks` that hold before the first fault or after recovery
+  'named-checks-during', // `checks` that hold during a fault
+  'named-checks-no-quorum', // `checks` that hold on a node without quorum
+  'named-checks-primary', // `checks` that name the primary all the time
   'no-failback',
   'primary', // `onNodes.isPrimary`
   'read-back',

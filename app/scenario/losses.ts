@@ -1,4 +1,4 @@
-// Tracks which nodes a scenario has taken away, so that the survivors can be read before it brings them back.
+// Tracks a scenario's faults and the nodes that they take away, so that the cluster can be read before each heal.
 import { isLoss } from '../../harness/checks/analysis/losses.ts'
 import type { Fault } from '../../harness/fault.ts'
 import type { InjectOptions, Lease, Leases } from '../../harness/leases/lease.ts'
@@ -10,18 +10,23 @@ export class Losses {
    * interrupted heals without it.
    */
   beforeHeal: ((lost: string[]) => Promise<void>) | undefined
+  /** Likewise, but once for each set of active faults of any kind, after `beforeHeal`. They must not reject. */
+  readonly beforeAnyHeal: (() => Promise<void>)[] = []
   readonly #leases: Pick<Leases, 'inject'>
   readonly #open = new Set<Lease>()
   #observing: Promise<void> | undefined
+  #observingAny: Promise<unknown> | undefined
 
   constructor(leases: Pick<Leases, 'inject'>) {
     this.#leases = leases
   }
 
-  /** Returns a lease whose `heal()` first waits for `beforeHeal`. */
+  /** Returns a lease whose `heal()` first waits for `beforeHeal` and `beforeAnyHeal`. */
   async inject(fault: Fault, options?: InjectOptions): Promise<Lease> {
     const lease = await this.#leases.inject(fault, options)
     const { kind, parameters } = lease.fault
+    let isActive = true
+    this.#observingAny = undefined
     if (isLoss(faultKinds[kind]?.effect(parameters))) {
       this.#open.add(lease)
       this.#observing = undefined
@@ -38,8 +43,11 @@ export class Losses {
         // All parts of a partition wait, not only the one on the lost node.
         const lost = Array.from(this.#open, open => open.fault.node)
         if (this.beforeHeal && lost.length > 0) await (this.#observing ??= this.beforeHeal(lost))
+        if (isActive) await (this.#observingAny ??= Promise.all(this.beforeAnyHeal.map(observe => observe())))
+        isActive = false
         this.#open.delete(lease)
-        return lease.heal()
+        await lease.heal()
+        this.#observingAny = undefined
       },
       [Symbol.asyncDispose]: () => {
         this.#open.delete(lease)

@@ -1,9 +1,11 @@
 // Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
 // order of the list and stop in reverse.
+import { scenariosOf } from '../../harness/check.ts'
 import { listsAreCurrent } from '../../harness/checks/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
 import type { Facts } from '../../harness/history/facts.ts'
+import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
 import { message } from '../../harness/message.ts'
@@ -87,18 +89,34 @@ export function participantsIn(around: Around): Participant[] {
   ]
 }
 
-function observers({
-  session: { system, access, browser, history },
-  facts,
-  story,
-  promises: checks,
-}: Around): Participant[] {
-  return system.observers({ access, browser, history, facts, story, checks }).map(observer => ({
-    begins: observer.name,
-    ends: observer.name,
-    start: async signal => observer.start?.(signal),
-    stop: async ending => observer.stop?.(ending),
-  }))
+function observers({ session, facts, story, losses, promises: checks }: Around): Participant[] {
+  const { system, access, browser, history, context } = session
+  return system.observers({ access, browser, history, facts, story, checks }).map(observer => {
+    const failures: unknown[] = []
+    return {
+      begins: observer.name,
+      ends: observer.name,
+      async start(signal) {
+        if (observer.beforeHeal) {
+          const after = endOfHistory(context.historyPath)
+          losses.beforeAnyHeal.push(async () => {
+            try {
+              for (const view of scenariosOf(readHistory(context.historyPath, { after })))
+                await observer.beforeHeal?.(view, signal)
+            } catch (error) {
+              // The heal comes first. The failure is reported when the observer stops.
+              failures.push(error)
+            }
+          })
+        }
+        await observer.start?.(signal)
+      },
+      async stop(ending) {
+        await observer.stop?.(ending)
+        if (failures.length > 0) throw failures[0]
+      },
+    }
+  })
 }
 
 function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | undefined): Participant {

@@ -48,6 +48,15 @@ export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number)
   }
 }
 
+/** Sends one request on a new connection, and returns the last response with up to 1 MiB of its body. */
+export async function responseAt(place: Place, request: EndpointHttp, limitMs: number): Promise<Response> {
+  const way = { agent: agentFor(request, { keepAlive: false }), limitMs, keep: false }
+  let last: Response = { error: 'no response' }
+  // With an expected text and a pattern, the body is read to its end.
+  await asking(place, { ...request, expect: '', server: { pattern: '' } }, async one => (last = await send(one, way)))()
+  return last
+}
+
 /** No TLS session is resumed, so every new connection verifies the certificate. */
 function agentFor(request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
   return request.secure

@@ -1,6 +1,7 @@
 // What a system runs alongside a scenario to record evidence for its checks.
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
+import type { ScenarioView } from '../check.ts'
 import type { Facts } from '../history/facts.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import type { Story } from '../steps/story.ts'
@@ -12,6 +13,11 @@ export interface Observer {
   name: string
   /** Runs before the first fault. */
   start?(signal: AbortSignal): Promise<unknown>
+  /**
+   * Runs once for each set of active faults, before the scenario heals the first of them. The heal waits for it. `view`
+   * has the events since `start`. A scenario that fails or is interrupted heals without it.
+   */
+  beforeHeal?(view: ScenarioView, signal: AbortSignal): Promise<unknown>
   /** Runs after the clients have stopped and their records were read back, and before those are removed. */
   stop?(ending: ScenarioTeardown): Promise<unknown>
 }

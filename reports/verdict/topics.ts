@@ -19,6 +19,8 @@ const topics: [id: RegExp, topic: string][] = [
   [/^(replication-runs-from-active-to-standby|configuration-follows-the-primary|joined-peers-keep-up)$/, 'replication'],
   [/^standbys-follow-the-primary$/, 'replication direction'],
   [/^replicas-have-the-same-records$/, 'diverged replicas'],
+  [/^nodes-stay-in-sync$/, 'sync of nodes'],
+  [/^(named-checks-hold(-during-faults)?|quorum-loss-is-shown)$/, 'GUI and CLI checks'],
   [/^(one-configuration|one-cluster-configuration)$/, 'configuration drift'],
   [/^(service-stays|one-start-for-each-fault)$/, 'needless failovers'],
   [/-announced-after-takeover$/, 'address announcement'],

@@ -21,7 +21,7 @@ const hex = z.string().regex(/^(?:\s*[\da-f]{2})+\s*$/i, 'must be pairs of hexad
 const payload = z.union([z.string().min(1), z.strictObject({ hex })], { error: 'must be text, or { hex: "00 1f" }' })
 
 /** A reference is kept under the key `secret`, by which reports know what to redact. */
-const maybeSecret = z.union(
+export const maybeSecret = z.union(
   [
     z.string().transform(text => (secretRef.safeParse(text).success ? { secret: text } : text)),
     z.strictObject({ secret: secretRef }),
@@ -32,6 +32,19 @@ const maybeSecret = z.union(
 const token = /^[\w!#$%&'*+.^`|~-]+$/
 const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host name: app.example.com')
 
+/** The keys that shape an HTTP request. */
+export const httpFields = {
+  method: z.string().regex(token, 'must be an HTTP method: POST').toUpperCase().optional(),
+  body: maybeSecret.optional(),
+  headers: z.record(z.string(), maybeSecret).optional(),
+  login: z.strictObject({ user: z.string().min(1), password: secretRef }).optional(),
+  ca: secretRef.optional(),
+  clientCertificate: z
+    .strictObject({ certificate: secretRef, privateKey: secretRef, passphrase: secretRef.optional() })
+    .optional(),
+  serverName: hostName.refine(name => isIP(name) === 0, 'must be a host name, not an address').optional(),
+}
+
 const keys = z.strictObject(
   {
     url: url.optional(),
@@ -40,15 +53,7 @@ const keys = z.strictObject(
     expect: payload.optional(),
     serves: z.array(z.int().min(100).max(599)).optional(),
     answeredBy: pattern.optional(),
-    method: z.string().regex(token, 'must be an HTTP method: POST').toUpperCase().optional(),
-    body: maybeSecret.optional(),
-    headers: z.record(z.string(), maybeSecret).optional(),
-    login: z.strictObject({ user: z.string().min(1), password: secretRef }).optional(),
-    ca: secretRef.optional(),
-    clientCertificate: z
-      .strictObject({ certificate: secretRef, privateKey: secretRef, passphrase: secretRef.optional() })
-      .optional(),
-    serverName: hostName.refine(name => isIP(name) === 0, 'must be a host name, not an address').optional(),
+    ...httpFields,
     send: payload.optional(),
     lookup: hostName.optional(),
     keepAlive: z.boolean().optional(),
@@ -58,7 +63,7 @@ const keys = z.strictObject(
 )
 
 type Keys = z.output<typeof keys>
-type Mistake = [path: string[], message: string]
+export type Mistake = [path: string[], message: string]
 
 /** Endpoints by name. A URL alone is short for `{ url: … }`. */
 export const endpointsSchema = z
@@ -121,7 +126,7 @@ function udpMistakes({ url = '', send, lookup, expect }: Keys): Mistake[] {
     : [[['expect'], 'must be the IP address that `lookup` resolves to']]
 }
 
-function httpMistakes({ headers = {}, method, expect, answeredBy }: Keys): Mistake[] {
+export function httpMistakes({ headers = {}, method, expect, answeredBy }: Keys): Mistake[] {
   if (method === 'HEAD' && (expect ?? answeredBy) !== undefined)
     return [[['method'], 'an answer to HEAD has no text for `expect` or `instancePattern`: use GET']]
   return Object.entries(headers).flatMap(([name, value]): Mistake[] => {

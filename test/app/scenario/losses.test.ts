@@ -36,3 +36,13 @@ test('a lease that ends with its scope is healed at once', async () => {
   await (await losses.inject(unheardNode('a', 'b'))).heal()
   expect(done).toEqual(['heal a', 'heal b'])
 })
+
+test('faults of any kind are observed once for each set that is active, and not after their heal', async () => {
+  const { losses, done } = watched()
+  losses.beforeAnyHeal.push(async () => void done.push('observe'))
+  const [a, b, c] = await Promise.all(['a', 'b', 'c'].map(node => losses.inject(unheardNode('x', node))))
+  await Promise.all([a?.heal(), b?.heal()])
+  await c?.heal()
+  await c?.heal()
+  expect(done).toEqual(['observe', 'heal a', 'heal b', 'observe', 'heal c', 'heal c'])
+})
