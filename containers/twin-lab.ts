@@ -132,11 +132,11 @@ export function contentsOf({ dir }: Pick<Lab, 'dir'>, files: readonly LabFile[])
   )
 }
 
-export async function certify({ folder, certified }: Twin, lab: Lab): Promise<void> {
+export async function certify({ folder, certified, tlsScript }: Twin, lab: Lab): Promise<void> {
   const words = certified?.(lab)
   if (!words) return
   try {
-    await promisify(execFile)('sh', [join(folder, 'tls.sh'), lab.dir, ...words])
+    await promisify(execFile)('sh', [tlsScript ?? join(folder, 'tls.sh'), lab.dir, ...words])
   } catch (cause) {
     if ((cause as { stderr?: string }).stderr?.includes('openssl: not found'))
       throw new EngineUnfit('openssl is not installed. Run `npx haywire doctor --fix` to install it', {

@@ -28,6 +28,8 @@ export interface Twin {
    * Absent if it has no such script.
    */
   certified?(lab: Lab): string[] | undefined
+  /** the path of that script, if it is not in `folder` */
+  tlsScript?: string
   node(lab: Lab, name: string): TwinNode
   /** The machines outside the cluster, such as clients and DNS servers. */
   around?(lab: Lab): SmallMachine[]

@@ -8,6 +8,7 @@ import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
+import { fenceDevicesOf } from './fence-devices.ts'
 import { readTargetText } from './target-file.ts'
 
 /** Undefined if there is no such cluster or folder. Throws ExitError 2 if the folder is invalid. */
@@ -17,11 +18,16 @@ export function clusterIn(nameOrPath: string): Twin | undefined {
   if (!existsSync(file)) return undefined
   if (!existsSync(join(folder, 'Dockerfile')))
     throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile; add one that builds its nodes`)
-  const target = readTargetText(readLimited(file), file, withLogins)
+  let fenceDevices: unknown
+  const target = readTargetText(readLimited(file), file, content => {
+    const { fenceDevices: devices, ...rest } = content as { fenceDevices?: unknown }
+    fenceDevices = devices
+    return withLogins(rest)
+  })
   if (target.system !== 'described')
     throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described" in a cluster folder`)
   requireNetworks(target, file)
-  return clusterTwin(basename(folder), folder, target as DescribedTarget)
+  return clusterTwin(basename(folder), folder, target as DescribedTarget, fenceDevicesOf(fenceDevices, target, file))
 }
 
 /** The lab provides the SSH keys and the power driver, so the file needs neither. */

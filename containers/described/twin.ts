@@ -5,11 +5,14 @@ import { quote } from '../../harness/access.ts'
 import type { ContainerNeeds, InjectedFile } from '../../harness/engine/engine.ts'
 import { probedEndpointsOf } from '../../harness/systems/described/probed-endpoints.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
+import type { Target } from '../../harness/target.ts'
+import { bmcTlsScript } from '../bmc/bmc.ts'
 import { filesOf } from '../folder-files.ts'
 import { systemdNeeds } from '../systemd.ts'
 import { loginFile } from '../twin-lab.ts'
 import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
 import { bootFile, hostsFile } from './boot.ts'
+import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
 import { clients, networksOf, readdressed } from './networks.ts'
 
@@ -25,8 +28,14 @@ const nodeNeeds = {
 } as const satisfies ContainerNeeds
 
 /** `target` is as written in its file, with the same addresses as the configuration files. */
-export function clusterTwin(name: string, folder: string, target: DescribedTarget): Twin {
-  const networks = networksOf(target)
+export function clusterTwin(
+  name: string,
+  folder: string,
+  target: DescribedTarget,
+  devices: readonly FenceDevice[],
+): Twin {
+  const networks = networksOf(target, devices)
+  const fence = fenceParts(devices)
   const files = (machine: string, lab: Lab): LabFile[] => [
     ...configuration(folder, machine, text => readdressed(text, target, lab)),
     hostsFile(Object.keys(networks.public?.hosts ?? {}), lab),
@@ -42,14 +51,19 @@ export function clusterTwin(name: string, folder: string, target: DescribedTarge
     demonstrations: { usual: { nodes: target.nodes.map(node => node.name), networks } },
     extras: [],
     uses: { processors: 1, memoryMiB: 1500 },
+    certified: fence.certified,
+    tlsScript: bmcTlsScript,
     node: (lab, node) => ({
       name: node,
       networks: Object.keys(networks).filter(network => networks[network]?.hosts[node] !== undefined),
       needs: nodeNeeds,
-      files: files(node, lab),
+      files: [...files(node, lab), ...fence.nodeFiles],
     }),
-    around: lab => (hasClientCommands(target) ? [clientsMachine(files(clients, lab))] : []),
-    forming: lab => forming(lab, placed(target, lab)),
+    around: lab => [
+      ...(hasClientCommands(target) ? [clientsMachine(files(clients, lab))] : []),
+      ...fence.machines(lab),
+    ],
+    forming: lab => fence.checked(lab, forming(lab, placed(target, lab))),
     target: lab => placed(target, lab),
     describe: (up, { key }) => [
       ...probedEndpointsOf(up as DescribedTarget).map(
@@ -57,8 +71,13 @@ export function clusterTwin(name: string, folder: string, target: DescribedTarge
           `endpoint ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
       ),
       ...up.nodes.map(({ name, ssh }) => `shell    ssh -i ${key} ${ssh.user}@${ssh.host}   # ${name}`),
+      ...fence.describe(address => readdressed(address, target, addressesOf(up))),
     ],
   }
+}
+
+function addressesOf({ nodes }: Target): Pick<Lab, 'address'> {
+  return { address: (of, network = 'public') => nodes.find(({ name }) => name === of)?.addresses[network] ?? '' }
 }
 
 /** The files in `all/`, followed by this machine's own, which override them. */

@@ -38,7 +38,7 @@ RUN systemctl mask systemd-udevd.service systemd-udevd-control.socket systemd-ud
 COPY node/ /
 COPY around/ /
 # Modes as they should be, whatever the umask of the clone.
-RUN chmod -R u=rwX,go=rX /usr/lib/z /usr/lib/haywire /usr/lib/kvmagent /usr/lib/mnvm /usr/lib/bmc /usr/bin/zsha /usr/bin/virsh /etc/systemd/system /etc/ssh/sshd_config.d \
+RUN chmod -R u=rwX,go=rX /usr/lib/z /usr/lib/haywire /usr/lib/kvmagent /usr/lib/mnvm /usr/bin/zsha /usr/bin/virsh /etc/systemd/system /etc/ssh/sshd_config.d \
  && python3 -B /usr/lib/z/suite.py /root/ZStack-Enterprise-HA-Suite-2.x.bin 1.5.7.0 \
  && systemctl enable haywire-boot.service shared-volume.service consul.service z.service z-fence.service kvmagent.service ssh.service
 

@@ -1,13 +1,11 @@
-// Simulates each node's BMC: a small container that answers IPMI and Redfish, and controls the node's container through
-// the engine.
+// Gives each node of the ZStack twin a BMC, and offers the BMCs as its power driver.
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { PowerDriver, Target } from '../../harness/target.ts'
+import { bmcName, bmcOf, bmcPasswordFile, bmcUsername, whyBmcFails } from '../bmc/bmc.ts'
 import type { Lab, SmallMachine } from '../twin.ts'
-import { bmcName, nodesOf } from './nodes.ts'
-
-const username = 'admin'
+import { nodesOf } from './nodes.ts'
 
 export const bmcPowers: Readonly<Record<'redfish' | 'ipmi', (lab: Lab) => PowerDriver>> = {
   redfish: lab => ({
@@ -24,17 +22,15 @@ export function certifiedBmcs(lab: Lab): string[] | undefined {
 }
 
 export function bmcsOf(lab: Lab): SmallMachine[] {
-  return hasBmcs(lab) ? nodesOf(lab).map(node => bmcOf(lab, node)) : []
+  return hasBmcs(lab) ? nodesOf(lab).map(node => bmcOf(lab, { node, network: 'management' })) : []
 }
 
 /** Reports the BMC drivers as unavailable if a BMC container cannot use the engine's socket. */
 export async function lackingBmcs(lab: Lab): Promise<Map<string, string>> {
   if (!hasBmcs(lab)) return new Map()
   const [node = ''] = nodesOf(lab)
-  const { code, output } = await lab.execute(bmcName(node), ['/usr/lib/bmc/chassis', 'get', 'power'])
-  if (code === 0) return new Map()
-  const [, why = output.trim()] = /"message": "(.*?)"/.exec(output) ?? []
-  return new Map(Object.keys(bmcPowers).map(driver => [driver, `its BMCs cannot switch the nodes: ${why}`]))
+  const why = await whyBmcFails(lab, node)
+  return new Map(why === undefined ? [] : Object.keys(bmcPowers).map(driver => [driver, why]))
 }
 
 /** One line per BMC. Each answers both IPMI and Redfish, whichever the target uses. */
@@ -55,27 +51,6 @@ export function describeBmcs({ power }: Target): string[] {
   ]
 }
 
-/** See around/usr/lib/bmc/bmc.py. */
-function bmcOf(lab: Lab, node: string): SmallMachine {
-  const password = readFileSync(join(lab.dir, 'bmc-password'), 'utf8').trim()
-  const settings = { node, container: `${lab.name}-${node}`, username, password }
-  return {
-    name: bmcName(node),
-    network: 'management',
-    command: ['python3', '/usr/lib/bmc/bmc.py'],
-    // Lets it take its link down to simulate losing its own power supply.
-    capabilities: ['NET_ADMIN'],
-    files: [
-      { path: '/etc/bmc/bmc.json', content: JSON.stringify(settings), mode: 0o600 },
-      { path: '/etc/bmc/tls.crt', from: 'bmc.crt', mode: 0o644 },
-      { path: '/etc/bmc/tls.key', from: 'bmc.key', mode: 0o600 },
-    ],
-    ready: 'the BMC serves',
-    switches: true,
-    fedWith: node,
-  }
-}
-
 function hasBmcs({ wants }: Lab): boolean {
   return Object.keys(bmcPowers).some(wants)
 }
@@ -89,7 +64,7 @@ function ofEachNode<T>(lab: Lab, what: (node: string) => T): Record<string, T> {
 }
 
 function login({ dir }: Lab): { username: string; password: string } {
-  return { username, password: `file:${join(dir, 'bmc-password')}` }
+  return { username: bmcUsername, password: `file:${join(dir, bmcPasswordFile)}` }
 }
 
 function fingerprint({ dir }: Lab): string {

@@ -1,4 +1,5 @@
 // The variants of the ZStack twin: its nodes and networks, and the management VM, which may run on any node.
+import { bmcName } from '../bmc/bmc.ts'
 import type { Variant, Lab } from '../twin.ts'
 
 export const managementVm = 'management-vm'
@@ -28,8 +29,4 @@ export const variants = { 'three-nodes': nodes(3), 'five-nodes': nodes(5) }
 
 export function nodesOf({ demonstration }: Pick<Lab, 'demonstration'>): readonly string[] {
   return variants[demonstration as keyof typeof variants].nodes
-}
-
-export function bmcName(node: string): string {
-  return `${node}-bmc`
 }

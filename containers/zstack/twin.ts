@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { weights } from '../../harness/engine/share.ts'
 import type { ZstackTarget } from '../../harness/systems/zstack/target.ts'
+import { bmcTlsScript } from '../bmc/bmc.ts'
 import { systemdNeeds } from '../systemd.ts'
 import type { Lab, TwinNode, SmallMachine, Twin } from '../twin.ts'
 import { bmcPowers, bmcsOf, certifiedBmcs, describeBmcs, lackingBmcs } from './bmc.ts'
@@ -33,6 +34,7 @@ export const zstack: Twin = {
   uses: { processors: 2, memoryMiB: 3000 },
   powers: bmcPowers,
   certified: certifiedBmcs,
+  tlsScript: bmcTlsScript,
   node: (lab, name) => ({
     name,
     networks: ['management', 'storage', 'data'],

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { openPower, powerSchema } from '../../../harness/access/power/index.ts'
 import { untilEnd } from '../../until-end.ts'
 
-const bmc = join(import.meta.dirname, '../../../containers/zstack/around/usr/lib/bmc')
+const bmc = join(import.meta.dirname, '../../../containers/bmc/program')
 const program = `import sys
 sys.path.insert(0, sys.argv[1])
 import machine, redfish

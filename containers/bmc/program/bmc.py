@@ -1,6 +1,7 @@
 """The BMC of one node: Redfish by HTTPS, and IPMI by ipmi_sim, which asks Redfish for the machine (chassis)."""
 import json
 import os
+import shutil
 import ssl
 import subprocess
 import threading
@@ -38,8 +39,9 @@ def main():
     machine = Machine(settings["container"])
     inside = ThreadingHTTPServer(("127.0.0.1", CHASSIS_PORT), handler(machine, settings["node"], None))
     threading.Thread(target=inside.serve_forever, daemon=True).start()
-    ipmi = start_ipmi(settings)
-    threading.Thread(target=lambda: os._exit(ipmi.wait() or 1), daemon=True).start()
+    if shutil.which("ipmi_sim"):
+        ipmi = start_ipmi(settings)
+        threading.Thread(target=lambda: os._exit(ipmi.wait() or 1), daemon=True).start()
     outside = ThreadingHTTPServer(
         ("", 443), handler(machine, settings["node"], f"{settings['username']}:{settings['password']}")
     )

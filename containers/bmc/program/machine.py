@@ -28,7 +28,7 @@ class Machine:
         self._switching = threading.Lock()
 
     def runs(self):
-        return json.loads(self._ask("GET", "json"))["State"]["Running"]
+        return self._state()["Running"]
 
     def on(self):
         with self._switching:
@@ -48,13 +48,19 @@ class Machine:
             self._ask("POST", f"kill?signal={BUTTON}")
 
     def _cut(self):
-        if not self.runs():
+        state = self._state()
+        if not state["Running"]:
             return
         # Closed connections would tell its peers at once; a machine without power just falls silent.
-        made = json.loads(self._ask("POST", "exec", {"Cmd": ["sh", "-c", SILENCE], "AttachStdout": True}))
-        ask("POST", f"/exec/{made['Id']}/start", {"Detach": False})
+        # A frozen container runs no command, and must lose power all the same.
+        if not state.get("Paused"):
+            made = json.loads(self._ask("POST", "exec", {"Cmd": ["sh", "-c", SILENCE], "AttachStdout": True}))
+            ask("POST", f"/exec/{made['Id']}/start", {"Detach": False})
         self._ask("POST", "kill?signal=SIGKILL")
         self._ask("POST", "wait")
+
+    def _state(self):
+        return json.loads(self._ask("GET", "json"))["State"]
 
     def _ask(self, method, what, body=None):
         return ask(method, f"/containers/{self._container}/{what}", body)
