@@ -77,14 +77,9 @@ export function describedTarget(twin: Twin, variant: string): Target {
 }
 
 /**
- * Starts a twin and waits until it has formed. Otherwise it removes whatever it started and throws `DidNotForm`. `kept`
- * says whether it started from saved images.
+ * Starts a twin and waits until it has formed. Otherwise it removes whatever it started and throws `DidNotForm`.
  */
-export async function upTwin(
-  engine: Engine,
-  twin: Twin,
-  options: TwinOptions,
-): Promise<{ target: Target; kept: boolean }> {
+export async function upTwin(engine: Engine, twin: Twin, options: TwinOptions): Promise<Target> {
   try {
     return await start(engine, twin, options)
   } catch (error) {
@@ -103,7 +98,7 @@ export async function downTwin(
   return removed
 }
 
-async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<{ target: Target; kept: boolean }> {
+async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<Target> {
   const { name, image, defects, say, signal } = options
   signal.throwIfAborted()
   const { nodes } = variantOf(twin, options.demonstration)
@@ -139,7 +134,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
       create(engine, lab, (kept && keptAs.get(node.name)) || image.tag, node, filesOf(node.name, first), own),
     ),
   )
-  say(kept ? 'starting the saved cluster' : 'forming a cluster from scratch')
+  say(kept ? 'starting the saved cluster' : 'setting up a new cluster in containers')
   await settled([
     ...nodes.map(node => engine.start(`${name}-${node}`)),
     ...around.map(machine => startAround(engine, lab, image.tag, machine, own)),
@@ -170,7 +165,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
     ...(given.wants(ownMemory) ? { ownMemory: true } : {}),
     power: power?.(given) ?? byEngine,
   }
-  return { target, kept }
+  return target
 }
 
 async function makeLab(engine: Engine, twin: Twin, options: TwinOptions): Promise<Lab> {

@@ -65,7 +65,7 @@ export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<str
   const lane = {
     about: 'door' as const,
     name: node === undefined ? named : `${named} ${node}`.trim(),
-    by: `${askedBy[protocol] ?? `by ${protocol.toUpperCase()}`}${from === undefined ? '' : ` from the ${from}`}`,
+    by: `${askedBy[protocol] ?? `by ${protocol.toUpperCase()}`}${sayOrigin(from)}`,
   }
   if (protocol === 'tcp') return { ...lane, every: true, ...(error === undefined ? answers : silent(error)) }
   if (error !== undefined) return { ...lane, ...silent(error) }
@@ -77,6 +77,20 @@ export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<str
     text: sayAnswer(good ? undefined : String(wrong ?? status), server),
     ...(good && server !== null ? { holder: server } : {}),
   }
+}
+
+/** An observer's id in words: `vip-tcp from client` is `the TCP probe of vip from the client`. Others stay as they are. */
+export function sayObserver(id: string): string {
+  const [, probe = '', node, from] = /^(\S+)(?: of (.+))? from (\S+)$/.exec(id) ?? []
+  const [, endpoint, protocol = ''] = endpointProbe.exec(probe) ?? []
+  if (endpoint === undefined) return id
+  const what = probeWords[protocol] ?? `${protocol.toUpperCase()} probe of`
+  return `the ${what} ${endpoint}${node === undefined ? '' : ` on ${node}`}${sayOrigin(from)}`
+}
+
+/** Probes run on the test host unless they say otherwise. */
+function sayOrigin(from: string | undefined): string {
+  return from === undefined || from === 'harness' ? '' : ` from the ${from}`
 }
 
 /** `status` is given only for a bad answer. */
@@ -91,7 +105,12 @@ function sayAnswer(status: string | undefined, node: string | null): string {
 /** Splits the name of an endpoint's probe into the endpoint and the protocol. */
 export const endpointProbe = /^(.+)-(tcp|https?|reply|udp|command|kept)$/
 
-const askedBy: Record<string, string> = { reply: 'by request', command: 'by command', kept: 'on a kept connection' }
+const askedBy: Record<string, string> = {
+  reply: 'by request',
+  command: 'by command',
+  kept: 'on a kept-alive connection',
+}
+const probeWords: Record<string, string> = { reply: 'probe of', command: 'probe of', kept: 'kept-alive connection to' }
 const answers = { style: 'good', text: message('state.answers', 'answers') } as const
 const silent = (error: string) =>
   ({ style: 'bad', text: message('state.no-answer', 'no answer'), more: error }) as const

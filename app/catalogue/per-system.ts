@@ -5,7 +5,7 @@ import type { ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { portableOf } from '../../harness/systems/portable-scenario.ts'
 import { definitionOf, type AnyScenario } from '../../harness/systems/released-names.ts'
-import { withStrictDryRun } from './strict-context.ts'
+import { withStrictCalls } from './strict-context.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
@@ -36,7 +36,7 @@ export function perSystem(exported: Exported, name: string): Scenario[] {
   if (isPlainForAny(exported)) return scenariosOf(definitionOf(exported), name)
   if (!isDefinition(exported)) return [exported.system === 'described' ? genericScenario(exported) : exported]
   const { disruption = {} } = exported.options
-  return scenariosOf(withStrictDryRun(exported), name).map(scenario => ({ ...scenario, disruption }))
+  return scenariosOf(withStrictCalls(exported), name).map(scenario => ({ ...scenario, disruption }))
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {

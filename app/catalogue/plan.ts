@@ -1,6 +1,10 @@
 // `haywire run --plan`: every step, fault, node and undo, in the order in which a run would take them.
+import { isDeepStrictEqual } from 'node:util'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
+import { limitName, limitUnit } from '../../harness/limit-names.ts'
+import { limitsFor, nobodyStates } from '../../harness/scenario.ts'
+import { formatAmount } from '../../harness/units.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { addressOf, type Target } from '../../harness/target.ts'
 import { checksOn, unseenOn } from './capabilities.ts'
@@ -21,8 +25,10 @@ export async function printPlan(target: Target, scenarios: CatalogueEntry[], say
       continue
     }
     await printSteps(target, scenario, say)
+    printLimits(target, scenario, say)
     printChecks(target, scenario, say)
   }
+  say('\nLEASE stands for the id that a fault gets when it is injected.')
   say('\nThis is only a plan. Nothing was changed.')
 }
 
@@ -51,6 +57,19 @@ function damageBy({ destroys, needs }: CatalogueEntry): string {
   return `${damage}. That cannot be undone.`
 }
 
+/** The limits that the target file sets, and whether the outage has one. */
+function printLimits(target: Target, scenario: CatalogueEntry, say: Say): void {
+  const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
+  const shown = Object.entries(limits)
+    .filter(([id]) => id === 'outageMs' || id in target.bounds)
+    .map(([id, limit]) =>
+      sources[id]?.startsWith(nobodyStates)
+        ? `${limitName(id)} is measured without a limit`
+        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}`,
+    )
+  if (shown.length > 0) say(`limits: ${shown.join(', ')} (a step may wait longer; the checks apply these limits)`)
+}
+
 function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
   const unchecked = unseenOn(target, scenario)
   const checked = checksOn(target, scenario)
@@ -66,6 +85,7 @@ async function printSteps(target: Target, scenario: CatalogueEntry, say: Say): P
     watch && say(`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(watch.length)}`)
   const faults = { injected: 0, inForce: 0 }
   let settled = false
+  let previous: DryRunEvent | undefined
   await dryRun(target, scenario, event => {
     if (event.does === 'stage' && event.stage === 'settle') settled = faults.injected > 0
     if (event.does === 'fault') {
@@ -75,7 +95,9 @@ async function printSteps(target: Target, scenario: CatalogueEntry, say: Say): P
     }
     if (event.does === 'heal') faults.inForce -= 1
     if (event.does === 'fault' || event.does === 'heal') settled = false
-    lineOf(event).forEach(say)
+    // Faults that were injected together are held together.
+    if (event.does !== 'hold' || !isDeepStrictEqual(event, previous)) lineOf(event).forEach(say)
+    previous = event
   })
   if (faults.injected > 0) sayWatch()
 }

@@ -1,32 +1,36 @@
-// Makes the dry run of a `scenario()` refuse wrong arguments and missing `await`s, since no type check runs first.
+// Makes a `scenario()` refuse wrong arguments and missing `await`s, since no type check runs first.
 import { ClusterNode, type Cluster } from '../../harness/cluster.ts'
 import type { Fault } from '../../harness/fault.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
 import type { ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
 import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
+import { withAutomaticStages } from './automatic-stages.ts'
+import { overriding } from './overriding.ts'
 
-/** The same scenario. Its dry run throws at a call that a real run would misread. */
-export function withStrictDryRun(definition: ScenarioDefinition): ScenarioDefinition {
+/**
+ * The same scenario, which throws at a call that would be misread. The dry run finds most such calls; the real run finds
+ * those that the dry run does not reach.
+ */
+export function withStrictCalls(definition: ScenarioDefinition): ScenarioDefinition {
   return {
     options: definition.options,
     async body(t) {
-      if (!t.dryRun) return definition.body(t)
       const calls = new Calls()
-      await definition.body(strict(t, calls))
+      await definition.body(strict(withAutomaticStages(t), calls))
       calls.requireAwaited()
     },
   }
 }
 
 function strict(t: ScenarioContext, calls: Calls): ScenarioContext {
-  const strictLease = <Held extends Pick<Lease, 'hold'>>(lease: Held): Held => ({
-    ...lease,
-    hold: (...[length, signal]: Parameters<Lease['hold']>) => {
-      milliseconds(length)
-      return calls.track('hold()', lease.hold(length, signal))
-    },
-  })
+  const strictLease = <Held extends Pick<Lease, 'hold'>>(lease: Held): Held =>
+    overriding<Pick<Lease, 'hold'>>(lease, {
+      hold(length, signal) {
+        milliseconds(length)
+        return calls.track('hold()', lease.hold(length, signal))
+      },
+    }) as Held
   const injections: Pick<Cluster, 'inject' | 'injectAll'> = {
     inject: (fault, options) =>
       calls.track('t.cluster.inject()', t.cluster.inject(validFault(fault), options).then(strictLease)),
@@ -35,7 +39,7 @@ function strict(t: ScenarioContext, calls: Calls): ScenarioContext {
   }
   return {
     ...t,
-    cluster: Object.assign(Object.create(t.cluster) as Cluster, injections),
+    cluster: overriding<Cluster>(t.cluster, injections),
     observe: (name, node, source) => calls.track('t.observe()', t.observe(name, node, source)),
     expectServed(by, ...more: unknown[]) {
       if (!Array.isArray(by) || by.length === 0 || !by.every(node => node instanceof ClusterNode))
@@ -64,6 +68,8 @@ class Calls {
 
   track<T>(call: string, promise: Promise<T>): Promise<T> {
     this.#unawaited.set(promise, call)
+    // If nobody awaits it, its rejection would end the whole run.
+    promise.catch(() => undefined)
     return new Proxy(promise, {
       get: (_, key) => {
         // `await using` disposes of a value, but does not wait for it.

@@ -65,7 +65,7 @@ export async function buildProgram(asked?: string): Promise<Command> {
     .description(
       'Haywire tests high-availability clusters. ' +
         'It powers nodes off, partitions the network and stops services, then checks that the cluster fails over ' +
-        'without split brain or data loss.\n\nA twin is a simulated cluster that Haywire starts in containers.',
+        'without split brain or data loss.\n\nA twin is a test cluster that Haywire starts in containers.',
     )
     .addHelpText(
       'after',

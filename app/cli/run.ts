@@ -26,7 +26,7 @@ export function runCommand(): Command {
   const command = new Command('run')
     .summary('run scenarios against a real cluster or a twin')
     .description(
-      'Run scenarios against a real cluster, or against a twin (a simulated cluster that Haywire starts in ' +
+      'Run scenarios against a real cluster, or against a twin (a test cluster that Haywire starts in ' +
         'containers).',
     )
     .argument(

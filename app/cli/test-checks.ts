@@ -71,7 +71,7 @@ export function testChecksCommand(): Command {
   return new Command('test-checks')
     .summary('test the checks themselves, by planting known defects in a twin')
     .description(
-      'Plant known defects in a twin (a simulated cluster in containers). ' +
+      'Plant known defects in a twin (a test cluster in containers). ' +
         'The right check must catch each defect, and a twin without defects must pass.',
     )
     .addHelpText('after', examples('test-checks --rerun 3', 'test-checks --defect ./my-defect'))

@@ -1,4 +1,4 @@
-// Starts and removes twins (simulated clusters in containers), by the names that `--target` takes.
+// Starts and removes twins (test clusters in containers), by the names that `--target` takes.
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { allTwins } from '../../containers/index.ts'
@@ -166,9 +166,9 @@ async function up(
   }
   const started = performance.now()
   try {
-    const { target, kept } = await upTwin(engine, twin, options)
+    const target = await upTwin(engine, twin, options)
     const took = ((performance.now() - started) / 1000).toFixed(1)
-    say(`the twin ${name} is up after ${took} s${kept ? '' : ', built from scratch'}`)
+    say(`the test cluster ${name} is up after ${took} s`)
     return { target, down: () => down(engine, options) }
   } catch (error) {
     if (error instanceof DidNotForm) throw new ExitError(exitCodes.unfit, error.message, { cause: error })

@@ -51,23 +51,23 @@ export function observe(
 }
 
 /**
- * Everything that the scenario recorded under that name, oldest first. Throws if there is nothing, which makes the
- * verdict unknown: a check must not pass without evidence.
+ * Everything that the scenario recorded under that name, oldest first. Throws if there is nothing or if an attempt
+ * failed, which makes the verdict unknown: a check must not pass without evidence.
  */
 export function observations<Value = string>(
   history: ScenarioView,
   name: string,
 ): [Observation<Value>, ...Observation<Value>[]] {
   const faults = injectedFaults(history)
-  const [first, ...more] = history.events
-    .filter(event => event.type === 'sample')
-    .filter(({ probe }) => probe === probeOf(name))
-    .map(({ t, node = '', value }) => ({
-      t,
-      node,
-      value: value as Value,
-      duringFault: faults.some(({ from, to }) => from <= t && t < to),
-    }))
+  const samples = history.events.filter(event => event.type === 'sample').filter(({ probe }) => probe === probeOf(name))
+  const failed = samples.find(({ error }) => error !== undefined)
+  if (failed) throw new Error(`an observation "${name}" failed on ${failed.node}: ${failed.error}`)
+  const [first, ...more] = samples.map(({ t, node = '', value }) => ({
+    t,
+    node,
+    value: value as Value,
+    duringFault: faults.some(({ from, to }) => from <= t && t < to),
+  }))
   if (!first) throw new Error(`the scenario recorded no observation "${name}"`)
   return [first, ...more]
 }

@@ -1,4 +1,5 @@
 // After any fault the endpoints answer again within the limit, by every protocol and from every location.
+import { sayObserver } from '../presentation.ts'
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
@@ -133,7 +134,7 @@ export function outageShorterThanLimit({
             )
           return finding(
             `the longest outage was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} after ${named(worst)}, ` +
-              `seen by ${worst.seenBy}; ${sayAgainstLimit(view, limit, worst.ms)}`,
+              `seen by ${sayObserver(worst.seenBy)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
             worst.from,
             worst.to,
           )

@@ -104,10 +104,14 @@ export class Story {
     }
   }
 
-  /** Takes one measurement on a node, and records it as a sample of `probe` for the checks. */
+  /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */
   async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {
-    const value = await observe()
-    this.#history.append({ type: 'sample', probe, node, value })
+    try {
+      this.#history.append({ type: 'sample', probe, node, value: await observe() })
+    } catch (error) {
+      this.#history.append({ type: 'sample', probe, node, error: textOf(error) })
+      throw error
+    }
   }
 
   /**

@@ -46,11 +46,11 @@ export function htmlReport(
 ${icons}
 ${verdictFirst(report, concluded)}
 <main>
-${scopeSection(report.scope)}
 ${several && overview(report)}
 ${concluded?.takes && elsewhere(report, concluded, concluded.takes)}
 ${report.scenarios.map((scenario, index) => scenarioSection(scenario, { number: index + 1, several, nights: nights.length > 0 ? nightsOf(scenario.id, nights) : undefined, timeline: timelines.indexOf(scenario), shown }))}
 ${runChecksSection(report.runChecks)}
+${scopeSection(report.scope)}
 ${aboutTheRun(report)}
 ${howToRead(report)}
 </main>
@@ -191,8 +191,9 @@ function sayPrimaries(nodes: string[]): string {
 
 function overview(report: Report): Markup {
   const things = report.made.map(({ thing }) => thing)
+  const hasRequirements = report.scenarios.some(({ rows }) => rows.length > 0)
   return html`<section class="card"><h2>Scenarios</h2><div class="scroll"><table class="stack">
-<thead><tr><th>Verdict</th><th>Scenario</th><th>Outage</th>${things.map(thing => html`<th class="number">${thing}s lost</th>`)}<th class="number">Requirements verified</th></tr></thead>
+<thead><tr><th>Verdict</th><th>Scenario</th><th>Outage</th>${things.map(thing => html`<th class="number">${thing}s lost</th>`)}${hasRequirements && html`<th class="number">Requirements verified</th>`}</tr></thead>
 <tbody>${report.scenarios.map(
     (scenario, index) => html`<tr class="${scenario.ending}">
 <td>${word(scenario.ending, endingWords[scenario.ending])}</td>
@@ -202,7 +203,7 @@ ${things.map(thing => {
   const tally = scenario.made.find(made => made.thing === thing)
   return html`<td class="number" data-label="${thing}s lost">${tally ? sayLost(tally) : '–'}</td>`
 })}
-<td class="number" data-label="Requirements verified">${scenario.rows.filter(({ outcome }) => outcome === 'pass').length} of ${scenario.rows.length}</td></tr>`,
+${hasRequirements && html`<td class="number" data-label="Requirements verified">${scenario.rows.filter(({ outcome }) => outcome === 'pass').length} of ${scenario.rows.length}</td>`}</tr>`,
   )}</tbody></table></div></section>`
 }
 

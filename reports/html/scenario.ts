@@ -54,7 +54,7 @@ ${made.length > 0 && html`<h3>Client writes</h3>${made.map(tallyPart)}`}
 ${nights && nightsPart(nights)}
 ${timeline >= 0 && timelineFigure(scenario, timeline)}
 ${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors)}
-${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
+${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stageWords[stage.stage] ?? stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
 ${rows.length > 0 && rowTable(rows, anchors)}
 </section>`
 }
@@ -95,6 +95,15 @@ function outagePart(outage: OutageReport): Markup {
 <path d="M${least} 3v16M${most} 3v16M${least} 11H${most}"/>
 ${boundMs !== undefined && html`<path class="bound" d="M${x(boundMs)} 0v22"/>`}</svg>
 </div>`
+}
+
+const stageWords: Record<string, string> = {
+  steady: 'before',
+  fault: 'inject',
+  observe: 'during',
+  heal: 'heal',
+  settle: 'recovery',
+  judge: 'evidence',
 }
 
 const phaseWords = [
@@ -155,8 +164,8 @@ function checkCell(
   { name, title, statement }: Pick<CheckReport, 'name' | 'title' | 'statement'>,
   limits: CheckReport['bounds'] = [],
 ): Markup {
-  const applied = limits.map(({ name, limit }) => sayLimit(name, limit)).join(', ')
-  return html`<td><b>${title}</b><small>${statement}</small><small><span class="mono">${name}</span>${applied && ` · ${applied}`}</small></td>`
+  const applied = limits.map(({ name, limit }) => `${limitName(name)} ${sayLimit(name, limit)}`).join(', ')
+  return html`<td><b>${title}</b><small>${statement}</small><small><span class="mono">${name}</span>${applied && ` · limits: ${applied}`}</small></td>`
 }
 
 function checkRow(check: CheckReport, anchors: Map<string, string>): Markup {

@@ -179,7 +179,7 @@ function awaited({ scenario, step, faults, since, faulted }: LiveState): string 
   const [open] = faults.values()
   return open
     ? `the scenario to continue, with "${open.title}" in effect`
-    : 'the cluster to recover, and for its evidence'
+    : 'the cluster to recover and the final readings to finish'
 }
 
 /** More endpoints than this share one line. */

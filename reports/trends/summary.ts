@@ -1,4 +1,5 @@
 // Summarizes repeated runs of the same scenarios.
+import { sayObserver } from '../../harness/presentation.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import { words } from '../terminal/end-text.ts'
 import { madeIn, type RunFile } from '../run-file.ts'
@@ -15,7 +16,7 @@ export function repeatSummary(runs: RunFile[]): string {
       'outage, by observer',
       spreads(
         runs.map(({ sightings = [] }) => sightings),
-        observation => `${faultIn(observation)}, by ${observation.seenBy ?? 'an unknown observer'}`,
+        observation => `${faultIn(observation)}, by ${sayObserver(observation.seenBy ?? 'an unknown observer')}`,
       ).filter(({ maxMs }) => maxMs > 0),
     ),
     ...spreadTable(

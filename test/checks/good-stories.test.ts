@@ -213,7 +213,7 @@ test('a planned switchover, as every check words it', () => {
       "nothing-left-behind: no leaked state on primary-node and secondary-node",
       "logs-tell-no-bad-news: no fatal line and no unexpected error in the logs of primary-node: journal; secondary-node: journal",
       "load-high-enough: 19.6 accounts were acknowledged per second without a fault (417 in 21.25 s); minimum 5 (minWriteRate)",
-      "outage-shorter-than-bound: the longest outage was 100 ms ± 10 ms after ha-stop on primary-node, seen by vip-tcp from harness; limit 15 s (outage: T2 8 s, promotion 4 s, slack), 1 % of it used",
+      "outage-shorter-than-bound: the longest outage was 100 ms ± 10 ms after ha-stop on primary-node, seen by the TCP probe of vip; limit 15 s (outage: T2 8 s, promotion 4 s, slack), 1 % of it used",
       "recovery-interrupts-nobody: nothing interrupted clients after the heal",
       "writes-stall-shorter-than-bound: the longest time without an acknowledged account was 2.14 s, from 10.3 s to 12.43 s; limit 15 s (writeStall), 14 % of it used",
       "vip-announced-after-takeover: secondary-node announced the VIP at 10.41 s, 13 ms after taking it; the old owner sent no frame afterwards",

@@ -89,10 +89,10 @@ test('what a lost peer does not serve is no outage; how long it needs to serve a
   const why = (story: PeerStory) =>
     judge(tellPeers(story)).find(({ check }) => check === 'outage-shorter-than-bound')?.why
   expect(why(peerLost(1))).toMatchInlineSnapshot(
-    `"the longest outage was 4 s ± 100 ms after power-off on peer-1, seen by web-tcp of peer-1 from harness; limit 15 s (outage), 27 % of it used"`,
+    `"the longest outage was 4 s ± 100 ms after power-off on peer-1, seen by the TCP probe of web on peer-1; limit 15 s (outage), 27 % of it used"`,
   )
   expect(why(cutApart)).toMatchInlineSnapshot(
-    `"the longest outage was 0 ms ± 100 ms after isolate on peer-2, seen by web-tcp of peer-1 from harness; limit 15 s (outage), 0 % of it used"`,
+    `"the longest outage was 0 ms ± 100 ms after isolate on peer-2, seen by the TCP probe of web on peer-1; limit 15 s (outage), 0 % of it used"`,
   )
 })
 

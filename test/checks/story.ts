@@ -15,7 +15,7 @@ const macs = { [primary]: '02:42:0a:01:00:05', [secondary]: '02:42:0a:01:00:0a' 
 /** What is true of a node; what its surfaces say follows from it, unless they lie. */
 export interface NodeState {
   on: boolean
-  /** from the harness, the client and the peer */
+  /**, the client and the peer */
   reachable: boolean
   vip: boolean
   role: 'primary' | 'standby' | 'down'

@@ -130,7 +130,7 @@ test('outage-shorter-than-bound', () => {
         5000,
       ],
       "verdict": "pass",
-      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, seen by vip-tcp from harness; limit 4 s (outage), 75 % of it used",
+      "why": "the longest outage was 3 s ± 10 ms after off on primary-node, seen by the TCP probe of vip; limit 4 s (outage), 75 % of it used",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 2500 }))).toMatchInlineSnapshot(`
@@ -152,7 +152,7 @@ test('outage-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected the VIP to answer again within 2.5 s (outage); vip-tcp from harness got no answer for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; vip-https from harness got no answer for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
+      "why": "expected the VIP to answer again within 2.5 s (outage); the TCP probe of vip got no answer for 3 s ± 10 ms, from 2 s to 5 s, after off on primary-node; the HTTPS probe of vip got no answer for 3 s ± 200 ms, from 2 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({ outageMs: 3000 }))).toMatchInlineSnapshot(`
@@ -163,7 +163,7 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "it is unknown whether the VIP answered within 3 s (outage): vip-tcp from harness got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): vip-https from harness got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
+      "why": "it is unknown whether the VIP answered within 3 s (outage): the TCP probe of vip got no answer for 3 s ± 10 ms, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): the HTTPS probe of vip got no answer for 3 s ± 200 ms, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({}))).toMatchInlineSnapshot(`
@@ -186,7 +186,7 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "it is unknown whether the VIP answered within 2 s (outage): vip-tcp from harness has no samples for 3.01 s, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 2 s (outage): vip-https from harness has no samples for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
+      "why": "it is unknown whether the VIP answered within 2 s (outage): the TCP probe of vip has no samples for 3.01 s, from 1.99 s to 5 s, after off on primary-node; it is unknown whether the VIP answered within 2 s (outage): the HTTPS probe of vip has no samples for 3.2 s, from 1.8 s to 5 s, after off on primary-node",
     }
   `)
   expect(
@@ -211,7 +211,7 @@ test('outage-shorter-than-bound', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected the VIP to answer again within 2 s (outage); vip-tcp from harness got no answer for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; vip-https from harness got no answer for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
+      "why": "expected the VIP to answer again within 2 s (outage); the TCP probe of vip got no answer for 8.99 s ± 0 ms, from 0 ms to 8.99 s, before any fault; the HTTPS probe of vip got no answer for 8.8 s ± 0 ms, from 0 ms to 8.8 s, before any fault",
     }
   `)
 })
@@ -225,7 +225,7 @@ test('reads-see-no-gap', () => {
       {
         "at": [],
         "verdict": "pass",
-        "why": "all 945 attempts by vip-tcp from harness, vip-https from harness were answered; limit 0 ms (readGap)",
+        "why": "all 945 attempts by the TCP probe of vip, the HTTPS probe of vip were answered; limit 0 ms (readGap)",
       }
     `)
   expect(
@@ -260,7 +260,7 @@ test('reads-see-no-gap', () => {
         },
       ],
       "verdict": "fail",
-      "why": "expected no gap longer than 50 ms (readGap); vip-tcp from harness got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; vip-https from harness got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
+      "why": "expected no gap longer than 50 ms (readGap); the TCP probe of vip got no answer for 200 ms ± 110 ms, from 2 s to 2.2 s, after off on primary-node; the HTTPS probe of vip got no answer for 200 ms ± 200 ms, from 2 s to 2.2 s, after off on primary-node",
     }
   `)
   expect(judge('reads-see-no-gap', viewOf({ readGapMs: 0 }, answers(0, 9), pages))).toMatchInlineSnapshot(`

@@ -80,11 +80,16 @@ test('observe records what a command prints or a function returns; a failing com
   }
   await observe(t, 'page', 'primary-node', 'echo hello')
   await observe(t, 'page', 'secondary-node', async () => ({ status: 200 }))
-  await expect(observe(t, 'page', 'primary-node', 'exit 7')).rejects.toThrow('`exit 7` exited 7 on primary-node')
-  await expect(observe(t, 'page', 'primary-node', () => undefined)).rejects.toThrow('returned no JSON value')
+  await observe(t, 'status', 'primary-node', 'echo 200')
+  await expect(observe(t, 'status', 'primary-node', 'exit 7')).rejects.toThrow('`exit 7` exited 7 on primary-node')
+  await expect(observe(t, 'other', 'primary-node', () => undefined)).rejects.toThrow('returned no JSON value')
   const views = scenariosOf(readHistory(join(folder, 'history.jsonl')))
   expect(views.flatMap(view => observations(view, 'page'))).toMatchObject([
     { node: 'primary-node', value: 'hello' },
     { node: 'secondary-node', value: { status: 200 } },
   ])
+  // Even if the scenario caught the error, a check must not pass on the attempts that worked.
+  expect(() => views.map(view => observations(view, 'status'))).toThrow(
+    'an observation "status" failed on primary-node',
+  )
 })

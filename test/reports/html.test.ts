@@ -189,7 +189,7 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
     samples.filter(event => event.type === 'sample' && event.from === from && event.error !== undefined).length
   expect(packed).toEqual(
     ['harness', 'client'].map(from => ({
-      label: `VIP by TCP from the ${from}`,
+      label: from === 'client' ? 'VIP by TCP from the client' : 'VIP by TCP',
       t: of(from),
       took: of(from),
       code: of(from),
@@ -198,7 +198,7 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
   )
   expect(of('harness')).toBe(12_000)
   expect(data.rows.map(({ label, thin }) => `${thin ? '  ' : ''}${label}`).slice(2)).toEqual([
-    'VIP by HTTPS from the harness',
+    'VIP by HTTPS',
     'VIP by HTTPS from the client',
     'primary-node',
     '  by SQL',
@@ -209,7 +209,7 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
   // An outage stands at the door that saw it: the client's, then the harness's.
   expect(data.scenarios.flatMap(({ outages }) => outages.map(({ row }) => data.rows[row]?.label))).toEqual([
     'VIP by TCP from the client',
-    'VIP by TCP from the harness',
+    'VIP by TCP',
   ])
 })
 

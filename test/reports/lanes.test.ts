@@ -57,8 +57,8 @@ test('a machine that moves between nodes', () => {
   )
   expect(told(rows)).toMatchInlineSnapshot(`
     [
-      "API by TCP from the harness: 2 looks",
-      "GUI by HTTP from the harness: 0-100 good answers from boot-1 | 100-100 bad no answer, refused",
+      "API by TCP: 2 looks",
+      "GUI by HTTP: 0-100 good answers from boot-1 | 100-100 bad no answer, refused",
       "n1: 0-100 active runs the management VM | 100-100 bad not understood",
       "n2: 0-100 standby runs none | 100-200 active runs the management VM",
       "management VM by n3: 0-100 good on n1 (n1) | 100-200 good on n2 (n2)",
@@ -73,6 +73,6 @@ test('every peer is an endpoint, and there is no primary', () => {
     { present: sample => presentEndpoint(sample, { peer: 'peer' }) },
     ['p1', 'p2'],
   )
-  expect(told(rows)).toEqual(['peer p1 by TCP from the harness: 1 looks', 'peer p2 by TCP from the harness: 1 looks'])
+  expect(told(rows)).toEqual(['peer p1 by TCP: 1 looks', 'peer p2 by TCP: 1 looks'])
   expect(primariesIn(rows)).toBeUndefined()
 })

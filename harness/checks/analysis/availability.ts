@@ -87,7 +87,7 @@ export function analyzeEndpoints(
     return { silences: interruptions, tolerated: [...tolerated] }
   })
   const observerOf = (view: ScenarioView, surface: Surface): Observer => ({
-    name: surface.name,
+    name: surface.id,
     readings: surface.readings,
     interruptions: judged(view).silences.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
       of === surface && failed
@@ -122,8 +122,8 @@ function arePingsBlocked(view: ScenarioView, endpoints: EndpointFacts[], surface
     .some(probe => evidenceOf(view).samples.has(probe) && !surfaces.some(surface => surface.probe === probe))
 }
 
-function withoutNode({ name, door: { node } }: Surface): string {
-  return node === undefined ? name : name.replace(` of ${node}`, ' of any node')
+function withoutNode({ id, door: { node } }: Surface): string {
+  return node === undefined ? id : id.replace(` of ${node}`, ' of any node')
 }
 
 /** Whether any endpoint has samples. */
@@ -188,7 +188,7 @@ export function sayOutageOf(faults: FaultTimeline[], { failed, before }: Interru
   return fault ? `after ${named(fault)}` : 'before any fault'
 }
 
-/** `vip-tcp from harness got no answer for 8 s ± 10 ms, from 10 s to 18 s` */
+/** `the TCP probe of vip got no answer for 8 s ± 10 ms, from 10 s to 18 s` */
 export function sayInterruption({ surface, failed, after, before, ms, errorMs }: Interruption): string {
   const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)},` : 'has no samples'
   return `${surface.name} ${seen} ${fromTo(failed?.first ?? after, before)}`

@@ -82,12 +82,12 @@ function asserted(view: ScenarioView, name: string): StepEvent[] {
   return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
 }
 
-function said({ title, expected = nothing, observed = nothing, seenLast, t }: StepEvent): Finding {
-  const saying = (seen: string): string => `${title}: expected ${expected}; observed ${seen} (${atTime(t)})`
-  return {
-    ...finding(saying(observed), t),
-    ...(seenLast === undefined ? {} : { short: saying(`${observed.split('\n')[0]}; seen last: ${seenLast}`) }),
-  }
+function said({ title, expected = nothing, observed = nothing, seenLast, within, t }: StepEvent): Finding {
+  if (seenLast === undefined) return finding(`${title}: expected ${expected}; observed ${observed} (${atTime(t)})`, t)
+  // The first line repeats the title, and the others are the polls.
+  const polls = observed.split('\n').slice(1)
+  const short = `${title}: expected ${expected}${within ? ` within ${within}` : ''}; last observed: ${seenLast} (${atTime(t)})`
+  return { ...finding([short, ...polls].join('\n'), t), short }
 }
 
 const nothing = '(not recorded)'

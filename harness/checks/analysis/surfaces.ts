@@ -1,4 +1,5 @@
 // Splits an endpoint's samples into surfaces: one for each protocol and each location that probes it.
+import { sayObserver } from '../../presentation.ts'
 import type { ScenarioView } from '../../check.ts'
 import { closedAtOnce, type NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { readConnected, readPinged, readReply } from './answers.ts'
@@ -23,7 +24,9 @@ export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 
 
 /** One protocol at one endpoint, probed from one location. */
 export interface Surface {
-  /** `vip-tcp from harness` */
+  /** as run.json has it: `vip-tcp from harness` */
+  id: string
+  /** for sentences: `the TCP probe of vip` */
   name: string
   door: EndpointFacts
   probe: string
@@ -68,8 +71,10 @@ export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface
         kind === 'tcp' ? readConnected : readReply,
       )
       const timed = endpoint.request === 'command' ? withoutStartUp(readings, firstFault(view)) : readings
+      const id = `${probe}${of} from ${from}`
       return {
-        name: `${probe}${of} from ${from}`,
+        id,
+        name: sayObserver(id),
         door: endpoint,
         probe,
         kind,
@@ -83,6 +88,7 @@ export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface
   // If no ping was answered before the first fault, the network blocks pings, so later failures mean nothing.
   const pinged = (endpoint.pinged ? pingProbes : [])
     .map(kind => ({
+      id: pings[kind](endpoint.called),
       name: pings[kind](endpoint.called),
       door: endpoint,
       probe: `${name}-${kind}`,

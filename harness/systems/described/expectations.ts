@@ -64,7 +64,7 @@ export class Described implements ClusterDriver, ServiceFaults {
     if (by.length === 0) throw new Error(`${sayNodes(nodes)} cannot serve: a witness only votes`)
     const { target, access } = this.cluster
     if (target.onNodes.holds !== undefined)
-      await this.story.expect(message('step.which-node-is-primary', 'the primary'), {
+      await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
         check: 'service-is-held',
         expected: by.join(' or '),
         within: this.#timeouts.held,
@@ -98,7 +98,7 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   async expectPrimaryStays(primary: ClusterNode): Promise<void> {
-    await this.story.expect(message('step.which-node-is-primary', 'the primary'), {
+    await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
       check: 'service-stays',
       expected: primary.name,
       for: this.#timeouts.noticed,

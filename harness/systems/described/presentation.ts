@@ -8,7 +8,7 @@ import { records } from './writes.ts'
 
 export const presentation: Presentation = {
   present: sample => presentEndpoint(sample, calledIn(sample)) ?? presenters[sample.probe]?.(sample),
-  legend: { active: 'primary', standby: 'standby' },
+  legend: { active: 'primary', standby: 'standby', marked: 'has the primary role' },
   allWrites: [records],
   addresses: ({ doors: endpoints = [] }) =>
     endpoints.flatMap(({ name, node, request, address = request === 'command' ? 'a command' : undefined }) =>
@@ -24,7 +24,7 @@ function calledIn({ probe }: SampleEvent): Record<string, string> {
 
 const presenters: Record<string, (sample: SampleEvent) => Lane> = {
   flight: sample => told(sample, ''),
-  word: sample => told(sample, 'from here'),
+  word: sample => told(sample, 'by SSH'),
   ...merged(feature => feature.presenters),
 }
 

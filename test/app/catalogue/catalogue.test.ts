@@ -19,6 +19,7 @@ import type { TargetNode } from '../../../harness/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../systems/described/pair.ts'
+import { faults } from './target-for.ts'
 
 const all = await catalogue()
 const checksOf = (system: string): string[] => systems[system]!.checks.map(({ name }) => name)
@@ -42,6 +43,7 @@ const able = {
   sip: {},
   onNodes: pair.onNodes,
   onThisHost: pair.onThisHost,
+  faults,
   alone: true,
   ownMemory: true,
   small: true,

@@ -26,7 +26,7 @@ test('repeats: outages by observer, recovery times, and client writes', () => {
       ssm/power-loss  3 of 3 passed
 
       outage, by observer                    runs     min  median     p95     max
-      ha-stop on a, by vip-tcp from harness     3  1.00 s  2.00 s  3.00 s  3.00 s
+      ha-stop on a, by the TCP probe of vip     3  1.00 s  2.00 s  3.00 s  3.00 s
 
       recovery time    runs     min  median     p95     max
       ha-stop on a        3  100 ms  100 ms  100 ms  100 ms

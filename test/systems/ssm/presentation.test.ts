@@ -19,7 +19,7 @@ test('the VIP: every connection, and who answered by HTTPS', () => {
     text: 'no answer',
     more: 'timeout',
   })
-  const https = { about: 'door', name: 'VIP', by: 'by HTTPS from the harness' }
+  const https = { about: 'door', name: 'VIP', by: 'by HTTPS' }
   const answered = (status: number, server: string | null): unknown =>
     told({ probe: 'vip-https', from: 'harness', value: { status, server } })
   expect(answered(200, 'a')).toEqual({ ...https, style: 'good', text: 'answers from a', holder: 'a' })

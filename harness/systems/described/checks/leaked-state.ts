@@ -5,7 +5,7 @@ import { auditsOf, type RecordedNodeState } from '../../../checks/analysis/node-
 
 export const leakedState: LeakedStateFacts = {
   statement:
-    "Each node's firewall, addresses, routes, boot units, clock, power, processes and free disk space are as before, " +
+    "Each node's firewall, addresses, routes, enabled services, clock, power, processes and free disk space are as before, " +
     'and Haywire left nothing behind.',
   moves: { addresses: movedIn, unsaid: '' },
   sections: {},
