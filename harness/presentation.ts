@@ -79,7 +79,9 @@ export function presentEndpoint(sample: SampleEvent, called: Readonly<Record<str
   }
 }
 
-/** An observer's id in words: `vip-tcp from client` is `the TCP probe of vip from the client`. Others stay as they are. */
+/**
+ * An observer's id in words: `vip-tcp from client` is `the TCP probe of vip from the client`. Others stay as they are.
+ */
 export function sayObserver(id: string): string {
   const [, probe = '', node, from] = /^(\S+)(?: of (.+))? from (\S+)$/.exec(id) ?? []
   const [, endpoint, protocol = ''] = endpointProbe.exec(probe) ?? []

@@ -1,5 +1,5 @@
-// `npm run translations` lists what is not translated, and exits 1 if anything is. With `extract`, it prints the English
-// source catalogue.
+// `npm run translations` lists what is not translated, and exits 1 if anything is. With `extract`, it prints the
+// English source catalogue.
 import { catalogue } from '../app/catalogue/catalogue.ts'
 import { dryRun } from '../app/catalogue/dry-run.ts'
 import { twins } from '../app/targets/twins.ts'

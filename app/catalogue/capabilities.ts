@@ -149,11 +149,18 @@ export function unseenOn(
       const lacking =
         changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
           ? 'changes made by the upgrade cannot be distinguished from state that a fault leaked'
-          : lackingFor(target, { needs: checks.find(({ name }) => name === check)?.needs ?? [] })
+          : lackingForCheck(target, checks.find(({ name }) => name === check)?.needs ?? [])
       const why = waived[check] ?? lacking
       return why === undefined ? [] : [[check, why] as const]
     }),
   )
+}
+
+/**
+ * A missing workload is named by itself: the other keys are of no use without it, and one reason covers many checks.
+ */
+function lackingForCheck(target: Target, needs: Scenario['needs']): string | undefined {
+  return lackingFor(target, { needs: needs.filter(need => need === 'workload') }) ?? lackingFor(target, { needs })
 }
 
 /** The scenario's checks that are judged on this target. */

@@ -9,8 +9,8 @@ import { withAutomaticStages } from './automatic-stages.ts'
 import { overriding } from './overriding.ts'
 
 /**
- * The same scenario, which throws at a call that would be misread. The dry run finds most such calls; the real run finds
- * those that the dry run does not reach.
+ * The same scenario, which throws at a call that would be misread. The dry run finds most such calls; the real run
+ * finds those that the dry run does not reach.
  */
 export function withStrictCalls(definition: ScenarioDefinition): ScenarioDefinition {
   return {

@@ -118,7 +118,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   },
 
   undo: ({ found }, node) =>
-    `switch the power of ${node} off and on: its boot checks and mounts the file system. Or stop whatever uses it, and then as root on ${node}: umount ${found?.mountPoint ?? 'MOUNT-POINT'}; e2fsck -p /dev/${found?.device ?? 'DEVICE'}; mount ${found?.mountPoint ?? 'MOUNT-POINT'}`,
+    `power-cycle ${node}, which checks and mounts the file system. Or stop whatever uses it, and then as root on ${node}: umount ${found?.mountPoint ?? 'MOUNT-POINT'}; e2fsck -p /dev/${found?.device ?? 'DEVICE'}; mount ${found?.mountPoint ?? 'MOUNT-POINT'}`,
 }
 
 /** Throws if the disk is not mounted, because the write would go to the root file system. */

@@ -105,7 +105,7 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
   },
 
   undo: ({ found }, node) =>
-    `with the engine of ${node}: ${found?.cards.map(({ network, address, device }) => `docker network connect --ip ${address} ${network} CONTAINER, then in it, unless the card is called so, ip link set dev NEW name ${device}`).join('; ') ?? 'docker network connect NETWORK CONTAINER'}`,
+    `with the container engine that runs ${node}: ${found?.cards.map(({ network, address, device }) => `docker network connect --ip ${address} ${network} CONTAINER, then in the container, if the interface has another name, ip link set dev NEW name ${device}`).join('; ') ?? 'docker network connect NETWORK CONTAINER'}`,
 }
 
 async function waitFor(

@@ -96,7 +96,7 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
   },
 
   undo: (_parameters, node) =>
-    `thaw ${node}: what its power driver calls thaw, or virsh resume, then set its clock (virsh domtime --now); a container: docker unpause NAME, then docker exec NAME nft delete table netdev haywire_frozen`,
+    `thaw ${node}: its power driver's thaw command, or virsh resume, then set its clock (virsh domtime --now); a container: docker unpause NAME, then docker exec NAME nft delete table netdev haywire_frozen`,
 }
 
 /** The clock of a container keeps running while it is frozen. */

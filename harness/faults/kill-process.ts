@@ -139,7 +139,7 @@ export const killProcessKind: FaultKind<KillProcess> = {
   undo: ({ found }, node) =>
     found?.service.unit
       ? `as root on ${node}: systemctl start ${found.service.unit.id}, if it should run there`
-      : `nothing is left to undo on ${node}; the product decides what runs again`,
+      : `nothing to undo on ${node}; the cluster restarts its own services`,
 }
 
 /** Haywire does not start what a boot would not start, because the cluster manager may have moved it on purpose. */

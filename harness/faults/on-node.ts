@@ -7,7 +7,9 @@ import type { FaultContext, Proof } from '../fault.ts'
 /** A command that takes longer than this counts as hung, in ms. */
 const commandLimitMs = 20_000
 
-/** As long as systemd gives a service to start, and to stop, unless its unit says otherwise (DefaultTimeoutStartSec=). */
+/**
+ * As long as systemd gives a service to start, and to stop, unless its unit says otherwise (DefaultTimeoutStartSec=).
+ */
 export const serviceMs = 90_000
 /** The same, plus time for systemd to report the result. */
 export const serviceWithin: Duration = '100s'

@@ -140,7 +140,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
   },
 
   undo: ({ found }, node, lease) =>
-    `as root on ${node}: sh /run/haywire-${lease}.undo, or kill -CONT ${found?.processes.map(({ pid }) => pid).join(' ') ?? 'of its processes'}; then ${disarmByHand(lease)}`,
+    `as root on ${node}: sh /run/haywire-${lease}.undo, or kill -CONT ${found?.processes.map(({ pid }) => pid).join(' ') ?? 'PID…'}; then ${disarmByHand(lease)}`,
 }
 
 async function pauseOf(

@@ -37,7 +37,9 @@ async function readOnce(node: string, context: NodeAccess): Promise<ClockReading
   }
 }
 
-/** How far the node's clock has fallen behind since `before`: 0 if negligible, undefined if that cannot be known here. */
+/**
+ * How far the node's clock has fallen behind since `before`: 0 if negligible, undefined if that cannot be known here.
+ */
 export async function clockLagMs(before: ClockReading, node: string, context: NodeAccess): Promise<number | undefined> {
   const now = await readClock(node, context)
   if (now?.harnessBoot !== before.harnessBoot) return undefined

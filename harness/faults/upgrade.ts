@@ -85,9 +85,9 @@ export const upgradeKind: FaultKind<Upgrade> = {
 
   undo: ({ back, backwards }, node) =>
     back === undefined
-      ? `nothing undoes it: ${node} keeps its new version`
+      ? `it cannot be undone: ${node} keeps its new version`
       : backwards
-        ? `nothing is left to undo on ${node}`
+        ? `nothing to undo on ${node}`
         : sayCommand(back, node),
 }
 

@@ -29,6 +29,11 @@ export function html(parts: TemplateStringsArray, ...values: Insertable[]): Mark
   return new Markup(parts.map((part, index) => (index === 0 ? part : insert(values[index - 1]) + part)).join(''))
 }
 
+/** Shows the parts of a sentence that stand between backticks as code. */
+export function withCode(text: string): Markup {
+  return html`${text.split(/`([^`\n]+)`/).map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`
+}
+
 function insert(value: Insertable): string {
   if (value instanceof Markup) return value.source
   if (Array.isArray(value)) return value.map(insert).join('')

@@ -6,7 +6,7 @@ import type { Exhibit } from '../evidence.ts'
 import type { CheckReport, FaultReport, OutageReport, RowReport, ScenarioReport, StepReport } from '../model.ts'
 import { count, precise, sayLimit, sayCounted, sayOutage, triedIn } from '../say.ts'
 import type { ScenarioNights } from '../trends/nightly-runs.ts'
-import { html, Markup } from './markup.ts'
+import { html, Markup, withCode } from './markup.ts'
 import { nightsPart } from './nights.ts'
 import {
   checkWords,
@@ -145,7 +145,7 @@ function checkPart(
   const used = limits.filter(({ name }) => checks.some(check => check.bounds.some(limit => limit.name === name)))
   return html`<h3>Checks</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
-${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${check.why}</td></tr>`)])}
+${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`)])}
 ${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'Set in the target file.'}</dd></div>`)}</dl></details>`}`
 }
 
@@ -165,7 +165,7 @@ function checkCell(
   limits: CheckReport['bounds'] = [],
 ): Markup {
   const applied = limits.map(({ name, limit }) => `${limitName(name)} ${sayLimit(name, limit)}`).join(', ')
-  return html`<td><b>${title}</b><small>${statement}</small><small><span class="mono">${name}</span>${applied && ` · limits: ${applied}`}</small></td>`
+  return html`<td><b>${title}</b><small>${withCode(statement)}</small><small><span class="mono">${name}</span>${applied && ` · limits: ${applied}`}</small></td>`
 }
 
 function checkRow(check: CheckReport, anchors: Map<string, string>): Markup {

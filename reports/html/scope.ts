@@ -1,7 +1,7 @@
 // The section of report.html that says what the verdict does not cover, and which tolerances were applied.
 import { sayCheck } from '../verdict/check-titles.ts'
 import { sayNoLimit, type RunScope } from '../verdict/scope.ts'
-import { html, type Markup } from './markup.ts'
+import { html, withCode, type Markup } from './markup.ts'
 
 export function scopeSection(scope: RunScope): Markup | false {
   const { notChecked, skipped, noLimit, caveats, tolerances } = scope
@@ -40,10 +40,10 @@ export function scopeSection(scope: RunScope): Markup | false {
 function part(title: string, items: (Markup | string)[]): Markup | false {
   return (
     items.length > 0 &&
-    html`<div class="wide"><dt>${title}</dt><dd><ul>${items.map(item => html`<li>${item}</li>`)}</ul></dd></div>`
+    html`<div class="wide"><dt>${title}</dt><dd><ul>${items.map(item => html`<li>${typeof item === 'string' ? withCode(item) : item}</li>`)}</ul></dd></div>`
   )
 }
 
 function named(names: string[], why: string): Markup {
-  return html`<span class="mono">${[...new Set(names)].join(', ')}</span>: ${why}`
+  return html`<span class="mono">${[...new Set(names)].join(', ')}</span>: ${withCode(why)}`
 }

@@ -66,7 +66,9 @@ export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<F
   )
 }
 
-/** The `why` of a scenario in run.json: the checks that decided it, and for an inconclusive one what else is in doubt. */
+/**
+ * The `why` of a scenario in run.json: the checks that decided it, and for an inconclusive one what else is in doubt.
+ */
 export function whyOf(ending: Ending, failures: Failure[], doubt: string | undefined): string {
   if (ending === 'pass') return ''
   const deciding = failures.filter(({ verdict }) => verdict === (ending === 'fail' ? 'fail' : 'unknown'))

@@ -1,4 +1,5 @@
-// The one function that turns a history into a run's verdict, exit code, reasons, scope and figures. Every output uses it.
+// The one function that turns a history into a run's verdict, exit code, reasons, scope and figures. Every output uses
+// it.
 import { scenariosOf, worst, type ScenarioView } from '../../harness/check.ts'
 import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/history/history.ts'
 import type { Glossary } from '../glossary.ts'

@@ -4,7 +4,7 @@
  * Replaces released phrases with today's. Apply it to both plans: a released scenario may contain an old phrase itself.
  */
 export function inTodaysWords(plan: string): string {
-  return [...generic, ...ssm, ...zstack, ...expressway].reduce(
+  return [...ssm, ...zstack, ...expressway, ...generic].reduce(
     (text, [released, today]) => text.replaceAll(released, today),
     plan,
   )
@@ -118,6 +118,16 @@ const generic: Rewording[] = [
   [/for what (\S+) sends /g, 'for packets from $1 '],
   [' ms of delay', ' ms latency'],
   [' % lost', ' % packet loss'],
+  [
+    /nothing is left to undo on (\S+); the product decides what runs again/g,
+    'nothing to undo on $1; the cluster restarts its own services',
+  ],
+  ['nothing is left to undo on', 'nothing to undo on'],
+  ['nothing undoes it: ', 'it cannot be undone: '],
+  ['kill -CONT of its processes', 'kill -CONT PID…'],
+  ['with the engine of ', 'with the container engine that runs '],
+  ['what its power driver calls thaw', "its power driver's thaw command"],
+  [/switch the power of (\S+) off and on: its boot checks/g, 'power-cycle $1, which checks'],
   [', refusing', ', rejecting packets'],
   [/the cluster is left to itself for (\w+)/g, 'wait $1 without intervening'],
   [/an? (\w+) asked for now is acknowledged/g, 'a new $1 is acknowledged'],

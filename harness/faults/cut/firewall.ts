@@ -66,7 +66,9 @@ export function sparesSession({ ssh, peers }: Plan, { ours }: Pick<Card, 'ours'>
   return ours && (!peers || [ssh.harness, ssh.nextHop].some(address => peers.addresses.includes(address)))
 }
 
-/** Traffic between the ports of a bridge passes the forward hook if br_netfilter is loaded, yet is not the node's own. */
+/**
+ * Traffic between the ports of a bridge passes the forward hook if br_netfilter is loaded, yet is not the node's own.
+ */
 export function isBridge({ device, cards }: Card): boolean {
   return !cards.includes(device)
 }

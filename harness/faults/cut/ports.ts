@@ -120,7 +120,7 @@ const byPorts: Pick<FaultKind<Required<ByPorts>>, 'inject' | 'prove' | 'inForce'
   },
 
   undo: ({ ports }: ByPorts, node) =>
-    `here, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${ports?.map(({ network }) => network).join(', then ') ?? 'each that was cut'}: the command \`reconnect\` that the target file has under \`network\``,
+    `on the test host, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${ports?.map(({ network }) => network).join(', then ') ?? 'NETWORK'}: the command \`reconnect\` that the target file has under \`network\``,
 }
 
 /** Runs all at the same time, and waits for all of them even if one fails. */

@@ -99,7 +99,7 @@ test('a run from before endpoints had expectations says how little it checked', 
 })
 
 test.each([
-  ['kept', page.value, { by: 'on a kept connection', style: 'good', text: 'answers' }],
+  ['kept', page.value, { by: 'on a kept-alive connection', style: 'good', text: 'answers' }],
   ['udp', { replied: true, wrong: 'SERVFAIL' }, { by: 'by UDP', style: 'bad', text: 'answers SERVFAIL' }],
   ['http', { ...page.value, wrong: '200 without it' }, { by: 'by HTTP', style: 'bad', text: 'answers 200 without it' }],
 ])('the timeline has a row for web-%s', (probe, value, lane) => {
