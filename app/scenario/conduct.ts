@@ -98,6 +98,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     willMake: prefix => leftovers.willMake(prefix),
     willDestroy: node => leftovers.willDestroy(node),
     destroyed: node => leftovers.destroyed(node),
+    ...(pace ? { askOperator: task => pace.ask(task) } : {}),
   })
   await using _closed = {
     [Symbol.asyncDispose]: async () => {

@@ -2,7 +2,7 @@
 // meanwhile.
 import type { Duration } from '../../harness/time/duration.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
-import type { GoneOn, HistoryWriter, StepEvent } from '../../harness/history/history.ts'
+import type { GoneOn, HistoryWriter, PauseEvent, StepEvent } from '../../harness/history/history.ts'
 import type { LeasePace } from '../../harness/leases/lease.ts'
 import { paceChannel } from '../../harness/run-context.ts'
 import { limited, type Deadline } from '../../harness/time/deadline.ts'
@@ -14,6 +14,8 @@ const usualLength: Duration = '30min'
 const shareOfPeople = 1 / 2
 /** A shorter pause is of no use to an audience, in ms. */
 const leastMs = 5000
+/** How long the operator has for a task, in ms: less than the people's share of a fault. */
+const taskMs = 600_000
 
 type Next = Parameters<LeasePace['before']>[0]
 
@@ -24,7 +26,7 @@ export class Pace implements LeasePace {
   readonly #limit: Deadline
   readonly #outlook: Outlook
   #pauses = 0
-  #waiting: Promise<void> | undefined
+  #waiting: Promise<GoneOn> | undefined
   /** the steps in progress */
   readonly #underway = new Set<string>()
   /** the assertions that held since the last pause */
@@ -45,15 +47,15 @@ export class Pace implements LeasePace {
   }
 
   /** Faults that are injected together share one pause. */
-  before(next: Next): Promise<void> {
+  async before(next: Next): Promise<void> {
     const promised = this.#outlook.after(next)
-    if (this.#waiting) return this.#waiting
+    if (this.#waiting) return void (await this.#waiting)
     this.#follow()
     // A pause would make the steps in progress miss their limits.
-    if (this.#underway.size > 0 || (next.does === 'heal' && this.#shown.length === 0)) return Promise.resolve()
+    if (this.#underway.size > 0 || (next.does === 'heal' && this.#shown.length === 0)) return
     const limitMs = next.leftMs * shareOfPeople
-    if (limitMs < leastMs) return Promise.resolve()
-    return this.#wait({
+    if (limitMs < leastMs) return
+    await this.#wait({
       ...(next.does === 'fault'
         ? { at: 'fault', title: next.fault.title }
         : { at: 'proof', title: this.#lead ?? '', ...(next.id === undefined ? {} : { undoes: next.id }) }),
@@ -61,6 +63,12 @@ export class Pace implements LeasePace {
       limitMs,
       signal: next.signal,
     })
+  }
+
+  /** Asks the operator to do something. Resolves with whether a person then continued the run. */
+  async ask(task: string): Promise<boolean> {
+    const by = await this.#wait({ at: 'task', title: task, promised: [], limitMs: taskMs })
+    return by === 'terminal' || by === 'board'
   }
 
   /** After the last proof. */
@@ -91,13 +99,13 @@ export class Pace implements LeasePace {
   }
 
   #wait(about: {
-    at: 'fault' | 'proof'
+    at: PauseEvent['at']
     title: string
     undoes?: string
     promised: string[]
     limitMs: number
     signal?: AbortSignal
-  }): Promise<void> {
+  }): Promise<GoneOn> {
     const { limitMs, signal, ...told } = about
     this.#pauses += 1
     const pause = String(this.#pauses)
@@ -113,6 +121,7 @@ export class Pace implements LeasePace {
       })
       const by = await goneOn(limitMs, this.#limit.signal, signal)
       this.#history.append({ type: 'pause', pause, phase: 'end', by })
+      return by
     })().finally(() => {
       this.#waiting = undefined
     })

@@ -252,9 +252,9 @@ export type PauseEvent = WithMessages & {
   type: 'pause'
   pause: string
   phase: 'begin' | 'end'
-  /** before a fault, or after assertions that passed */
-  at?: 'fault' | 'proof'
-  /** the fault that comes next, or what has just been shown */
+  /** before a fault, after assertions that passed, or for a task that the operator has to do */
+  at?: 'fault' | 'proof' | 'task'
+  /** the fault or task that comes next, or what has just been shown */
   title?: string
   /** the fault that is undone next */
   undoes?: string

@@ -81,6 +81,8 @@ export interface Parts<T extends Target = Target> {
   willDestroy(node: string): void
   /** Records that the node has been removed. */
   destroyed(node: string): void
+  /** Pauses until the operator has done this task, and resolves with false if nobody answers. Only with `--pause`. */
+  askOperator?: (task: string) => Promise<boolean>
 }
 
 export interface System<Given = unknown, T extends Target = Target> extends Presentation {

@@ -152,7 +152,7 @@ function takePause(
   paint: Paint,
 ): string[] {
   if (phase === 'end') return by === 'limit' ? line('continuing, because a fault reached its time limit') : []
-  const next = at === 'fault' ? `next: ${oneLine(title)}` : `passed: ${oneLine(title)}`
+  const next = at === 'proof' ? `passed: ${oneLine(title)}` : `next: ${oneLine(title)}`
   const last = limitMs === undefined ? '' : `; the run continues automatically in ${sayWait(limitMs)}`
   return [
     ...line(paint('bold', next)),

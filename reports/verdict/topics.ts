@@ -36,7 +36,7 @@ const topics: [id: RegExp, topic: string][] = [
   [/^(endpoints-are-served|endpoints-stay-registered)$/, 'endpoint registration'],
   [/^(running-calls-go-on|calls-go-on-or-are-released)$/, 'calls in progress'],
   [/^(login-works-or-ends|login-survives)$/, 'login sessions'],
-  [/^(licensing-as-documented|licences-add-up)$/, 'licensing'],
+  [/^(licensing-as-documented|licences-add-up|licences-survive)$/, 'licensing'],
   [/^accounts-as-documented$/, 'account status'],
   [/^service-clock-is-right$/, 'clock accuracy'],
   [/^last-failover-is-like-the-first$/, 'repeated failovers'],

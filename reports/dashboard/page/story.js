@@ -121,7 +121,7 @@ const mostRequirements = 2
 function describePause({ at, title = '', undoes = '', promised = [], t, limitMs }, { faults, nowT }) {
   const undone = faults.get(undoes)
   return {
-    question: at === 'fault' ? say('run-waits-next') : say('run-waits-you-have-just-seen'),
+    question: at === 'proof' ? say('run-waits-you-have-just-seen') : say('run-waits-next'),
     sentence: title,
     detail: [
       undone ? say('next-this-undone', { fault: undone.title }) : '',
