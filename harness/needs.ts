@@ -44,12 +44,14 @@ const generic = [
   'no-failback',
   'primary', // `onNodes.isPrimary`
   'read-back',
+  'replica-records', // `onNodes.read`
   'services',
   'stop',
   'stored-in-order',
   'stored-once',
   'switchover', // `faults.switchover`
   'target-faults', // any other key of `faults`
+  'upstream', // `onNodes.replicatesFrom`
   'whole', // the earlier name of `health-check`
   'whole-command',
 ] as const

@@ -8,8 +8,8 @@ import { message } from './message.ts'
  * samples. The live view has one line for each `name`.
  */
 export interface Lane {
-  /** the row's group: endpoints (`door`) come first, then nodes, then the cluster */
-  about: 'door' | 'node' | 'cluster'
+  /** the row's group: endpoints (`door`) come first, then nodes, their replication, and the cluster */
+  about: 'door' | 'node' | 'replication' | 'cluster'
   /** what was sampled: `VIP`, `primary-node`, `alarms` */
   name: string
   /** how it was sampled: `by TCP from the client`, `by SQL`; empty if there is only one way */
@@ -21,6 +21,8 @@ export interface Lane {
   more?: string
   /** for an endpoint or the cluster: the primary according to this sample, whose colour the row gets */
   holder?: string
+  /** for replication: the node or endpoint that this node replicates from; the row gets that node's colour */
+  upstream?: string
   /** underlined, because the node has an exclusive resource such as the VIP */
   marked?: boolean
   /** draw every sample with its latency; for endpoints, which are probed every few milliseconds */
@@ -128,4 +130,14 @@ export interface Tally {
   unknown: number
   /** acknowledged but missing when read back; null if nothing was read back */
   lost: string[] | null
+  /** present if the target sets `limits.dataLoss` or records were lost, unless no fault on the primary explains that */
+  dataLoss?: DataLoss
+}
+
+/** The longest time of acknowledged writes that one fault lost, against the recovery point objective (RPO). */
+export interface DataLoss {
+  ms: number
+  limitMs: number
+  /** every loss is within the limit */
+  accepted: boolean
 }

@@ -37,6 +37,9 @@ export const defaultTimeoutMs = 600_000
  */
 export const nobodyStates = 'no document and no target file states a limit; this is how long Haywire waits'
 
+/** The source of a limit that the target file sets. Checks recognize it in stored histories: do not reword it. */
+export const setByTarget = 'the target file'
+
 /** The limit for a fault that must not interrupt clients at all. It applies unless the target file sets another. */
 export const noOutage: Limit = {
   limit: 3500,
@@ -116,7 +119,7 @@ export function limitsFor(
   for (const [name, appliedLimit] of Object.entries(own)) {
     const { limit, source } = twin ? appliedLimit : realLimit(name, appliedLimit, workload)
     limits[name] = overrides[name] ?? limit
-    boundSources[name] = name in overrides ? 'the target file' : source
+    boundSources[name] = name in overrides ? setByTarget : source
   }
   return { bounds: limits, boundSources }
 }

@@ -15,7 +15,7 @@ export interface Row {
 }
 
 /** `from` and `to` are in ms since the start of the run. */
-export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'marked'> {
+export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'upstream' | 'marked'> {
   from: number
   to: number
   text: string
@@ -25,7 +25,7 @@ export function rowsOf(history: History, { present }: Pick<Presentation, 'presen
   const samples = history.filter((event): event is SampleEvent => event.type === 'sample')
   const groups = Map.groupBy(samples, ({ probe, from, node }) => `${probe}|${from ?? ''}|${node ?? ''}`)
   const rows = [...groups.values()].flatMap(group => rowOf(group, present, nodes) ?? [])
-  const order = ['door', 'node', 'cluster']
+  const order = ['door', 'node', 'replication', 'cluster']
   // The sort is stable, so equal rows keep the order of their first sample.
   return rows.sort(
     (a, b) =>
@@ -85,6 +85,7 @@ function stretchesOf(samples: SampleEvent[], lanes: (Lane | 'unclear' | undefine
             text: oneLine([lane.text, lane.more].filter(Boolean).join(', ')).slice(0, longestText),
             // A server may report a name that is not the name of a node.
             ...(lane.about !== 'node' && nodes.includes(lane.holder ?? '') ? { holder: lane.holder } : {}),
+            ...(nodes.includes(lane.upstream ?? '') ? { upstream: lane.upstream } : {}),
             ...(lane.marked ? { marked: true } : {}),
           }
     const last = found.at(-1)

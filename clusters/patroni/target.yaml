@@ -12,6 +12,7 @@ onNodes:
     said=$(curl -s http://$HAYWIRE_ADDRESS:8008/cluster)
     test $(echo "$said" | grep -oE '"state":.?"(running|streaming)"' | wc -l) = 3 &&
       test $(echo "$said" | grep -oE '"timeline":.?[0-9]+' | sort -u | wc -l) = 1
+  replicatesFrom: psql -h /run/postgresql -U postgres -Atqc "select sender_host from pg_stat_wal_receiver where status = 'streaming'"
   stop: systemctl stop patroni
   start: systemctl start etcd patroni
   services: [/usr/bin/patroni, postgres, etcd]

@@ -9,6 +9,7 @@ onNodes:
   # True on a master that accepts writes.
   isPrimary: redis-cli info replication | awk -F'[:\r]' '/^role:master/ { m = 1 } /^min_slaves_good_slaves:0/ { m = 0 } END { exit !m }'
   healthCheck: redis-cli -p 26379 sentinel ckquorum demo | grep -q 'OK 3 usable' && redis-cli info replication | grep -Eq 'connected_slaves:2|master_link_status:up'
+  replicatesFrom: redis-cli info replication | awk -F'[:\r]' '/^master_host/ { host = $2 } /^master_link_status:up/ { print host }'
   stop: systemctl stop redis-server
   start: systemctl start redis-server redis-sentinel
   services: [redis-server, redis-sentinel]

@@ -4,8 +4,9 @@ import { evidenceOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
 import { finalReads } from './analysis/final-reads.ts'
 import { conclude, finding, type Finding } from './analysis/findings.ts'
-import { attemptsOf, ledgerOf, type LedgerEntry } from './analysis/ledger.ts'
-import { atTime } from './analysis/say.ts'
+import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from './analysis/ledger.ts'
+import { atTime, isSetByTarget } from './analysis/say.ts'
+import { acceptedLoss, judgeLoss, type LossWindows } from './tolerances/accepted-loss.ts'
 import type { Writes, Tally } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -28,6 +29,8 @@ export interface LossFacts {
   readers(view: ScenarioView): string[]
   /** A list may name a record twice, as an at-least-once queue does: this check then leaves duplicates to another. */
   mayListTwice?: true
+  /** With it, `limits.dataLoss` accepts the loss of writes around a fault on the primary. */
+  lossWindows?: LossWindows
 }
 
 export function nothingAcknowledgedLost({
@@ -37,14 +40,15 @@ export function nothingAcknowledgedLost({
   writes,
   readers,
   mayListTwice,
+  lossWindows,
 }: LossFacts): Check {
   return {
     name,
     title,
     statement,
-    bounds: [],
+    bounds: lossWindows ? ['dataLossMs'] : [],
     needs: ['workload'],
-    tolerances: [unansweredWrite],
+    tolerances: [unansweredWrite, ...(lossWindows ? [acceptedLoss] : [])],
     applies: view => evidenceOf(view).ops.some(({ f }) => f === writes.create),
     judge(view) {
       const { thing } = writes
@@ -81,12 +85,14 @@ export function nothingAcknowledgedLost({
         `${one.name} (acknowledged ${atTime(last(one))}${servers(one)}, ${sinceFault(view, last(one))})`
       const unclear = tried.filter(one => one.acknowledged.length === 0 && !one.refused)
       const somewhere = unclear.filter(({ name }) => found.some(({ there }) => there.has(name)))
+      const loss = judgeLoss(view, lostEverywhere(acknowledged, found), lossWindows)
+      const windows = loss.said.map(said => `; ${said}`).join('')
       const broken: Finding[] = [
         ...wrong(
-          there => acknowledged.filter(({ name }) => !there.has(name)),
+          there => acknowledged.filter(({ name }) => !there.has(name) && !loss.excused.has(name)),
           lost =>
             `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
-            `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}`,
+            `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}${windows}`,
         ),
         ...wrong(
           there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),
@@ -112,11 +118,13 @@ export function nothingAcknowledgedLost({
       if (acknowledged.length === 0) missing.push(finding(`no ${thing} was acknowledged, so none could be lost`))
       return conclude({
         broken,
-        missing: [...ledger.odd, ...missing],
-        tolerated: [unclear.length > 0 && unansweredWrite],
+        missing: [...ledger.odd, ...missing, ...loss.missing],
+        tolerated: [unclear.length > 0 && unansweredWrite, loss.excused.size > 0 && acceptedLoss],
         seen: () =>
           finding(
-            `every acknowledged ${thing} is stored${mayListTwice ? '' : ' once'}, and no refused one is: ` +
+            loss.said.map(said => `${said}; `).join('') +
+              `every ${loss.excused.size > 0 ? 'other ' : ''}acknowledged ${thing} ` +
+              `is stored${mayListTwice ? '' : ' once'}, and no refused one is: ` +
               `${acknowledged.length} acknowledged, ${tried.filter(({ refused }) => refused).length} refused, ` +
               `${unclear.length} without a clear answer; ` +
               `read back through ${surfaces.map(({ surface }) => surface).join(', ')}`,
@@ -124,28 +132,36 @@ export function nothingAcknowledgedLost({
           ),
       })
     },
-    measure: view => ({ made: tallyOf(view, writes, readers(view)) }),
+    measure: view => ({ made: tallyOf(view, writes, readers(view), lossWindows) }),
   }
 }
 
+/** A record that one reader has and another lacks is not lost by a failover: the copies have diverged. */
+function lostEverywhere(acknowledged: LedgerEntry[], lists: { there: { has(name: string): boolean } }[]): Operation[] {
+  if (lists.length === 0) return []
+  return acknowledged.filter(({ name }) => !lists.some(({ there }) => there.has(name))).flatMap(one => one.acknowledged)
+}
+
 /** A record counts as lost if any final read-back lacks it. */
-function tallyOf(view: ScenarioView, writes: Writes, readers: string[]): Tally[] {
+function tallyOf(view: ScenarioView, writes: Writes, readers: string[], lossWindows: LossWindows | undefined): Tally[] {
   const attempts = attemptsOf(view, writes)
   if (attempts.length === 0) return []
   const ledger = ledgerOf(view, writes)
   const { surfaces } = finalReads(ledger, writes.thing, readers)
-  const there = surfaces.map(({ read }) => new Set(read.names))
+  const lists = surfaces.map(({ read }) => ({ there: new Set(read.names) }))
   const acknowledged = [...ledger.made.values()].filter(one => one.acknowledged.length > 0)
+  const lost = acknowledged.map(({ name }) => name).filter(name => lists.some(({ there }) => !there.has(name)))
+  const everywhere = lostEverywhere(acknowledged, lists)
+  const { figure } = judgeLoss(view, everywhere, lossWindows)
+  const isMeasured = lists.length > 0 && everywhere.length === lost.length
   return [
     {
       thing: writes.thing,
       acknowledged: acknowledged.length,
       refused: attempts.filter(({ outcome }) => outcome === 'fail').length,
       unknown: attempts.filter(({ outcome }) => outcome === 'info').length,
-      lost:
-        there.length === 0
-          ? null
-          : acknowledged.map(({ name }) => name).filter(name => there.some(names => !names.has(name))),
+      lost: lists.length === 0 ? null : lost,
+      ...(figure && isMeasured && (lost.length > 0 || isSetByTarget(view, 'dataLossMs')) && { dataLoss: figure }),
     },
   ]
 }

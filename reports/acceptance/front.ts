@@ -5,7 +5,15 @@ import { html, Markup } from '../html/markup.ts'
 import { icon, sayDate } from '../html/words.ts'
 import { precise } from '../say.ts'
 import { together } from '../model.ts'
-import { fact, textOrBlank, sign, paperTable, type AcceptanceReport, type ReportWording } from './report.ts'
+import {
+  fact,
+  sayDataLoss,
+  textOrBlank,
+  sign,
+  paperTable,
+  type AcceptanceReport,
+  type ReportWording,
+} from './report.ts'
 import { findingList } from './findings.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn } from './runs.ts'
@@ -120,7 +128,7 @@ function figures(report: AcceptanceReport, { t, translate }: ReportWording): Mar
     html`<div><dt>${name}</dt><dd>${value}${more && html`<small>${more}</small>`}</dd></div>`
   return html`<dl class="figures">
 ${longest && figure(t('longest-time-without-service'), longest.ms === 0 ? t('none-seen') : precise(longest.ms), `± ${precise(longest.errorMs)}; ${longest.boundMs === undefined ? t('no-limit-stated') : t('limit-allowed', { limit: sayMs(longest.boundMs) })}${longest.breakdown && `; ${longest.breakdown}`}`)}
-${together(counting.flatMap(({ made }) => made)).map(({ thing, lost, acknowledged }) => figure(t('acknowledged-and-lost', { things: translate(`${thing}s`) }), lost === null ? t('not-read-back') : t('number-of-all', { number: lost.length, all: acknowledged })))}
+${together(counting.flatMap(({ made }) => made)).map(({ thing, lost, acknowledged, dataLoss }) => figure(t('acknowledged-and-lost', { things: translate(`${thing}s`) }), lost === null ? t('not-read-back') : t('number-of-all', { number: lost.length, all: acknowledged }), dataLoss && sayDataLoss(dataLoss, t)))}
 ${faults.length > 0 && figure(t('faults-undone'), t('number-of-all', { number: healed, all: faults.length }))}
 ${rows.length > 0 && figure(t('statements-of-documents-proven'), t('number-of-all', { number: rows.filter(({ outcome }) => outcome === 'pass').length, all: rows.length }), t('number-not-tested', { number: rows.filter(({ outcome }) => outcome === undefined).length }))}
 </dl>`

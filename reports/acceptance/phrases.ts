@@ -97,6 +97,7 @@ const english = {
   'see-begun-at-same-time': 'see fault {number}, injected at the same time',
   'no-limit-stated': 'no limit set',
   'limit-allowed': 'limit {limit}',
+  'data-loss-and-limit': '{time} of writes; limit {limit}',
   'acknowledged-and-lost': 'Acknowledged {things} lost',
   'not-read-back': 'not read back',
   'number-of-all': '{number} of {all}',

@@ -1,9 +1,12 @@
 // The data of an acceptance report, and the formatting helpers that its sections share.
+import type { DataLoss } from '../../harness/presentation.ts'
+import { sayMs } from '../../harness/time/duration.ts'
 import type { Translate, Translator } from '../language/translator.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { icon, type Tone } from '../html/words.ts'
 import { oneLine } from '../redact.ts'
 import type { CheckReport } from '../model.ts'
+import { precise } from '../say.ts'
 import type { Details } from './details.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import type { Listed } from './evidence-list.ts'
@@ -82,6 +85,10 @@ export function list(items: string[] | undefined): Markup {
 export function cut(text: string, most = 220): string {
   const line = oneLine(text)
   return line.length <= most ? line : `${line.slice(0, most)}…`
+}
+
+export function sayDataLoss({ ms, limitMs }: DataLoss, t: ReportWording['t']): string {
+  return t('data-loss-and-limit', { time: precise(ms), limit: sayMs(limitMs) })
 }
 
 const mostChecks = 5

@@ -15,6 +15,7 @@ import {
   sign,
   paperTable,
   type AcceptanceReport,
+  sayDataLoss,
   type ReportWording,
 } from './report.ts'
 import { severityPhrase } from './phrases.ts'
@@ -37,7 +38,7 @@ export function scenarioRecord({ tested }: AcceptanceReport, one: Tested, words:
 ${otherReasons.length > 0 && html`<ul class="findings">${otherReasons.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
 ${endedEarly !== undefined && html`<p>${t('scenario-ended-early-what-held-until')}</p>`}
 ${faults.length > 0 && html`<h4>${t('what-was-done-and-how-long')}</h4>${faultTable(scenario, words)}`}
-${made.filter(tally => triedIn(tally) > 0).map(({ thing, acknowledged, refused, unknown, lost }) => html`<p>${t('made-by-clients-meanwhile-acknowledged-refused', { things: translate(`${thing}s`), acknowledged, refused, unknown })} ${lost === null ? t('they-were-not-read-back') : lost.length === 0 ? t('all-acknowledged-ones-there-in-end') : html`<b>${t('acknowledged-ones-lost', { number: lost.length })}</b> ${cut(lost.join(', '))}`}</p>`)}
+${made.filter(tally => triedIn(tally) > 0).map(({ thing, acknowledged, refused, unknown, lost, dataLoss }) => html`<p>${t('made-by-clients-meanwhile-acknowledged-refused', { things: translate(`${thing}s`), acknowledged, refused, unknown })} ${lost === null ? t('they-were-not-read-back') : lost.length === 0 ? t('all-acknowledged-ones-there-in-end') : html`<b>${t('acknowledged-ones-lost', { number: lost.length })}</b> ${cut(lost.join(', '))}`}${dataLoss && ` (${sayDataLoss(dataLoss, t)})`}</p>`)}
 ${to > from && timeline(scenario, run, words)}
 ${checks.length > 0 && html`<h4>${t('what-had-to-hold')}</h4>${checkTable(scenario, words)}`}
 ${scope.tolerances.length > 0 && html`<h4>${t('tolerances-that-were-applied')}</h4><ul>${scope.tolerances.map(({ check, name, allows }) => html`<li>${allows || name} <span class="mono">(${check})</span></li>`)}</ul>`}

@@ -158,7 +158,7 @@ export class ChangeBuilder {
     const words = [...this.#words.values()]
       .filter(word => word.about === about && word.name === name && word.t > this.#t - freshMs)
       .toSorted((a, b) => a.by.localeCompare(b.by))
-      .map(({ style, text, holder }) => ({ style, text, holder }))
+      .map(({ style, text, holder, upstream }) => ({ style, text, holder, upstream }))
     return { of: 'thing', about, name, words, node: this.#nodeOf.get(name), silentT: this.#silent.get(name) }
   }
 
@@ -238,8 +238,8 @@ export class ChangeBuilder {
       if (this.#isNews('silence', `${counts}`)) changes.push({ t: this.#t, of: 'silence', counts })
     } else this.#told.delete('silence')
     if (atEnd) {
-      for (const { thing, acknowledged, refused, unknown, lost } of this.#measured.made(view))
-        this.#made.set(thing, { of: 'made', thing, acknowledged, refused, unknown, lost: lost?.length })
+      for (const { lost, ...tally } of this.#measured.made(view))
+        this.#made.set(tally.thing, { of: 'made', ...tally, lost: lost?.length })
       changes.push(...this.#counts())
     }
     this.#measureEveryMs = Math.max(measureEveryMs, mostShare * (performance.now() - from))

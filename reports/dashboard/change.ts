@@ -8,7 +8,7 @@ import type {
   StepEvent,
   VerdictEvent,
 } from '../../harness/history/history.ts'
-import type { Lane } from '../../harness/presentation.ts'
+import type { DataLoss, Lane } from '../../harness/presentation.ts'
 import type { Decision } from '../acceptance/decision.ts'
 import type { ClusterKind } from '../cluster-kind.ts'
 import type { Ending } from '../run-file.ts'
@@ -65,7 +65,7 @@ export interface ThingChange extends Pick<Lane, 'about' | 'name'> {
   of: 'thing'
   /** for an endpoint: the node that it belongs to */
   node?: string
-  words: Pick<Lane, 'style' | 'text' | 'holder'>[]
+  words: Pick<Lane, 'style' | 'text' | 'holder' | 'upstream'>[]
   /** for an endpoint: since when it has not responded */
   silentT?: number
 }
@@ -78,6 +78,7 @@ export interface MadeChange {
   unknown: number
   /** acknowledged but missing; absent until they are read back */
   lost?: number
+  dataLoss?: DataLoss
 }
 /** The longest outage after a fault, as the checks measure it. It is dated by its start. */
 export interface OutageChange extends Pick<Outage, 'id' | 'ms' | 'countedFrom'> {

@@ -84,9 +84,10 @@ function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow
       }
 }
 
-/** `active`, `active+marked`, or `node1` for a stretch that names the primary. */
-function styleOf({ style, holder: primary, marked }: Stretch, nodes: string[]): string {
-  return `${primary === undefined ? style : `node${nodes.indexOf(primary)}`}${marked ? '+marked' : ''}`
+/** `active`, `active+marked`, or `node1` for a stretch that names the primary or an upstream. */
+function styleOf({ style, holder: primary, upstream, marked }: Stretch, nodes: string[]): string {
+  const node = primary ?? upstream
+  return `${node === undefined ? style : `node${nodes.indexOf(node)}`}${marked ? '+marked' : ''}`
 }
 
 const tick = 100

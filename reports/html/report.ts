@@ -9,12 +9,13 @@ import type { Report, ScenarioReport, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { precise, sayOutage } from '../say.ts'
+import { losesTooMuch } from '../verdict/figures.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { dataBlock, hashOf, html, Markup } from './markup.ts'
 import { timelineOf } from './pack.ts'
 import { runChecksSection, scenarioSection } from './scenario.ts'
 import { scopeSection } from './scope.ts'
-import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayLost, word } from './words.ts'
+import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost, word } from './words.ts'
 
 const style = readFileSync(join(import.meta.dirname, 'style.css'), 'utf8')
 const script = readFileSync(join(import.meta.dirname, 'timeline.js'), 'utf8')
@@ -177,7 +178,7 @@ function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
   return html`<dl class="figures">
 ${checks > 0 && html`<div><dt>Checks passed</dt><dd class="${failed > 0 && 'alarm'}">${passed} of ${checks}${notChecked.length > 0 && html`<small>${notChecked.length} not checked</small>`}</dd></div>`}
 ${longest && html`<div><dt>Longest outage</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none observed' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
-${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${tally.lost !== null && tally.lost.length > 0 && 'alarm'}">${sayLost(tally)}</dd></div>`)}
+${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${losesTooMuch(tally) && 'alarm'}">${sayLost(tally)}${tally.dataLoss && html`<small>${sayDataLoss(tally.dataLoss)}</small>`}</dd></div>`)}
 ${report.holders && html`<div><dt>Nodes that had the ${report.holders.name}</dt><dd class="names">${sayPrimaries(report.holders.nodes)}</dd></div>`}
 ${faults.length > 0 && html`<div><dt>Faults injected</dt><dd>${proven} of ${faults.length}<small>${healed === faults.length ? 'all healed' : `${healed} healed`}</small></dd></div>`}
 ${ids.size > 0 && html`<div><dt>Requirements verified</dt><dd>${provenRows} of ${ids.size}</dd></div>`}

@@ -1,10 +1,11 @@
 // The words and icons for results. Each result has a word and a shape, so that colour is never the only cue.
 import type { Outcome } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
-import type { Tally } from '../../harness/presentation.ts'
+import type { DataLoss, Tally } from '../../harness/presentation.ts'
+import { sayMs } from '../../harness/time/duration.ts'
 import type { Reason } from '../model.ts'
 import type { Ending } from '../run-file.ts'
-import { count } from '../say.ts'
+import { count, precise } from '../say.ts'
 import { html, type Markup } from './markup.ts'
 
 export type Tone = Ending | Outcome | 'none'
@@ -85,18 +86,22 @@ export function sayLost({ lost, acknowledged }: Tally): string {
 }
 
 /** The results of all writes that clients attempted. */
-export function tallyPart({ thing, acknowledged, refused, unknown, lost }: Tally): Markup {
+export function tallyPart({ thing, acknowledged, refused, unknown, lost, dataLoss }: Tally): Markup {
   const others = [
     ...(refused > 0 ? [`${refused.toLocaleString('en')} refused`] : []),
     ...(unknown > 0 ? [`${unknown.toLocaleString('en')} got no response, so they may or may not exist`] : []),
   ]
-  return html`<p>${count(acknowledged, thing)} acknowledged. ${fateOf(lost)}${others.length > 0 && ` Also: ${others.join('; ')}.`}</p>`
+  return html`<p>${count(acknowledged, thing)} acknowledged. ${fateOf(lost, dataLoss)}${dataLoss && ` Data loss: ${sayDataLoss(dataLoss)}.`}${others.length > 0 && ` Also: ${others.join('; ')}.`}</p>`
+}
+
+export function sayDataLoss({ ms, limitMs }: DataLoss): string {
+  return `${precise(ms)} of writes; limit ${sayMs(limitMs)}`
 }
 
 const namedLost = 12
 
-function fateOf(lost: string[] | null): Markup | string {
+function fateOf(lost: string[] | null, dataLoss: DataLoss | undefined): Markup | string {
   if (lost === null) return 'They were not read back.'
   if (lost.length === 0) return 'None was lost.'
-  return html`<b class="fail word">${lost.length} of them lost</b>: ${lost.slice(0, namedLost).join(', ')}${lost.length > namedLost && ` and ${lost.length - namedLost} more`}.`
+  return html`<b class="${dataLoss?.accepted ? 'pass' : 'fail'} word">${lost.length} of them lost</b>: ${lost.slice(0, namedLost).join(', ')}${lost.length > namedLost && ` and ${lost.length - namedLost} more`}.`
 }

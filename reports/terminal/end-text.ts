@@ -5,7 +5,7 @@ import { sayMs } from '../../harness/time/duration.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
-import { count, inShort, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
+import { count, inShort, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { sayBreakdown } from '../verdict/figures.ts'
@@ -32,6 +32,7 @@ export function endText(runDir: string, run: JudgedRun): string {
       ...(run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`),
       ...whyLines(run),
       ...outageLines(run),
+      ...run.made.flatMap(dataLossLine),
       ...run.made.filter(tally => triedIn(tally) > 0).map(tallyLine),
       ...scopeLines(run.scope),
     ].map(line => `  ${line}`),
@@ -134,13 +135,19 @@ function outageLines({ outages, sightings }: RunVerdict): string[] {
   })
 }
 
-function tallyLine({ thing, acknowledged, refused, unknown, lost }: Tally): string {
+function dataLossLine({ thing, lost, dataLoss }: Tally): string[] {
+  if (!dataLoss) return []
+  const amount = lost?.length ? `${precise(dataLoss.ms)}, ${count(lost.length, thing)}` : 'none'
+  return [`data loss: ${amount} (limit ${sayMs(dataLoss.limitMs)})`]
+}
+
+function tallyLine({ thing, acknowledged, refused, unknown, lost, dataLoss }: Tally): string {
   const fate =
     lost === null
       ? 'not read back'
       : lost.length === 0
         ? 'none lost'
-        : `${lost.length} LOST (${sayFirst(lost.map(oneLine), 5)})`
+        : `${lost.length} ${dataLoss?.accepted ? 'lost within the limit' : 'LOST'} (${sayFirst(lost.map(oneLine), 5)})`
   return `${thing}s: ${acknowledged} acknowledged, ${fate}; ${refused} refused, ${unknown} unknown`
 }
 

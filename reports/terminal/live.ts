@@ -195,6 +195,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] 
       .flatMap(([name, words]) => (name === undefined ? [] : { name, word: weightiest(words) }))
       .sort((a, b) => a.name.localeCompare(b.name))
   const endpoints = about('door')
+  const upstreams = about('replication').flatMap(({ word }) => (word.upstream === undefined ? [] : word.text))
   const say = ({ name, word }: { name: string; word: LatestState }): string =>
     `${oneLine(name)} ${paint(colourOf[word.style], oneLine(word.text))}`
   return [
@@ -216,6 +217,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] 
         )
       : [row('endpoints', endpoints.map(say).join(', '))]),
     ...(about('node').length > 0 ? [row('nodes', about('node').map(say).join(', '))] : []),
+    ...(upstreams.length > 0 ? [row('replication', oneLine(upstreams.join(', ')))] : []),
     ...(about('cluster').length > 0 ? [row('cluster', about('cluster').map(say).join(', '))] : []),
     ...[...made].map(([thing, { ok, fail, info }]) =>
       row(`${thing}s`, `${ok} acknowledged, ${fail} refused, ${info} unknown`),

@@ -1,6 +1,7 @@
 // Compares two builds: new failures, new data loss, and times that are significantly longer.
 import { chancesOf, mostChance, type Chance, type Figure } from './chance.ts'
 import { madeIn, type RunFile, type ScenarioEnd } from '../run-file.ts'
+import { losesTooMuch } from '../verdict/figures.ts'
 import { spreadOf, timesIn, type MeasuredTimes, type Spread, type Time } from './spread.ts'
 import { sayEndings, scenariosIn } from './summary.ts'
 
@@ -248,6 +249,7 @@ function lossesIn(before: Side, after: Side): ComparedLoss[] {
       }
     })
     if (!one && !other) return []
-    return [{ thing, before: one, after: other, worse: (other?.lost ?? 0) > 0 && (one?.lost ?? 0) === 0 }]
+    const [lostBefore, loses] = tallies.map(things => things.get(thing)?.some(losesTooMuch))
+    return [{ thing, before: one, after: other, worse: loses === true && lostBefore !== true }]
   })
 }

@@ -30,7 +30,9 @@ function worseIn({ reds, losses, outages, convergences }: Comparison): string[] 
   return [
     ...losses.flatMap(({ thing, before, after, worse }) =>
       worse && after
-        ? [`lost: ${count(after.lost, `acknowledged ${thing}`)} (before: ${before ? 'none' : 'not read back'})`]
+        ? [
+            `lost: ${count(after.lost, `acknowledged ${thing}`)} (before: ${before ? before.lost || 'none' : 'not read back'})`,
+          ]
         : [],
     ),
     ...reds

@@ -56,8 +56,22 @@ export function together(all: Tally[]): Tally[] {
       refused: sum(one => one.refused),
       unknown: sum(one => one.unknown),
       lost: lost.length === 0 && read.includes(null) ? null : lost,
+      ...longestLoss(tallies),
     }
   })
+}
+
+/** A run has no such figure if one of its losses has none. */
+function longestLoss(tallies: Tally[]): Pick<Tally, 'dataLoss'> {
+  const losses = tallies.flatMap(({ dataLoss }) => dataLoss ?? [])
+  const [longest] = losses.toSorted((a, b) => b.ms - a.ms)
+  if (!longest || tallies.some(({ lost, dataLoss }) => lost?.length && !dataLoss)) return {}
+  return { dataLoss: { ...longest, accepted: losses.every(({ accepted }) => accepted) } }
+}
+
+/** Whether acknowledged writes were lost that `limits.dataLoss` does not accept. */
+export function losesTooMuch({ lost, dataLoss }: Tally): boolean {
+  return lost !== null && lost.length > 0 && !dataLoss?.accepted
 }
 
 export function limitOf(

@@ -1,7 +1,7 @@
 // Formats times, limits and lists, so that all checks word them alike.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
-import { nobodyStates } from '../../scenario.ts'
+import { nobodyStates, setByTarget } from '../../scenario.ts'
 import { limitName } from '../../limit-names.ts'
 
 /** `at 12.34 s`: seconds since the run's start. */
@@ -31,6 +31,10 @@ export function limitOf(view: ScenarioView, name: string): AppliedLimit | undefi
 /** Whether the vendor's documentation or the target file states that limit. */
 export function isStated(view: ScenarioView, name: string): boolean {
   return !(view.begin?.boundSources?.[name] ?? '').startsWith(nobodyStates)
+}
+
+export function isSetByTarget(view: ScenarioView, name: string): boolean {
+  return view.begin?.boundSources?.[name] === setByTarget
 }
 
 export function missingLimit(name: string): string {

@@ -5,7 +5,7 @@ import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
 import type { CommandInspection } from '../setup.ts'
 import { heldLogins } from './login.ts'
-import { contentsOn, CommandWriter } from './records.ts'
+import { CommandWriter, recordsOn } from './records.ts'
 import type { DescribedTarget } from './target.ts'
 
 type Test = CommandInspection<DescribedTarget>['see']
@@ -19,7 +19,8 @@ export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandI
     ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
     ['onThisHost.read', onThisHost.read, afterSetup(listRecords)],
     ['onThisHost.readContent', onThisHost.readContent, afterSetup(readContent)],
-    ['onNodes.readContent', onNodes.readContent, afterSetup(readContentOnNodes)],
+    ['onNodes.read', onNodes.read, afterSetup(readOnNodes('read'))],
+    ['onNodes.readContent', onNodes.readContent, afterSetup(readOnNodes('readContent'))],
     ['onThisHost.logIn', onThisHost.logIn, afterSetup(logInAndOut)],
   ]
   return tests.flatMap(([key, configured, see]) => (configured === undefined ? [] : [{ key, see }]))
@@ -63,12 +64,14 @@ async function readContent({ target }: Access<DescribedTarget>, signal: AbortSig
   return 'it exits 0'
 }
 
-async function readContentOnNodes(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  const { nodes, onNodes } = access.target
-  await Promise.all(
-    dataNodesOf(nodes).map(({ name }) => contentsOn(name, onNodes.readContent ?? '', { access, prefix, signal })),
-  )
-  return 'it exits 0 on every node'
+export function readOnNodes(key: 'read' | 'readContent'): Test {
+  return async (access, signal) => {
+    const { nodes, onNodes } = access.target
+    await Promise.all(
+      dataNodesOf(nodes).map(({ name }) => recordsOn(name, key, onNodes[key] ?? '', { access, prefix, signal })),
+    )
+    return 'it exits 0 on every node'
+  }
 }
 
 async function logInAndOut({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {

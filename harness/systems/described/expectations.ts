@@ -18,6 +18,7 @@ import { killService } from './faults/kill-service.ts'
 import { stopNode } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
 import { askNodes, withFailures } from './on-nodes.ts'
+import { expectReplication } from './replication/expectation.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -125,6 +126,7 @@ export class Described implements ClusterDriver, ServiceFaults {
       every: '1s',
       look: signal => health(this.cluster.access, signal),
     })
+    await expectReplication(this.cluster.access, this.story, this.#timeouts.whole)
   }
 
   partitionFromPeers(node: ClusterNode): Fault[] {

@@ -33,7 +33,7 @@ export class CommandWriter implements Writer {
   readonly field: ContentField | undefined
   readonly #commands: DescribedTarget['onThisHost']
   readonly #refused: RegExp | undefined
-  readonly #readOnNodes: string | undefined
+  readonly #onNodes: DescribedTarget['onNodes']
 
   constructor({
     onThisHost,
@@ -41,7 +41,7 @@ export class CommandWriter implements Writer {
   }: Pick<DescribedTarget, 'onThisHost'> & Partial<Pick<DescribedTarget, 'onNodes'>>) {
     const { readContent, longestContent = usualLongestContent } = onThisHost
     this.field = readContent === undefined ? undefined : { longest: longestContent }
-    this.#readOnNodes = onNodes?.readContent
+    this.#onNodes = onNodes ?? {}
     this.#commands = onThisHost
     this.#refused = onThisHost.refused === undefined ? undefined : new RegExp(onThisHost.refused, 'm')
   }
@@ -68,23 +68,26 @@ export class CommandWriter implements Writer {
       forClients: true,
       read: (prefix, signal) => askAgain(() => this.#list(prefix, signal), signal),
     }
-    if (readContent === undefined) return [clients]
     // The nodes are compared with the same list, which is read once.
     let listed: Promise<StoredRecord[]> | undefined
     const ofClients = (prefix: string, signal: AbortSignal): Promise<StoredRecord[]> =>
-      (listed ??= askAgain(() => this.#contents(prefix, signal), signal))
-    const command = this.#readOnNodes
-    const nodes =
-      access === undefined || command === undefined
-        ? []
-        : dataNodesOf(access.target.nodes).map(({ name: node }) =>
-            readerOf(node, async (prefix, signal) => {
-              const wanted = await ofClients(prefix, signal)
-              const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>
-                contentsOn(node, command, { access, prefix, signal: until })
-              return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal })
-            }),
-          )
+      (listed ??=
+        readContent === undefined
+          ? clients.read(prefix, signal).then(names => names.map(name => ({ name })))
+          : askAgain(() => this.#contents(prefix, signal), signal))
+    const key = this.#onNodes.readContent === undefined ? 'read' : 'readContent'
+    const command = this.#onNodes[key]
+    if (access === undefined || command === undefined)
+      return [readContent === undefined ? clients : { ...clients, readContent: ofClients }]
+    const nodes = dataNodesOf(access.target.nodes).map(({ name: node }) => {
+      const reader = readerOf(node, async (prefix, signal) => {
+        const wanted = await ofClients(prefix, signal)
+        const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>
+          recordsOn(node, key, command, { access, prefix, signal: until })
+        return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal })
+      })
+      return key === 'read' ? { node, read: reader.read } : reader
+    })
     return [{ ...clients, readContent: ofClients }, ...nodes]
   }
 
@@ -133,8 +136,7 @@ export class CommandWriter implements Writer {
 
   /** The records with this prefix, as `read` prints them. */
   async names(prefix: string, signal: AbortSignal): Promise<string[]> {
-    const printed = await this.#printed('read', this.#commands.read ?? '', prefix, signal)
-    return printed.split(/\s+/).filter(name => name.startsWith(prefix))
+    return namesIn(await this.#printed('read', this.#commands.read ?? '', prefix, signal), prefix)
   }
 
   /** The records with this prefix, as `readContent` prints them. */
@@ -179,16 +181,22 @@ async function askAgain<T>(list: () => Promise<T>, signal: AbortSignal): Promise
   }
 }
 
-export async function contentsOn(
+/** The records in a node's own copy. `key` is the command's key below `onNodes`. */
+export async function recordsOn(
   node: string,
+  key: 'read' | 'readContent',
   command: string,
   { access, prefix, signal }: { access: Access; prefix: string; signal: AbortSignal },
 ): Promise<StoredRecord[]> {
   const script = `${introduced(nodeOf(access.target, node))}
 HAYWIRE_PREFIX=${quote(prefix)} sh -c ${quote(command)} </dev/null`
   const { code, stdout, stderr } = await shellOn(access, node).run(script, { signal, timeoutMs: readMs })
-  if (code === 0) return recordsIn(stdout, prefix)
-  throw new Error(`\`onNodes.readContent\` failed on ${node}: ${sayEnded({ code, stdout, printed: stderr.trim() })}`)
+  if (code === 0) return key === 'read' ? namesIn(stdout, prefix).map(name => ({ name })) : recordsIn(stdout, prefix)
+  throw new Error(`\`onNodes.${key}\` failed on ${node}: ${sayEnded({ code, stdout, printed: stderr.trim() })}`)
+}
+
+function namesIn(printed: string, prefix: string): string[] {
+  return printed.split(/\s+/).filter(name => name.startsWith(prefix))
 }
 
 /** A line for each record: its name, one space or tab, and its content. */

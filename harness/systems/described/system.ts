@@ -12,7 +12,6 @@ import { stopNodeKind } from './faults/stop-node.ts'
 import { unheardNodeKind } from './faults/unheard-node.ts'
 import { features, merged } from './features.ts'
 import { forAny } from './for-any.ts'
-import { health } from './health.ts'
 import { heldLogins } from './login.ts'
 import { productLog } from './logs.ts'
 import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
@@ -20,6 +19,7 @@ import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
 import { readings } from './readings.ts'
 import { CommandWriter } from './records.ts'
+import { healthWithReplication } from './replication/expectation.ts'
 import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
 import type { DescribedTarget } from './target.ts'
@@ -59,7 +59,7 @@ export const described = systemWith<Described, DescribedTarget>({
   async open({ cluster, story, workload }) {
     return {
       given: new Described({ cluster, story, workload }),
-      health: signal => health(cluster.access, signal),
+      health: signal => healthWithReplication(cluster.access, signal),
       close: async () => undefined,
     }
   },

@@ -1,6 +1,7 @@
 // @ts-check
 // Draws the cluster: clients at the top, then the endpoints with their pulse, the nodes, and the network between them.
 import { element, redraw, svg, unbroken } from './dom.js'
+import { replicationArrows, upstreamNow } from './replication.js'
 import { say } from './words.js'
 
 /** @import { ThingChange } from '../change.ts' */
@@ -56,6 +57,7 @@ export function drawCluster(place, moment) {
         : []),
       row('nodes', nodes.map(nodeCard)),
       network(nodes),
+      replicationArrows(nodes, index => middle(index, nodes.length)),
       element(
         'ul.facts',
         ...facts.map(({ name, style, text }) => element(`li.${style}`, `${name} `, element('b', text))),
@@ -86,6 +88,7 @@ function nodeNow(moment, { name, address }) {
     address,
     effect: hit.length > 0 ? (effect ?? 'hurt') : undefined,
     holds: moment.holder === name,
+    upstream: upstreamNow(moment, name),
     style,
     text,
   }

@@ -62,7 +62,7 @@ export function drawOutage(moment) {
 /** @param {Moment} moment */
 export function drawMade({ made }) {
   redraw(byId('made'), [...made.values()], () =>
-    [...made.values()].map(({ thing, acknowledged, refused, unknown, lost }) =>
+    [...made.values()].map(({ thing, acknowledged, refused, unknown, lost, dataLoss }) =>
       element(
         'div.tally',
         element('h2', say('label-and-value', { what: say('made-by-clients'), more: thing })),
@@ -71,16 +71,21 @@ export function drawMade({ made }) {
           counted('acknowledged', acknowledged),
           counted('refused', refused),
           counted('no-answer', unknown),
-          lost === undefined ? undefined : counted('lost', lost),
+          lost === undefined ? undefined : counted('lost', lost, dataLoss?.accepted),
         ),
+        dataLoss &&
+          element(
+            'p.data-loss',
+            say('data-loss-and-limit', { time: sayMs(dataLoss.ms), limit: sayMs(dataLoss.limitMs) }),
+          ),
       ),
     ),
   )
 }
 
 /** @param {'acknowledged' | 'refused' | 'no-answer' | 'lost'} what @param {number} count */
-function counted(what, count) {
+function counted(what, count, isAccepted = false) {
   const pair = element('div', element('dt', say(what)), element('dd', sayCount(count)))
-  if (what === 'lost') pair.className = count > 0 ? 'lost' : 'kept'
+  if (what === 'lost') pair.className = count === 0 ? 'kept' : isAccepted ? 'accepted' : 'lost'
   return pair
 }

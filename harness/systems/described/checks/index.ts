@@ -29,6 +29,7 @@ import { probesAt } from '../../../checks/analysis/surfaces.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import { features } from '../features.ts'
+import { lossWindowsOf } from '../replication/loss-windows.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -113,6 +114,7 @@ export const describedChecks: Check[] = [
       writes: records,
       readers,
       mayListTwice: true,
+      lossWindows: lossWindowsOf,
     }),
   ),
   outageShorterThanLimit({

@@ -21,7 +21,7 @@ const noRecordStoredTwice: Check = {
   needs: ['workload', 'read-back', 'stored-once'],
   applies: () => false,
   judge: view =>
-    judgeLists(view, { expected: 'each record once', canJudge: () => true }, (_, { names }) => {
+    judgeLists(view, { expected: 'each record once', wanted: readers(view), canJudge: () => true }, (_, { names }) => {
       const doubled = [...Map.groupBy(names, name => name)].filter(([, all]) => all.length > 1)
       const [first] = doubled
       return first && `${doubled.length} are listed more than once, such as ${first[0]} (${first[1].length} times)`
@@ -38,13 +38,17 @@ const recordsKeepTheirOrder: Check = {
   judge: view =>
     judgeLists(
       view,
-      { expected: 'the records in the order of their writes', canJudge: ({ contents = [] }) => contents.length > 1 },
+      {
+        expected: 'the records in the order of their writes',
+        wanted: contentReaders(view),
+        canJudge: ({ contents = [] }) => contents.length > 1,
+      },
       firstOutOfOrder,
     ),
 }
 
 export const recordChecks: Check[] = [
-  { ...contentIsIntact({ writes: records, readers }), needs: ['workload', 'content'] },
+  { ...contentIsIntact({ writes: records, readers: contentReaders }), needs: ['workload', 'content'] },
   noRecordStoredTwice,
   recordsKeepTheirOrder,
   failedWritesWorkWhenRepeated(records),
@@ -58,13 +62,20 @@ export function readers(view: ScenarioView): string[] {
   return [...new Set([readBackBy, ...[...reads, ...unread].flatMap(({ node }) => node ?? [])])]
 }
 
+/** Without the nodes that list only names, by `onNodes.read`. */
+function contentReaders(view: ScenarioView): string[] {
+  const plain = ledgerOf(view, records).reads.filter(({ contents }) => contents === undefined)
+  return readers(view).filter(reader => reader === readBackBy || !plain.some(({ node }) => node === reader))
+}
+
 function judgeLists(
   view: ScenarioView,
-  { expected, canJudge }: { expected: string; canJudge: (list: List) => boolean },
+  { expected, wanted, canJudge }: { expected: string; wanted: string[]; canJudge: (list: List) => boolean },
   wrongIn: (ledger: Ledger, list: List) => string | undefined,
 ): Verdict {
   const ledger = ledgerOf(view, records)
-  const { surfaces, missing } = finalReads(ledger, records.thing, readers(view))
+  const { surfaces: all, missing } = finalReads(ledger, records.thing, wanted)
+  const surfaces = all.filter(({ surface }) => wanted.includes(surface))
   const broken: Finding[] = []
   for (const { surface, read } of surfaces) {
     const where = `through ${surface} ${atTime(read.completed)}`

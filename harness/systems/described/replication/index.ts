@@ -1,4 +1,104 @@
-// The replication of a generic cluster.
+// Replication on a generic cluster: its direction, the replicas' own copies, and the data loss that is acceptable.
+import type { Access } from '../../../access.ts'
+import { sampleEvery } from '../../../probes/sampling.ts'
+import { stated } from '../../../scenario.ts'
+import { dataNodesOf } from '../../../target.ts'
+import { now } from '../../../time/clock.ts'
+import { eventually } from '../../../time/eventually.ts'
+import type { Observer, ObserverParts } from '../../observer.ts'
+import { always } from '../../standard-checks.ts'
+import { wordProbe } from '../checks/readings.ts'
+import { readOnNodes } from '../command-tests.ts'
 import type { Feature } from '../feature.ts'
+import { command } from '../field-schemas.ts'
+import type { DescribedTarget } from '../target.ts'
+import { directionCheck, upstreamProbe } from './direction.ts'
+import { directionNow } from './expectation.ts'
+import { presentUpstream } from './lane.ts'
+import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
+import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
+import { upstreamOf } from './upstream.ts'
 
-export const replication: Feature = {}
+/** In ms, as for the nodes' other status commands. */
+const periodMs = 2000
+
+export const replication: Feature = {
+  onNodes: { replicatesFrom: command.optional(), read: command.optional() },
+  validate({ nodes, onNodes, onThisHost, bounds: limits }, wrong) {
+    const hasPrimary = onNodes.holds !== undefined
+    if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
+      wrong(['onNodes', 'replicatesFrom'], 'needs `onNodes.isPrimary`, and at least two nodes that are not witnesses')
+    if (onNodes.read !== undefined && onThisHost.read === undefined)
+      wrong(['onNodes', 'read'], 'needs `clientCommands.read`')
+    if (limits.dataLossMs && !hasPrimary)
+      wrong(['bounds', 'dataLossMs'], 'needs `onNodes.isPrimary`, because only a fault on the primary may lose data')
+  },
+  capabilities: {
+    upstream: {
+      has: ({ onNodes }) => onNodes.replicatesFrom !== undefined,
+      called: "command that prints a node's upstream (add `onNodes.replicatesFrom`)",
+    },
+    'replica-records': {
+      has: ({ onNodes: { read, readContent, replicatesFrom } }) =>
+        read !== undefined || (readContent !== undefined && replicatesFrom !== undefined),
+      called: "command that lists a node's own records (add `onNodes.read`)",
+    },
+  },
+  questions: [
+    {
+      key: 'onNodes.replicatesFrom',
+      after: 'onNodes.isPrimary',
+      asks: 'Node command that prints the name or address of the node that it replicates from, or nothing (optional)',
+      usual: () => '',
+      tried: tryDirection,
+    },
+    {
+      key: 'onNodes.read',
+      after: 'clientCommands.read',
+      asks: "Node command that prints the records starting with $HAYWIRE_PREFIX from the node's own copy (optional)",
+      usual: () => '',
+      tried: readOnNodes('read'),
+    },
+  ],
+  trials: ({ onNodes }) =>
+    onNodes.replicatesFrom === undefined ? [] : [{ key: 'onNodes.replicatesFrom', see: tryDirection }],
+  probes: ({ nodes, onNodes }) =>
+    (onNodes.replicatesFrom === undefined ? [] : dataNodesOf(nodes)).map(({ name: node }) => ({
+      probe: upstreamProbe,
+      node,
+      awaited: true,
+      start: ({ access, looking: sampling }) =>
+        sampleEvery(periodMs, { probe: upstreamProbe, node }, signal => upstreamOf(access, node, signal), sampling),
+    })),
+  presenters: { [upstreamProbe]: presentUpstream },
+  observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
+  checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],
+  rules: { [directionCheck]: always, [replicasHaveTheSameRecords.name]: always },
+  limits: { dataLossMs: stated({ limit: 0, source: 'no acknowledged write may be lost' }) },
+}
+
+async function tryDirection(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  const { satisfied, observed } = await directionNow(access, signal)
+  if (!satisfied) throw new Error(observed)
+  return observed
+}
+
+/** Holds the first fault back until the history has the direction from before it. */
+function firstAnswers({ access, facts, history }: ObserverParts<DescribedTarget>): Observer {
+  return {
+    name: 'replication before the first fault',
+    start(signal) {
+      const since = now(history.clock)
+      return eventually(
+        'every node has reported its role and its upstream',
+        async () => {
+          const silent = dataNodesOf(access.target.nodes)
+            .map(({ name }) => name)
+            .filter(node => [wordProbe, upstreamProbe].some(probe => (facts.lastAnswer(probe, node) ?? 0) < since))
+          return { value: silent, satisfied: silent.length === 0, observed: `no answer from ${silent.join(', ')}` }
+        },
+        { within: '30s', every: '200ms', signal },
+      )
+    },
+  }
+}

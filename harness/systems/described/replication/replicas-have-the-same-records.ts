@@ -1,0 +1,89 @@
+// At the end, each node's own copy has exactly the records that clients see, so a returned node receives new writes.
+import { unknown, type Check, type ScenarioView } from '../../../check.ts'
+import { dataNodesIn } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
+import { finalReads } from '../../../checks/analysis/final-reads.ts'
+import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
+import { ledgerOf, type Ledger } from '../../../checks/analysis/ledger.ts'
+import { atTime, listed } from '../../../checks/analysis/say.ts'
+import { readBackBy } from '../records.ts'
+import { records } from '../writes.ts'
+
+export const replicasHaveTheSameRecords: Check = {
+  name: 'replicas-have-the-same-records',
+  title: 'Replicas have the same records',
+  statement:
+    "At the end, each node's own copy has the records that clients see, each once, " +
+    'including those that were written after the node returned.',
+  bounds: [],
+  needs: ['workload', 'read-back', 'replica-records'],
+  optIn: true,
+  applies: () => false,
+  judge(view) {
+    const ledger = ledgerOf(view, records)
+    const { surfaces, missing } = finalReads(ledger, records.thing, [readBackBy, ...dataNodesIn(view)])
+    const ofClients = surfaces.find(({ surface }) => surface === readBackBy)?.read
+    if (!ofClients) return unknown(missing.map(({ why }) => why).join('; '))
+    const wanted = new Set(ofClients.names)
+    const copies = surfaces
+      .filter(({ surface }) => surface !== readBackBy)
+      .map(({ surface: node, read }) => ({ node, read, returned: sinceReturn(view, ledger, node, wanted) }))
+    const broken = copies.flatMap(({ node, read, returned }): Finding[] => {
+      const has = new Set(read.names)
+      const receivesNothing = returned && returned.names.length > 0 && !returned.names.some(name => has.has(name))
+      const differences = [
+        ...sayRecords(wanted.difference(has), some => `lacks ${some}`),
+        ...(receivesNothing ? [`has received none since it returned ${atTime(returned.t)}`] : []),
+        ...sayRecords(has.difference(wanted), some => `has ${some} that clients do not see`),
+        ...sayRecords(doubledIn(read.names), some => `has ${some} more than once`),
+      ]
+      const observed = `${node} ${listed(differences)}; read ${atTime(read.completed)}`
+      return differences.length > 0
+        ? [violation('the same records on every node, each once', observed, read.completed)]
+        : []
+    })
+    const returns = copies.flatMap(({ node, returned }) => (returned ? { node, ...returned } : []))
+    return conclude({
+      broken,
+      missing: [
+        ...ledger.odd,
+        ...missing,
+        ...(wanted.size === 0 ? [finding('clients listed no record, so there was nothing to compare')] : []),
+        ...returns
+          .filter(({ names }) => names.length === 0)
+          .map(({ node }) => finding(`no record was stored after ${node} returned, so it may not receive new ones`)),
+      ],
+      seen: () =>
+        finding(
+          [
+            `${listed(copies.map(({ node }) => node))} have the same ${wanted.size} records as clients, each once`,
+            ...returns.map(({ node, names }) => `${node} received ${names.length} written after it returned`),
+          ].join('; '),
+          ...surfaces.map(({ read }) => read.completed),
+        ),
+    })
+  },
+}
+
+/** The stored records that were sent after the node's last fault had been healed; undefined if it had no fault. */
+function sinceReturn(
+  view: ScenarioView,
+  { made }: Ledger,
+  node: string,
+  stored: Set<string>,
+): { t: number; names: string[] } | undefined {
+  const faults = faultsOf(view).filter(fault => fault.node === node)
+  if (faults.length === 0) return undefined
+  const t = Math.max(...faults.map(ended))
+  return { t, names: [...stored].filter(name => made.get(name)?.acknowledged.some(({ invoked }) => invoked > t)) }
+}
+
+function doubledIn(names: string[]): Set<string> {
+  return new Set([...Map.groupBy(names, name => name)].flatMap(([name, all]) => (all.length > 1 ? name : [])))
+}
+
+function sayRecords(names: Set<string>, say: (some: string) => string): string[] {
+  const [first] = names
+  if (first === undefined) return []
+  return [say(names.size === 1 ? `1 record (${first})` : `${names.size} records (${first}, …)`)]
+}

@@ -1,0 +1,100 @@
+// The checks of replication on literal histories: its direction, and the replicas' own copies.
+import { describe, expect, test } from 'vitest'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
+import { operation, readBack, repeat, said, write } from '../../checks/operations.ts'
+import { hit, judged, primary, state, stored, writes } from './replicated.ts'
+
+describe('standbys-follow-the-primary', () => {
+  const before = state(0, 10, 'a', { b: 'a', c: 'a' })
+  const direction = (...events: HistoryEvent[][]): string =>
+    said(judged('standbys-follow-the-primary', {}, hit(10, 20, 'a'), ...events))
+
+  test('names each direction of a failover and a failback', () => {
+    expect(
+      direction(
+        before,
+        state(20, 25, 'b', { c: 'b' }),
+        state(25, 40, 'b', { a: 'b', c: 'b' }),
+        hit(40, 50, 'b'),
+        state(50, 100, 'a', { b: 'a', c: 'vip' }),
+      ),
+    ).toBe('pass: replication ran a → b and c, then b → a and c, then a → b and c')
+  })
+
+  test.each([
+    [{ c: 'b' }, 'a does not replicate from any node, while b is primary'],
+    [{ a: 'b', b: 'a', c: 'b' }, 'the primary b replicates from a'],
+    [{ a: 'b', b: 'vip', c: 'b' }, 'the primary b replicates from vip'],
+    [{ a: 'a', c: 'b' }, 'a replicates from a, which does not lead to the primary b'],
+    [{ a: 'b', c: 'db-9' }, 'c replicates from "db-9", which does not identify a node or an endpoint'],
+  ])('fails for %j after the recovery', (upstreams, why) => {
+    expect(direction(before, state(20, 100, 'b', upstreams))).toContain(
+      `fail: expected every standby to replicate from the primary within 30 s (convergence); ${why}`,
+    )
+  })
+
+  test('fails for a wrong direction before the first fault', () => {
+    expect(direction(state(0, 10, 'a', { b: 'a' }), state(20, 100, 'b', { a: 'b', c: 'b' }))).toMatch(
+      /^fail: .*before the first fault, c does not replicate/,
+    )
+  })
+
+  test('fails if replication stops during the watch, or starts too late', () => {
+    const [right, wrong] = [{ a: 'b', c: 'b' }, { c: 'b' }]
+    expect(direction(before, state(20, 90, 'b', right), state(90, 100, 'b', wrong))).toMatch(/^fail/)
+    expect(direction(before, state(20, 55, 'b', wrong), state(55, 100, 'b', right))).toMatch(/^fail/)
+  })
+
+  test('gives the standbys time again if the cluster fails back by itself', () => {
+    const failedOver = [before, state(20, 60, 'b', { a: 'b', c: 'b' })]
+    const failedBack = state(65, 100, 'a', { b: 'a', c: 'a' })
+    expect(direction(...failedOver, state(60, 65, 'a', {}), failedBack)).toMatch(/^pass/)
+    expect(direction(...failedOver, state(60, 100, 'a', { b: 'a' }))).toMatch(/^fail/)
+  })
+
+  test.each([
+    ['before the fault', [state(20, 100, 'b', { a: 'b', c: 'b' })]],
+    ['after the heal', [before, primary(20, 100, 'b')]],
+    ['at the end', [before, state(20, 40, 'b', { a: 'b', c: 'b' }), primary(40, 100, 'b')]],
+  ])('is unknown without answers %s', (_, events) => {
+    expect(direction(...events)).toMatch(/^unknown: the direction of replication/)
+  })
+})
+
+describe('replicas-have-the-same-records', () => {
+  const others = [stored('clients', 5, 15, 30), stored('b', 5, 15, 30), stored('c', 5, 15, 30)]
+  const copies = (...events: HistoryEvent[][]): string =>
+    said(judged('replicas-have-the-same-records', {}, hit(10, 20, 'a'), writes(5, 15, 30), ...others, ...events))
+
+  test('passes, also if Haywire repeats a write without a clear answer afterwards', () => {
+    expect(copies(stored('a', 5, 15, 30), write(11, 'r11', 'info'), repeat(102, 'r11', 'ok'))).toBe(
+      'pass: a, b and c have the same 3 records as clients, each once; a received 1 written after it returned',
+    )
+  })
+
+  test.each([
+    [[5, 15], 'a lacks 1 record (r30) and has received none since it returned at 20 s'],
+    [[5, 9, 15, 30], 'a has 1 record (r9) that clients do not see'],
+    [[5, 5, 15, 15, 30], 'a has 2 records (r15, …) more than once'],
+  ])('fails if a node has %j', (times, why) => {
+    expect(copies(stored('a', ...times))).toBe(
+      `fail: expected the same records on every node, each once; ${why}; read at 101.1 s`,
+    )
+  })
+
+  test('is unknown if a node was not read, or nothing was written after it returned', () => {
+    expect(copies()).toBe('unknown: the records were never read back through a')
+    expect(copies(stored('a', 5, 15, 30), hit(40, 50, 'c'))).toMatch(/^unknown: no record was stored after c returned/)
+  })
+
+  test('nodes that list only names are not asked for content or order', () => {
+    const events = [
+      write(1, 'x', 'ok', 'one'),
+      write(2, 'y', 'ok', 'two'),
+      readBack(101, 'clients', ['x', 'one'], ['y', 'two']),
+      operation(101, { f: 'read', node: 'a' }, { phase: 'ok', value: ['x', 'y'] }),
+    ]
+    const verdicts = ['content-is-intact', 'records-keep-their-order'].map(check => judged(check, {}, ...events))
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual(['pass', 'pass'])
+  })
+})
