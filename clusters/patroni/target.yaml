@@ -27,6 +27,11 @@ clientCommands:
   read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
   readContent: list-records service=demo
   remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
+faults:
+  switchover:
+    do: /usr/local/sbin/switch-over
+    undo: |
+      curl -sSf -X PATCH -d '{"synchronous_node_count": null}' http://$HAYWIRE_ADDRESS:8008/config
 guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
