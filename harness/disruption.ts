@@ -3,7 +3,7 @@
 /** The values that each key of a `Disruption` may have. */
 export const disruptionValues = {
   failure: ['node-loss', 'partition', 'blips', 'graceful-stop', 'upgrade', 'disk-full', 'degraded', 'overlapping'],
-  affects: ['primary', 'standby', 'all'],
+  affects: ['primary', 'standby', 'several', 'all'],
   primary: ['may-move', 'stays'],
   duringUpgrade: [true, false],
   checkSurvivors: [true, false],
@@ -26,7 +26,7 @@ export interface Disruption {
    * - `overlapping`: several faults, where one may begin before the cluster has recovered from the last.
    */
   failure?: ValueOf<'failure'>
-  /** The nodes that the fault hits. Default: `primary`. */
+  /** The nodes that the fault hits. `several` is more than one at a time, so quorum may be lost. Default: `primary`. */
   affects?: ValueOf<'affects'>
   /**
    * `stays` forbids a failover and any outage; the scenario must then call `t.expectPrimaryStays()`. It is the

@@ -53,7 +53,7 @@ async function hazardIn(target: Target, scenario: Scenario): Promise<string | un
 
 async function tooMuchOf(target: Target, scenario: Scenario): Promise<string | undefined> {
   const allowed = `the target ${target.name} may lose only one node at a time (\`blastRadius\` in its file)`
-  if (scenario.destroys) return `${allowed}, and this scenario destroys the cluster`
+  if (scenario.destroys && !scenario.needs.includes('wipe')) return `${allowed}, and this scenario destroys the cluster`
   const broken = await dryRun(target, scenario)
   return broken.length > 1 || broken.length === target.nodes.length
     ? `${allowed}, and this scenario breaks ${broken.join(' and ')}${broken.length > 1 ? ' at once' : ', the only node'}`

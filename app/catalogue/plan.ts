@@ -51,6 +51,8 @@ function printTarget(target: Target, say: Say): void {
 }
 
 function damageBy({ destroys, needs }: CatalogueEntry): string {
+  if (needs.includes('wipe'))
+    return "This scenario deletes a standby's data. If the node cannot copy it from the others, you have to restore it."
   if (destroys === 'for a while')
     return 'This scenario removes the cluster and deploys it again. If it fails in between, no cluster is left.'
   const damage = needs.includes('upgrade') ? 'The nodes keep their new version' : 'This scenario destroys the cluster'

@@ -1,9 +1,9 @@
 name: etcd
 system: described
 nodes:
-  - { name: etcd-1, addresses: { public: 192.0.2.11 } }
-  - { name: etcd-2, addresses: { public: 192.0.2.12 } }
-  - { name: etcd-3, addresses: { public: 192.0.2.13 } }
+  - { name: etcd-1, site: east, addresses: { public: 192.0.2.11 } }
+  - { name: etcd-2, site: west, addresses: { public: 192.0.2.12 } }
+  - { name: etcd-3, site: west, addresses: { public: 192.0.2.13 } }
 endpoints: { health: 'http://NODE:2379/health' }
 onNodes:
   # True if this member reports itself as the leader.
@@ -12,10 +12,16 @@ onNodes:
   stop: systemctl stop etcd
   start: systemctl start etcd
   services: [etcd]
+  readContent: etcd-records etcdctl --consistency=s
+  wipe: etcd-wipe
+  isEmpty: test ! -e /var/lib/etcd/default/member
 clientCommands:
-  write: etcd-any put "$HAYWIRE_NAME" 1
+  write: etcd-any put -- "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
   read: etcd-any get --prefix --keys-only "$HAYWIRE_PREFIX"
+  readContent: etcd-records etcd-any
   remove: etcd-any del --prefix "$HAYWIRE_PREFIX"
+faults:
+  switchover: etcdctl move-leader "$(etcdctl member list | awk -F', ' -v name="$HAYWIRE_CANDIDATE" '$3 == name { print $1 }')"
 guarantees: [minority-holds-nothing, no-automatic-failback]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }

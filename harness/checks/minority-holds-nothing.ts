@@ -4,7 +4,7 @@ import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
-import { named } from './analysis/faults.ts'
+import { faultsOf, named } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import { attemptsOf } from './analysis/ledger.ts'
@@ -47,6 +47,10 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
     bounds: ['giveUpMs'],
     tolerances: [timeToGiveUp, ...samplingTolerances],
     applies: view => evidenceOf(view).samples.has('flight') && withoutMajority(view).length > 0,
+    unwatched: view =>
+      minoritiesOf(view).length === 0 && faultsOf(view).length > 0 && faultsOf(view).every(({ effect }) => effect === 'off')
+        ? 'a majority of the nodes remained'
+        : undefined,
     judge(view) {
       const { held, missing, tolerated = [] } = facts.holders(view)
       const minorities = minoritiesOf(view)

@@ -18,8 +18,13 @@ export interface ScenarioContext {
   /** The scenario's record of steps. `story.expect()` adds an assertion of your own. */
   story: Story
 
-  /** Asks the cluster which node is the primary now. */
-  primary: () => Promise<ClusterNode>
+  /** Asks the cluster which node is the primary now. While some nodes are lost, pass the others as `among`. */
+  primary: (among?: readonly ClusterNode[]) => Promise<ClusterNode>
+  /**
+   * Whether these nodes have to serve without the others: they are a majority, or the target guarantees
+   * `last-node-serves`. False if all of them are witnesses. For generic clusters only.
+   */
+  mustServe: (nodes: readonly ClusterNode[]) => boolean
   /**
    * Waits until one of these nodes serves clients and writes are acknowledged. If every node of the cluster is meant
    * to serve, each of these must. Fails the scenario at the outage limit.
@@ -42,17 +47,29 @@ export interface ScenarioContext {
 
   /** The services that may be killed or paused (`onNodes.services`). Empty unless the cluster is a generic one. */
   services: readonly string[]
-  /** A fault that kills one of `services` on a node. Needs `services`. */
-  killService: (node: ClusterNode, service: string) => Fault
+  /** Those of `services` that run on this node now; in a dry run, all. Needs `services` and `root-shell`. */
+  servicesOn: (node: ClusterNode) => Promise<readonly string[]>
+  /**
+   * A fault that kills one of `services` on a node. With `mayStayDown`, that node's own endpoints need not answer until
+   * the heal. Needs `services`.
+   */
+  killService: (node: ClusterNode, service: string, options?: { mayStayDown?: boolean }) => Fault
   /** A fault that pauses one of `services`: it keeps its connections and does not respond. Needs `services`. */
   pauseService: (node: ClusterNode, service: string) => Fault
   /** A fault that stops a node gracefully, with the target's `onNodes.stop`. Needs `stop`. */
   stopNode: (node: ClusterNode) => Fault
   /**
-   * The faults, for `cluster.injectAll()`, that partition a node from its peers while clients still reach every node.
-   * For generic clusters only. Needs `packet-filter`.
+   * The faults, for `cluster.injectAll()`, that partition a node, or a group of nodes, from the others while clients
+   * still reach every node. A group should be the smaller side. For generic clusters only. Needs `packet-filter`.
    */
-  partitionFromPeers: (node: ClusterNode) => Fault[]
+  partitionFromPeers: (nodes: ClusterNode | readonly ClusterNode[]) => Fault[]
+  /** A fault that blocks a node on all other nodes, so that the partition outlasts its reboot. Needs `packet-filter`. */
+  partitionAtPeers: (node: ClusterNode) => Fault
+  /**
+   * A fault that stops a standby and deletes its data with `onNodes.wipe`. It is refused unless the cluster is healthy.
+   * Needs `wipe`, which makes the scenario destructive: a real cluster requires `--destroy`.
+   */
+  wipeNode: (node: ClusterNode) => Fault
 
   /** All nodes, in the order in which to upgrade them. Needs `upgrade`. */
   upgradeOrder: () => Promise<ClusterNode[]>
@@ -71,7 +88,7 @@ export type BasicDriver = Pick<
 /** The faults that only a generic cluster's target file describes. */
 export type ServiceFaults = Pick<
   ScenarioContext,
-  'services' | 'killService' | 'pauseService' | 'stopNode' | 'partitionFromPeers'
+  'mustServe' | 'servicesOn' | 'partitionAtPeers' | 'wipeNode' | 'services' | 'killService' | 'pauseService' | 'stopNode' | 'partitionFromPeers'
 >
 
 export interface Upgrades {
@@ -102,7 +119,8 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     signal: story.signal,
     dryRun: story.dryRun,
     story,
-    primary: () => driver.primary(),
+    primary: among => driver.primary(among),
+    mustServe: nodes => driver.mustServe?.(nodes) ?? unavailable('mustServe'),
     expectServed: by => driver.expectServed(by),
     expectPrimaryStays: primary => driver.expectPrimaryStays(primary),
     expectHealthy: () => driver.expectHealthy(),
@@ -110,10 +128,13 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     step: (title, action) => story.step(title, action),
     observe: (name, node, source) => observe(driver, name, node, source),
     services,
-    killService: (node, service) => driver.killService?.(node, service) ?? unavailable('killService'),
+    servicesOn: node => driver.servicesOn?.(node) ?? unavailable('servicesOn'),
+    killService: (node, service, options) => driver.killService?.(node, service, options) ?? unavailable('killService'),
     pauseService: (node, service) => driver.pauseService?.(node, service) ?? unavailable('pauseService'),
     stopNode: node => driver.stopNode?.(node) ?? unavailable('stopNode'),
-    partitionFromPeers: node => driver.partitionFromPeers?.(node) ?? unavailable('partitionFromPeers'),
+    partitionFromPeers: nodes => driver.partitionFromPeers?.(nodes) ?? unavailable('partitionFromPeers'),
+    partitionAtPeers: node => driver.partitionAtPeers?.(node) ?? unavailable('partitionAtPeers'),
+    wipeNode: node => driver.wipeNode?.(node) ?? unavailable('wipeNode'),
     upgradeOrder: () => upgrades.inTurn(),
     upgrade: node => upgrades.upgrade(node),
     rollBackUpgrades: () => upgrades.bringBack(),

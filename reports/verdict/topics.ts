@@ -4,7 +4,7 @@
 const topics: [id: RegExp, topic: string][] = [
   [/^no-acknowledged-[a-z-]+-lost$/, 'data loss'],
   [/^(one-[a-z-]+-at-a-time|business-vms-run-once)$/, 'split brain'],
-  [/^minority-holds-nothing$/, 'quorum'],
+  [/^(minority-holds-nothing|no-write-without-quorum)$/, 'quorum'],
   [/^(gives-up-before-takeover|service-is-held)$/, 'failover'],
   [/^no-automatic-failback$/, 'failback'],
   [/^outage-shorter-than-bound$/, 'outage'],

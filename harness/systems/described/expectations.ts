@@ -15,10 +15,13 @@ import type { Load } from '../system.ts'
 import { timeoutsFor } from './limits.ts'
 import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
-import { stopNode } from './faults/stop-node.ts'
+import { stopNode, thoseThatRun } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
 import { askNodes, withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
+import { mustServe } from './quorum/must-serve.ts'
+import { partitionAtPeers } from './quorum/partition-at-peers.ts'
+import { wipeNode } from './quorum/wipe-node.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -47,12 +50,12 @@ export class Described implements ClusterDriver, ServiceFaults {
     this.detectionTime = this.#timeouts.noticed
   }
 
-  async primary(): Promise<ClusterNode> {
+  async primary(among = this.cluster.nodes): Promise<ClusterNode> {
     // Nodes are not asked at the same instant, so a failover may happen in between.
     const { value } = await eventually(
       'exactly one node is primary (`isPrimary`)',
       async signal => {
-        const { holding, explained } = await this.#holding(this.cluster.dataNodes, signal)
+        const { holding, explained } = await this.#holding(dataNodesOf(among), signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
       },
       { within: primaryWithin, every: '500ms', signal: this.story.signal },
@@ -129,17 +132,40 @@ export class Described implements ClusterDriver, ServiceFaults {
     await expectReplication(this.cluster.access, this.story, this.#timeouts.whole)
   }
 
-  partitionFromPeers(node: ClusterNode): Fault[] {
-    const others = othersThan(node, this.cluster)
-    return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]
+  mustServe(nodes: readonly ClusterNode[]): boolean {
+    return mustServe(nodes, this.cluster.target)
+  }
+
+  partitionFromPeers(nodes: ClusterNode | readonly ClusterNode[]): Fault[] {
+    const side = [nodes].flat()
+    return side.flatMap(node => {
+      const others = othersThan(node, this.cluster).filter(other => !side.some(({ name }) => name === other.name))
+      return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]
+    })
+  }
+
+  partitionAtPeers(node: ClusterNode): Fault {
+    return partitionAtPeers(node, othersThan(node, this.cluster))
+  }
+
+  wipeNode(node: ClusterNode): Fault {
+    return wipeNode(node, this.cluster.target)
+  }
+
+  async servicesOn(node: ClusterNode): Promise<readonly string[]> {
+    const { dryRun, signal } = this.story
+    if (dryRun) return this.services
+    const running = await thoseThatRun(this.services, node.name, { access: this.cluster.access, signal })
+    if (running.length === 0) throw new Error(`none of \`onNodes.services\` runs on ${node}`)
+    return running
   }
 
   get services(): readonly string[] {
     return this.cluster.target.onNodes.services ?? []
   }
 
-  killService(node: ClusterNode, service: string): Fault {
-    return killService(node, service, this.cluster.target.onNodes.start)
+  killService(node: ClusterNode, service: string, options?: { mayStayDown?: boolean }): Fault {
+    return killService(node, service, this.cluster.target.onNodes.start, options)
   }
 
   pauseService(node: ClusterNode, service: string): Fault {
@@ -168,8 +194,8 @@ export class Described implements ClusterDriver, ServiceFaults {
 
 /** For dry runs: no node is asked, and the first one counts as the primary. */
 export class RehearsedDescribed extends Described {
-  override async primary(): Promise<ClusterNode> {
-    const [first] = this.cluster.dataNodes
+  override async primary(among = this.cluster.nodes): Promise<ClusterNode> {
+    const [first] = dataNodesOf(among)
     if (!first) throw new Error('the cluster has no nodes')
     return first
   }

@@ -27,6 +27,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
       ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }),
     },
     limit: '30min',
+    ...(needs.includes('wipe') && { destroys: 'for a while' }),
     // A fault on every node does not have to know which one is the primary.
     needs: losesQuorum(facts) ? needs : [...needs, 'holder'],
     uses: ['workload', 'recorder'],

@@ -80,6 +80,7 @@ export interface DescribedLogs {
 export const guaranteeNames = [
   'no-automatic-failback',
   'minority-holds-nothing',
+  'last-node-serves',
   'lost-nodes-are-told',
   'no-record-stored-twice',
   'records-keep-their-order',

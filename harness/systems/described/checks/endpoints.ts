@@ -1,9 +1,9 @@
 // The endpoints of a generic cluster, as the run's first event lists them.
 import { analyzeEndpoints, type EndpointFacts } from '../../../checks/analysis/availability.ts'
 import { isRecord, lacks } from '../../../checks/analysis/evidence.ts'
-import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import type { ScenarioView } from '../../../check.ts'
 import { message } from '../../../message.ts'
+import { withoutQuorum } from '../quorum/outages.ts'
 
 /** The longest gap between samples: ten missed connection attempts, and ten missed requests. In ms. */
 const gapMs = { tcp: 1000, http: 5000 }
@@ -36,7 +36,7 @@ export function byMajority(view: ScenarioView): boolean {
 export const endpoints = analyzeEndpoints(
   endpointsIn,
   {
-    when: view => (byMajority(view) ? withoutMajority(view) : []),
+    when: withoutQuorum,
     until: message('reason.majority-of-nodes-was-back', 'a majority of the nodes was back'),
   },
   { nodesNeedEachOther: true },

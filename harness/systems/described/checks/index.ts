@@ -30,6 +30,7 @@ import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-no
 import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import { features } from '../features.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
+import { withoutQuorum } from '../quorum/outages.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -128,7 +129,7 @@ export const describedChecks: Check[] = [
     statement: 'Writes never stall for longer than the limit.',
     writes: records,
     nobodyMayServe: view => ({
-      surely: byMajority(view) ? withoutMajority(view) : [],
+      surely: withoutQuorum(view),
       inDoubt: [],
     }),
   }),

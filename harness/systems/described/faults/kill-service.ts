@@ -5,14 +5,14 @@ import { killProcess, killProcessKind, killProcessWith } from '../../../faults/k
 import { runFor } from '../../../own-commands.ts'
 import { onService } from '../services.ts'
 
-type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: string }
+type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: string; mayStayDown?: boolean }
 
-export function killService(node: NodeLike, service: string, start: string | undefined): Fault<Killed> {
+export function killService(node: NodeLike, service: string, start: string | undefined, { mayStayDown = false } = {}): Fault<Killed> {
   const { parameters, title } = onService(service, node, { whole: killProcess, alone: killProcessWith })
   return {
     kind: 'kill-service',
     node: nameOf(node),
-    parameters: { ...parameters, ...(start === undefined ? {} : { start }) },
+    parameters: { ...parameters, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) },
     title,
   }
 }
@@ -23,10 +23,11 @@ export const killServiceKind: FaultKind<Killed> = {
   what: 'Kills a service from `onNodes.services` with SIGKILL.',
   details:
     'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
+  effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
 
-  async prepare({ start, ...parameters }, node, context) {
+  async prepare({ start, mayStayDown, ...parameters }, node, context) {
     const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters
-    return { ...found, ...(start === undefined ? {} : { start }) }
+    return { ...found, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) }
   },
 
   async heal(parameters, node, context) {

@@ -75,8 +75,8 @@ export const stopNodeKind: FaultKind<StopNode> = {
   undo: ({ start }, node) => `on ${node}: ${start}`,
 }
 
-async function thoseThatRun(
-  services: string[],
+export async function thoseThatRun(
+  services: readonly string[],
   node: string,
   context: Pick<FaultContext, 'access' | 'signal'>,
 ): Promise<string[]> {

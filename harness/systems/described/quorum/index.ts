@@ -1,4 +1,87 @@
-// The quorum of a generic cluster.
+// Failures of several nodes of a generic cluster, loss of quorum, and a node that rejoins without data.
+import type { Access } from '../../../access.ts'
+import { dataNodesOf } from '../../../target.ts'
+import { withNodes } from '../../capability.ts'
 import type { Feature } from '../feature.ts'
+import { command } from '../field-schemas.ts'
+import type { DescribedTarget } from '../target.ts'
+import { noWriteWithoutQuorum } from './no-write-without-quorum.ts'
+import { partitionAtPeersKind } from './partition-at-peers.ts'
+import { isEmptyNode, wipeNodeKind } from './wipe-node.ts'
 
-export const quorum: Feature = {}
+/** The keys of `onNodes` without which a wipe would be unsafe or unproven, by their names in a target file. */
+const neededToWipe = { isEmpty: 'isEmpty', stop: 'stop', start: 'start', holds: 'isPrimary', whole: 'healthCheck' }
+
+export const quorum: Feature = {
+  onNodes: { wipe: command.optional(), isEmpty: command.optional() },
+
+  validate({ onNodes, promises: guarantees, nodes }, wrong) {
+    const lacking = Object.entries(neededToWipe).filter(([key]) => !onNodes[key as keyof typeof neededToWipe])
+    if (onNodes.wipe !== undefined && lacking.length > 0)
+      wrong(['onNodes', 'wipe'], `needs ${lacking.map(([, name]) => `\`onNodes.${name}\``).join(' and ')}`)
+    if (!guarantees.includes('last-node-serves')) return
+    if (guarantees.includes('minority-holds-nothing'))
+      wrong(['promises'], '`last-node-serves` contradicts `minority-holds-nothing`: remove one of them')
+    else if (dataNodesOf(nodes).length < nodes.length)
+      wrong(['promises'], '`last-node-serves` cannot hold if the last node is a witness')
+  },
+
+  capabilities: {
+    'quorum-rule': {
+      has: ({ promises: guarantees }) =>
+        guarantees.includes('minority-holds-nothing') || guarantees.includes('last-node-serves'),
+      called: 'rule for a minority (add `minority-holds-nothing` or `last-node-serves` to `guarantees`)',
+    },
+    'three-nodes': {
+      has: ({ nodes }) => nodes.length >= 3,
+      called: 'third node',
+      remedy: { name: 'a third node', apply: target => withNodes(target, 3) },
+    },
+    sites: {
+      has: ({ nodes }) => nodes.every(({ site }) => site !== undefined) && nodes.some(({ site }) => site !== nodes[0]?.site),
+      called: 'second site (add `site` to each node)',
+      remedy: {
+        name: 'two or more sites (`site` of each node)',
+        apply: target => ({ ...target, nodes: target.nodes.map(node => ({ ...node, site: node.site ?? node.name })) }),
+      },
+    },
+    wipe: {
+      has: ({ onNodes, nodes }) => onNodes.wipe !== undefined && dataNodesOf(nodes).length > 1,
+      called: "command that deletes a standby's data (add `onNodes.wipe` and `.isEmpty`)",
+      remedy: {
+        name: "a command that deletes a standby's data (`onNodes.wipe` and `.isEmpty`)",
+        apply: target => ({ ...target, onNodes: { ...target.onNodes, wipe: ':', isEmpty: ':' } }),
+      },
+    },
+  },
+
+  questions: [
+    {
+      key: 'onNodes.isEmpty',
+      after: 'onNodes.start',
+      asks: 'Node command that exits 0 if the node has no data, to test a rejoin with an empty disk (optional)',
+      usual: () => '',
+      tried: everyNodeHasData,
+    },
+    {
+      key: 'onNodes.wipe',
+      after: 'onNodes.isEmpty',
+      asks: "Node command that deletes a stopped standby's data (optional; not run now, and never without --destroy)",
+      usual: () => '',
+    },
+  ],
+  trials: ({ onNodes }) => (onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData }]),
+
+  faults: [partitionAtPeersKind, wipeNodeKind],
+  checks: [noWriteWithoutQuorum],
+  rules: { [noWriteWithoutQuorum.name]: ({ affects, failure }) => affects === 'several' || failure === 'overlapping' },
+}
+
+async function everyNodeHasData(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  const { isEmpty = '' } = access.target.onNodes
+  const names = dataNodesOf(access.target.nodes).map(({ name }) => name)
+  const answers = await Promise.all(names.map(name => isEmptyNode(name, isEmpty, { access, signal })))
+  const empty = names.filter((_, index) => answers[index])
+  if (empty.length > 0) throw new Error(`it exited 0 on ${empty.join(' and ')}; it must fail on a node that has data`)
+  return `${names.join(', ')} have data`
+}

@@ -1,0 +1,34 @@
+// The primary loses power, and boots into a partition. It must not resume its old role, or form a cluster of its own.
+import { othersThan, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Former primary boots while partitioned: it does not serve, and rejoins later',
+    needs: ['power', 'packet-filter', 'three-nodes', 'majority'],
+    disruption: { failure: 'partition', checkSurvivors: false },
+    checks: ['service-stays'],
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+    const others = othersThan(primary, t.cluster)
+    await t.expectServed([primary])
+
+    t.stage('fault')
+    // The partition comes first, because only a running node can send the packets that prove it.
+    await using partition = await t.cluster.inject(t.partitionAtPeers(primary), { for: '30min' })
+    await using powerLoss = await t.cluster.inject(powerOff(primary), { atOnce: true })
+    t.stage('observe')
+    await t.expectServed(others)
+    const successor = await t.primary(others)
+    await powerLoss.heal()
+    await t.expectPrimaryStays(successor)
+    await t.expectServed(others)
+
+    t.stage('heal')
+    await partition.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

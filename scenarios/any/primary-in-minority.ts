@@ -1,0 +1,33 @@
+// A partition leaves the primary in the largest possible minority. It must step down even if it still reaches a
+// standby, and the majority must take over.
+import { othersThan, scenario } from 'haywire'
+
+export default scenario(
+  {
+    title: 'Primary in the minority of a partition: it steps down, and the majority serves',
+    needs: ['packet-filter', 'three-nodes', 'majority'],
+    disruption: { failure: 'partition' },
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+    await t.expectServed([primary])
+    const others = othersThan(primary, t.cluster)
+    // The majority needs a node with data.
+    const companions = Math.min(Math.ceil(t.cluster.nodes.length / 2) - 2, t.cluster.dataNodes.length - 2)
+    const minority = [primary, ...others.slice(0, companions)]
+    const majority = others.slice(companions)
+
+    t.stage('fault')
+    await using partition = await t.cluster.injectAll(t.partitionFromPeers(minority))
+    t.stage('observe')
+    await t.expectServed(majority)
+    await partition.hold(t.detectionTime, t.signal)
+    await t.expectServed(majority)
+
+    t.stage('heal')
+    await partition.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

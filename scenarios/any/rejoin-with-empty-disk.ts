@@ -1,0 +1,29 @@
+// A standby loses all its data, as after a disk replacement. It must copy the data again, and disturb nobody.
+import { othersThan, scenario } from 'haywire'
+
+export default scenario(
+  {
+    title: "A standby's data is deleted: it rejoins, with no failover and no data loss",
+    needs: ['wipe'],
+    disruption: { failure: 'graceful-stop', affects: 'standby' },
+    systems: ['described'],
+  },
+  async t => {
+    await t.expectHealthy()
+    const primary = await t.primary()
+    // The standby should have records to lose.
+    await t.expectServed([primary])
+
+    t.stage('fault')
+    await using fault = await t.cluster.inject(t.wipeNode(othersThan(primary, t.cluster)[0]))
+    t.stage('observe')
+    await t.expectServed([primary])
+    await t.expectPrimaryStays(primary)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+    await t.expectServed([primary])
+  },
+)

@@ -1,0 +1,28 @@
+// Each node is shut down and started again, as for a kernel update. The primary is last.
+import { othersThan, scenario } from 'haywire'
+import { shutDown } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Rolling reboot: clients are served, and every node rejoins',
+    needs: ['power', 'root-shell'],
+    disruption: { failure: 'graceful-stop' },
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+    await t.expectServed([primary])
+
+    for (const node of [...othersThan(primary, t.cluster), primary]) {
+      t.stage('fault')
+      await using fault = await t.cluster.inject(shutDown(node))
+      t.stage('observe')
+      await t.expectServed(othersThan(node, t.cluster))
+
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+    }
+  },
+)

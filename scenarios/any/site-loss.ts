@@ -1,0 +1,32 @@
+// Each site loses power in turn, beginning with the primary's. The other sites serve if they are a majority.
+import { message, scenario } from 'haywire'
+import { powerOff } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Each site loses power in turn: a majority serves, a minority stops, no data loss',
+    needs: ['power', 'sites', 'quorum-rule'],
+    disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
+    systems: ['described'],
+  },
+  async t => {
+    const { nodes } = t.cluster
+    await t.expectServed(nodes)
+
+    for (const site of new Set([await t.primary(), ...nodes].map(node => node.site ?? '')))
+      await t.step(message('step.site-lost', 'the site {site} loses power', { site }), async () => {
+        const survivors = nodes.filter(node => node.site !== site)
+        t.stage('fault')
+        await using loss = await t.cluster.injectAll(nodes.filter(node => node.site === site).map(powerOff))
+        t.stage('observe')
+        if (t.mustServe(survivors)) await t.expectServed(survivors)
+        await loss.hold(t.detectionTime, t.signal)
+
+        t.stage('heal')
+        await loss.heal()
+        t.stage('settle')
+        await t.expectHealthy()
+        await t.expectServed(nodes)
+      })
+  },
+)

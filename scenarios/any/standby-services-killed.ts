@@ -1,0 +1,29 @@
+// Each service that runs on a standby is killed in turn. Clients must not notice.
+import { othersThan, scenario } from 'haywire'
+
+export default scenario(
+  {
+    title: 'Services of a standby are killed: no failover, no outage',
+    needs: ['root-shell', 'services'],
+    disruption: { failure: 'degraded', affects: 'standby' },
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+    const [standby] = othersThan(primary, t.cluster)
+    await t.expectServed([primary])
+
+    for (const service of await t.servicesOn(standby)) {
+      t.stage('fault')
+      await using fault = await t.cluster.inject(t.killService(standby, service, { mayStayDown: true }))
+      t.stage('observe')
+      await t.expectPrimaryStays(primary)
+      await t.expectServed([primary])
+
+      t.stage('heal')
+      await fault.heal()
+      t.stage('settle')
+      await t.expectHealthy()
+    }
+  },
+)
