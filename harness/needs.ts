@@ -43,9 +43,11 @@ const generic = [
   'named-checks-primary', // `checks` that name the primary all the time
   'no-failback',
   'primary', // `onNodes.isPrimary`
+  'quorum-rule', // the guarantee `minority-holds-nothing` or `last-node-serves`
   'read-back',
   'replica-records', // `onNodes.read`
   'services',
+  'sites', // every node has a `site`, and there are two or more
   'stop',
   'stored-in-order',
   'stored-once',
@@ -54,6 +56,7 @@ const generic = [
   'upstream', // `onNodes.replicatesFrom`
   'whole', // the earlier name of `health-check`
   'whole-command',
+  'wipe', // `onNodes.wipe`
 ] as const
 
 /** A product's own capabilities, and the pages and commands that it may show. */

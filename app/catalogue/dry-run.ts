@@ -21,11 +21,14 @@ export async function dryRun(
   const unreachable = new Proxy(
     {},
     {
-      get: (_, name) => () => {
-        throw new ClusterUsedInDryRun(
-          `${scenario.id} uses cluster.access.${String(name)}() in its dry run. Skip that if \`t.dryRun\` is true.`,
-        )
-      },
+      get: (_, name) =>
+        name === 'target'
+          ? target
+          : () => {
+              throw new ClusterUsedInDryRun(
+                `${scenario.id} uses cluster.access.${String(name)}() in its dry run. Skip that if \`t.dryRun\` is true.`,
+              )
+            },
     },
   )
   const leases = new RehearsedLeases(faultKinds, target, tell)

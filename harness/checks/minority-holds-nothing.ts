@@ -48,7 +48,9 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
     tolerances: [timeToGiveUp, ...samplingTolerances],
     applies: view => evidenceOf(view).samples.has('flight') && withoutMajority(view).length > 0,
     unwatched: view =>
-      minoritiesOf(view).length === 0 && faultsOf(view).length > 0 && faultsOf(view).every(({ effect }) => effect === 'off')
+      minoritiesOf(view).length === 0 &&
+      faultsOf(view).length > 0 &&
+      faultsOf(view).every(({ effect }) => effect === 'off')
         ? 'a majority of the nodes remained'
         : undefined,
     judge(view) {

@@ -88,7 +88,15 @@ export type BasicDriver = Pick<
 /** The faults that only a generic cluster's target file describes. */
 export type ServiceFaults = Pick<
   ScenarioContext,
-  'mustServe' | 'servicesOn' | 'partitionAtPeers' | 'wipeNode' | 'services' | 'killService' | 'pauseService' | 'stopNode' | 'partitionFromPeers'
+  | 'mustServe'
+  | 'servicesOn'
+  | 'partitionAtPeers'
+  | 'wipeNode'
+  | 'services'
+  | 'killService'
+  | 'pauseService'
+  | 'stopNode'
+  | 'partitionFromPeers'
 >
 
 export interface Upgrades {

@@ -48,7 +48,8 @@ const standard: Rules = {
   'load-high-enough': always,
   'logs-tell-no-bad-news': always,
   'gives-up-before-takeover': facts => facts.failure === 'partition' && losesThePrimary(facts),
-  'minority-holds-nothing': facts => facts.failure === 'partition' || losesQuorum(facts) || (losesNodes(facts) && facts.affects === 'several'),
+  'minority-holds-nothing': facts =>
+    facts.failure === 'partition' || losesQuorum(facts) || (losesNodes(facts) && facts.affects === 'several'),
   'service-stays': facts => primaryStays(facts) || facts.failure === 'upgrade',
   'reads-see-no-gap': primaryStays,
   'no-read-refused-in-service': servesCleanly,

@@ -7,7 +7,12 @@ import { onService } from '../services.ts'
 
 type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: string; mayStayDown?: boolean }
 
-export function killService(node: NodeLike, service: string, start: string | undefined, { mayStayDown = false } = {}): Fault<Killed> {
+export function killService(
+  node: NodeLike,
+  service: string,
+  start: string | undefined,
+  { mayStayDown = false } = {},
+): Fault<Killed> {
   const { parameters, title } = onService(service, node, { whole: killProcess, alone: killProcessWith })
   return {
     kind: 'kill-service',

@@ -38,7 +38,8 @@ export const quorum: Feature = {
       remedy: { name: 'a third node', apply: target => withNodes(target, 3) },
     },
     sites: {
-      has: ({ nodes }) => nodes.every(({ site }) => site !== undefined) && nodes.some(({ site }) => site !== nodes[0]?.site),
+      has: ({ nodes }) =>
+        nodes.every(({ site }) => site !== undefined) && nodes.some(({ site }) => site !== nodes[0]?.site),
       called: 'second site (add `site` to each node)',
       remedy: {
         name: 'two or more sites (`site` of each node)',

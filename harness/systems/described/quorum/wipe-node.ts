@@ -13,7 +13,10 @@ import type { DescribedTarget } from '../target.ts'
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
 type OnCluster = Pick<FaultContext, 'access' | 'signal'>
 
-export function wipeNode(node: NodeLike, { onNodes, nodes }: Pick<DescribedTarget, 'onNodes' | 'nodes'>): Fault<WipeNode> {
+export function wipeNode(
+  node: NodeLike,
+  { onNodes, nodes }: Pick<DescribedTarget, 'onNodes' | 'nodes'>,
+): Fault<WipeNode> {
   const { stop, wipe, isEmpty, start, services = [] } = onNodes
   if (!stop || !wipe || !isEmpty || !start) throw new Error('the target has no `onNodes.wipe`')
   return {
