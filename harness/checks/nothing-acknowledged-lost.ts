@@ -119,7 +119,10 @@ export function nothingAcknowledgedLost({
       return conclude({
         broken,
         missing: [...ledger.odd, ...missing, ...loss.missing],
-        tolerated: [unclear.length > 0 && unansweredWrite, loss.excused.size > 0 && acceptedLoss],
+        tolerated: [
+          unclear.length > 0 && unansweredWrite,
+          loss.excused.size > 0 && loss.missing.length === 0 && acceptedLoss,
+        ],
         seen: () =>
           finding(
             loss.said.map(said => `${said}; `).join('') +

@@ -11,6 +11,7 @@ import { worst } from '../../harness/check.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import type { Evidence, Outcome } from '../../harness/history/history.ts'
 import { Exhibits } from '../evidence.ts'
+import { sayDataLoss } from '../html/words.ts'
 import type { Report, ScenarioReport, StepReport } from '../model.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending } from '../run-file.ts'
@@ -142,8 +143,9 @@ function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): 
     ...made
       .filter(tally => triedIn(tally) > 0)
       .map(
-        ({ thing, acknowledged, refused, unknown, lost }) =>
-          `${thing}s: ${acknowledged} acknowledged, ${refused} refused, ${unknown} unknown, lost: ${lost === null ? 'not read back' : lost.length}`,
+        ({ thing, acknowledged, refused, unknown, lost, dataLoss }) =>
+          `${thing}s: ${acknowledged} acknowledged, ${refused} refused, ${unknown} unknown, lost: ${lost === null ? 'not read back' : lost.length}` +
+          (dataLoss ? ` (${sayDataLoss(dataLoss)})` : ''),
       ),
     ...(rows.length > 0
       ? [

@@ -39,8 +39,7 @@ export function replicationArrows(nodes, middle) {
   return element(
     'div.replication',
     ...lines,
-    lines.length > 0 ? element('p', say('replication')) : undefined,
-    warnings.length > 0 ? element('div', ...warnings) : undefined,
+    warnings.length > 0 ? element('div', ...warnings) : element('p', lines.length > 0 ? say('replication') : ''),
   )
 }
 

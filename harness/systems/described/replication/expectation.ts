@@ -27,7 +27,7 @@ export async function expectReplication(
   story: Story,
   within: Duration,
 ): Promise<void> {
-  if (story.dryRun || access.target.onNodes.replicatesFrom === undefined) return
+  if (access.target.onNodes.replicatesFrom === undefined) return
   await story.expect(message('step.replication-direction', 'the direction of replication'), {
     check: directionCheck,
     expected: message('reason.standbys-follow-the-primary', 'every standby replicates from the primary'),
