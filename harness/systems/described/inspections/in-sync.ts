@@ -1,0 +1,73 @@
+// Reads one `inSync` item on its nodes, and compares the nodes with each other and with the time before the faults.
+import { listed } from '../../../checks/analysis/say.ts'
+import { note } from '../../../steps/notes.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import type { SyncedItem } from './keys.ts'
+import type { Place } from './placeholders.ts'
+import { placeName, type Sources } from './sources.ts'
+import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
+import { quoted } from './text.ts'
+
+/** The lines that one or more places gave. */
+export interface Copy {
+  where: string
+  lines: string[]
+}
+
+/** How many changed lines a message shows. The evidence has all. */
+const shownChanges = 4
+
+/** The value is the lines that all places gave. Notes the diffs, and the screenshots of pages, as evidence. */
+export async function lookAtItem(
+  name: string,
+  item: SyncedItem,
+  { places, before, sources }: { places: Place[]; before?: string[] | undefined; sources: Sources },
+  signal: AbortSignal,
+): Promise<PollResult<string[] | undefined>> {
+  const results = await Promise.all(
+    places.map(async place => {
+      const output = await sources.read(`inSync.${name}`, item, place, signal)
+      const read = linesOf(item, output, { place, redacted: text => sources.redacted(text) })
+      return { where: placeName(item, place), picture: item.confidential ? undefined : output.picture, ...read }
+    }),
+  )
+  for (const { where, picture, ...read } of results) {
+    const text = 'lines' in read ? sayLines(read.lines) : sources.redacted(read.problem)
+    note(where, { title: `${name}: ${where}`, text: () => text, ...(picture && { picture }) })
+  }
+  const copies = results.filter(result => 'lines' in result)
+  const differences = differencesAmong(copies, before)
+  if (differences.length > 0)
+    note('diff', { title: `${name}: diff`, text: () => differences.map(({ diff }) => diff).join('\n') })
+  const problems = [
+    ...results.flatMap(result => ('problem' in result ? sources.redacted(`${result.where} ${result.problem}`) : [])),
+    ...differences.map(({ summary }) => summary),
+  ]
+  const [first] = copies
+  if (problems.length > 0 || !first)
+    return { value: undefined, satisfied: false, observed: problems.join('; ') || 'there is no node to ask' }
+  const observed = `${sayLines(first.lines)}, on ${listed(copies.map(({ where }) => where))}`
+  return { value: first.lines, satisfied: true, observed }
+}
+
+/** Compares each distinct copy with `before`, or else with the most common one. */
+export function differencesAmong(copies: Copy[], before: string[] | undefined): { summary: string; diff: string }[] {
+  const distinct = [...Map.groupBy(copies, ({ lines }) => lines.join('\n')).values()]
+    .toSorted((a, b) => b.length - a.length)
+    .map(same => ({ where: listed(same.map(({ where }) => where)), lines: same[0]?.lines ?? [] }))
+  const [reference, ...others] = before ? [{ where: 'before the first fault', lines: before }, ...distinct] : distinct
+  return others.flatMap(({ where, lines }) => {
+    const changes = changesBetween(reference?.lines ?? [], lines)
+    if (changes.length === 0) return []
+    const more = changes.length - shownChanges
+    const shown = changes.slice(0, shownChanges).map(line => `${line[0]}${quoted(line.slice(1))}`)
+    return {
+      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${more > 0 ? `, and ${more} more` : ''}`,
+      diff: [`--- ${reference?.where}`, `+++ ${where}`, ...changes, ''].join('\n'),
+    }
+  })
+}
+
+function sayLines(lines: string[]): string {
+  return `${lines.length} ${lines.length === 1 ? 'line' : 'lines'} with the digest ${digestOf(lines.join('\n'))}`
+}

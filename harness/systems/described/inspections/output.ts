@@ -1,0 +1,19 @@
+// What reading a command, a URL or a page gives, and the limits of a read.
+
+export interface Output {
+  /** a command's stdout, the body of a response, or the visible text of a page */
+  text: string
+  /** a command's stderr */
+  errors?: string
+  /** the text with a page's secrets masked, if that differs from `text` */
+  masked?: string
+  /** why the read does not count as a success: `exited 2`, `answered 503` */
+  failure?: string
+  picture?(): Promise<Uint8Array | undefined>
+}
+
+/** Status commands often run into a timeout of their own for a lost node. */
+export const readLimitS = 20
+
+export const mostCharacters = 256 * 1024
+export const tooMuch = `gave more than ${mostCharacters / 1024} KiB of text`

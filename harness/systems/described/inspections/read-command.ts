@@ -1,0 +1,57 @@
+// Runs the command of a source, on a node or on this host, and returns what it printed.
+import { randomUUID } from 'node:crypto'
+import { quote, type Access } from '../../../access.ts'
+import { runHere } from '../../../host/commands.ts'
+import { shellOn } from '../../../own-commands.ts'
+import type { DescribedTarget } from '../target.ts'
+import type { Source } from './keys.ts'
+import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
+import { variablesAt, type Place } from './placeholders.ts'
+
+export async function readOnNode(
+  { command = '', exitCode }: Source,
+  place: Place,
+  access: Access,
+  signal: AbortSignal,
+): Promise<Output> {
+  // Random, so that no output can be mistaken for it.
+  const mark = randomUUID()
+  const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
+  // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
+  const { stdout, stderr } = await shellOn(access, place.node?.name ?? '').run(
+    `export ${variables.join(' ')}
+limit=$(command -v timeout >/dev/null && echo timeout ${readLimitS})
+{ { $limit sh -c ${quote(command)} </dev/null 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
+  head -c ${mostCharacters + mark.length + 5}`,
+    { signal, timeoutMs: (readLimitS + 2) * 1000 },
+  )
+  const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
+  if (code === undefined) return { text: '', failure: tooMuch }
+  return { text, errors: stderr, ...failureOf(Number(code), exitCode) }
+}
+
+export async function readOnThisHost(
+  { clientCommand = '', exitCode }: Source,
+  place: Place,
+  { onThisHost: { folder } }: DescribedTarget,
+  signal: AbortSignal,
+): Promise<Output> {
+  const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
+    env: variablesAt(place),
+    folder,
+    limitMs: readLimitS * 1000,
+    characters: mostCharacters,
+    signal,
+  })
+  const errors = printed.slice(stdout.trim().length)
+  if (code === null) return { text: stdout, errors, failure: `was killed (${cutShort ?? 'by a signal'})` }
+  return { text: stdout, errors, ...failureOf(code, exitCode) }
+}
+
+/** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
+const timedOut = 124
+
+function failureOf(code: number, expected: Source['exitCode'] = 0): Pick<Output, 'failure'> {
+  if (code === timedOut) return { failure: `timed out after ${readLimitS} s` }
+  return code === expected || (expected === 'any' && code < timedOut) ? {} : { failure: `exited ${code}` }
+}

@@ -1,0 +1,112 @@
+// What `target new` asks about `inSync` and `checks`, and how `target check` tries each entry.
+import type { Access } from '../../../access.ts'
+import { KeptBrowser } from '../../../access/browser.ts'
+import { NoteTaker } from '../../../steps/notes.ts'
+import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
+import type { CommandInspection, SetupQuestion } from '../../setup.ts'
+import type { DescribedTarget } from '../target.ts'
+import { lookAtItem } from './in-sync.ts'
+import type { NamedCheck, Source, SyncedItem } from './keys.ts'
+import { lookAtCheck } from './named-check.ts'
+import { readLimitS } from './output.ts'
+import { momentsOf } from './placeholders.ts'
+import { placesOf, Sources } from './sources.ts'
+
+type Trial = CommandInspection<DescribedTarget>['see']
+
+const nothing = (): string => ''
+
+export const questions: SetupQuestion<DescribedTarget>[] = [
+  {
+    key: 'inSync.configuration.command',
+    asks: 'Node command whose output must be equal on all nodes, such as a licence or a configuration (optional)',
+    usual: nothing,
+    unless: ['inSync'],
+    tried: (access, signal) => tryItem('configuration', access.target.inSync?.configuration ?? {})(access, signal),
+  },
+  {
+    key: 'checks.status.command',
+    asks: 'CLI check: node command that shows the status of the cluster (optional)',
+    usual: nothing,
+    unless: ['checks'],
+    tried: tryStatus,
+  },
+  {
+    key: 'checks.status.expect',
+    after: 'checks.status.command',
+    asks: 'Text that it must show, in which $HAYWIRE_PRIMARY is the name of the primary (optional)',
+    usual: nothing,
+    tried: tryStatus,
+  },
+]
+
+export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandInspection<DescribedTarget>[] {
+  return [
+    ...Object.entries(inSync).map(([name, item]) => ({ key: `inSync.${name}` as const, see: tryItem(name, item) })),
+    ...Object.entries(checks).map(([name, check]) => ({ key: `checks.${name}` as const, see: tryCheck(name, check) })),
+  ]
+}
+
+function tryStatus(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  return tryCheck('status', access.target.checks?.status ?? {})(access, signal)
+}
+
+function tryItem(name: string, item: SyncedItem): Trial {
+  return withSources(async (sources, signal) => {
+    const places = placesOf(item, sources.target.nodes)
+    const { result } = await tryOut(item, signal => lookAtItem(name, item, { places, sources }, signal), signal)
+    if (!result.satisfied) throw new Error(result.observed)
+    return withOutput(result.observed, result.value?.join('\n'))
+  })
+}
+
+/** A check that is only for faults need not hold now, but what it shows now helps to write it. */
+function tryCheck(name: string, check: NamedCheck): Trial {
+  return withSources(async (sources, signal) => {
+    const reach = { intact: sources.target.nodes, impaired: [] }
+    const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
+    const { result, output } = await tryOut(check, signal => lookAtCheck(name, check, { reach, sources }, signal), signal)
+    if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
+    if (mustHold) return withOutput(result.observed, output)
+    if (result.satisfied && !momentsOf(check).includes('during'))
+      throw new Error(withOutput('it holds on the healthy cluster too, so it cannot show a loss of quorum', output))
+    return withOutput(`only checked during faults; now: ${result.observed}`, output)
+  })
+}
+
+function withSources(see: (sources: Sources, signal: AbortSignal) => Promise<string>): Trial {
+  return async (access, signal) => {
+    const browser = new KeptBrowser()
+    try {
+      return await see(new Sources(access, browser), signal)
+    } finally {
+      await browser.close()
+    }
+  }
+}
+
+/** `output` is the last that was noted. A page gets time, because a browser that has just started is slow. */
+async function tryOut<T>(
+  { page }: Source,
+  look: (signal: AbortSignal) => Promise<PollResult<T>>,
+  signal: AbortSignal,
+): Promise<{ result: PollResult<T>; output: string | undefined }> {
+  using taker = new NoteTaker()
+  let result: PollResult<T> | undefined
+  const noted = async (signal: AbortSignal): Promise<PollResult<T>> => (result = await taker.during(() => look(signal)))
+  if (page !== undefined)
+    await eventually('the page is read', noted, { within: `${readLimitS}s`, every: '1s', signal }).catch(
+      (error: unknown) => {
+        if (!result || !(error instanceof NotObserved)) throw error
+      },
+    )
+  return { result: result ?? (await noted(signal)), output: taker.notes.at(-1)?.text() }
+}
+
+const shownLines = 40
+
+function withOutput(summary: string, output = ''): string {
+  const lines = output === '' ? [] : output.split('\n')
+  const more = lines.length > shownLines ? [`and ${lines.length - shownLines} more lines`] : []
+  return [summary, ...lines.slice(0, shownLines).map(line => `| ${line.slice(0, 200)}`), ...more].join('\n')
+}

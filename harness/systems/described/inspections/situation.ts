@@ -1,0 +1,49 @@
+// What the active faults have done to the cluster, and so which nodes can be asked about what.
+import type { ScenarioView } from '../../../check.ts'
+import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
+import { isDown } from '../../../checks/analysis/losses.ts'
+import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
+import type { Effect } from '../../../history/history.ts'
+import { byMajority } from '../checks/endpoints.ts'
+
+export interface Situation {
+  /** the nodes that no fault affects, and that belong to the majority if the cluster needs one */
+  intact: string[]
+  /** a fault affects them, but they run and may still be the primary */
+  impaired: string[]
+  /** the nodes that run and can be reached, but have no quorum */
+  withoutQuorum: string[]
+  hasQuorum: boolean
+  /** the scenario has seen clients being served since the faults last changed */
+  wasServed: boolean
+  /** the cluster has had time to notice the faults */
+  isNoticed: boolean
+}
+
+/** A scenario holds a fault from its proof, which is recorded a moment later. */
+const recordingMs = 1000
+
+/** Undefined if no fault is active. `noticeMs` is how long the cluster may need to notice a fault. */
+export function situationAt(view: ScenarioView, t: number, noticeMs: number): Situation | undefined {
+  // An upgrade stays in effect until it is rolled back, but the node is healthy.
+  const active = faultsOf(view).filter(fault => ended(fault) === Infinity && fault.effect !== 'upgraded')
+  if (active.length === 0) return undefined
+  const effectsOn = (node: string): Effect[] =>
+    active.flatMap(fault => (fault.node === node && fault.effect !== 'unharmed' ? fault.effect : []))
+  const minorities = byMajority(view) ? minoritiesOf(view).filter(({ to }) => to === Infinity) : []
+  const inMinority = new Set(minorities.flatMap(({ nodes }) => nodes.map(({ node }) => node)))
+  const reachable = nodesOf(view).filter(node => !effectsOn(node).some(one => isDown(one) || one === 'cut-off'))
+  const inMajority = reachable.filter(node => !inMinority.has(node))
+  const { faults, steps } = evidenceOf(view)
+  const changed = faults.at(-1)?.t ?? t
+  const passed = steps.filter(step => step.t > changed && step.outcome === 'pass')
+  return {
+    intact: inMajority.filter(node => effectsOn(node).length === 0),
+    impaired: inMajority.filter(node => effectsOn(node).length > 0),
+    withoutQuorum: reachable.filter(node => inMinority.has(node) && effectsOn(node).every(one => one === 'cut-apart')),
+    hasQuorum: !minorities.some(({ isAlone }) => isAlone),
+    wasServed: passed.some(({ check }) => check === 'outage-shorter-than-bound'),
+    isNoticed: t - changed >= noticeMs - recordingMs || passed.some(({ check }) => check !== undefined),
+  }
+}

@@ -1,0 +1,105 @@
+// Reads a source of any kind. No browser starts until a page is read.
+import { AccessError, type Access } from '../../../access.ts'
+import type { KeptBrowser } from '../../../access/browser.ts'
+import { secretsOf } from '../../../access/secrets.ts'
+import { NoteTaker } from '../../../steps/notes.ts'
+import { dataNodesOf, type TargetNode } from '../../../target.ts'
+import { askNodes } from '../on-nodes.ts'
+import type { DescribedTarget } from '../target.ts'
+import type { NamedCheck, Source } from './keys.ts'
+import { mostCharacters, tooMuch, type Output } from './output.ts'
+import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
+import { readOnNode, readOnThisHost } from './read-command.ts'
+import { PageSession } from './read-page.ts'
+import { readUrl } from './read-url.ts'
+
+/** Logins last as long as the browser, because a product may allow few sessions. */
+const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
+
+export class Sources {
+  readonly target: DescribedTarget
+  readonly #access: Access<DescribedTarget>
+  readonly #browser: KeptBrowser
+  readonly #sessions: Map<string, PageSession>
+  readonly #secrets: string[]
+
+  constructor(access: Access<DescribedTarget>, browser: KeptBrowser) {
+    this.target = access.target
+    this.#access = access
+    this.#browser = browser
+    this.#sessions = sessions.get(browser) ?? new Map()
+    sessions.set(browser, this.#sessions)
+    this.#secrets = secretsOf(access.target).filter(secret => secret !== '')
+  }
+
+  /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
+  async read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
+    const output = await unnoted(() => this.#read(key, source, place, signal), signal)
+    return output.text.length > mostCharacters ? { text: '', failure: tooMuch } : output
+  }
+
+  /** The one node among these that is primary. Each group is asked only if the earlier ones have no primary. */
+  async primaryAmong(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
+    for (const group of groups) {
+      const words = await unnoted(() => askNodes(this.#access, signal, dataNodesOf(group)), signal)
+      const [primary, other] = group.filter(({ name }) => words.some(([node, { holds }]) => node === name && holds))
+      if (primary) return other ? undefined : primary
+    }
+    return undefined
+  }
+
+  /** Without the secrets that the target file refers to. */
+  redacted(text: string): string {
+    return this.#secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+  }
+
+  async closePages(): Promise<void> {
+    await Promise.all(Array.from(this.#sessions.values(), session => session.close()))
+  }
+
+  #read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
+    if (source.command !== undefined) return readOnNode(source, place, this.#access, signal)
+    if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, signal)
+    if (source.url !== undefined) return readUrl(source, place)
+    const id = `${key} ${place.node?.name}`
+    const session = this.#sessions.get(id) ?? new PageSession(source, this.#browser, this.target.onThisHost.folder)
+    this.#sessions.set(id, session)
+    return session.read(place, signal)
+  }
+}
+
+/** Where a source is read, if these nodes can be asked. */
+export function placesOf(source: NamedCheck, nodes: readonly TargetNode[], primary?: TargetNode): Place[] {
+  if (!isOnEachNode(source)) return [{ primary }]
+  const { on = 'all' } = source
+  const chosen = Array.isArray(on)
+    ? nodes.filter(({ name }) => on.includes(name))
+    : dataNodesOf(nodes).filter(node => on === 'all' || (on === 'primary') === (node.name === primary?.name))
+  return chosen.map(node => ({ node, primary }))
+}
+
+/** `node-1`, or what is read if that belongs to no node. */
+export function placeName({ url, page }: Source, place: Place): string {
+  const address = url ?? page
+  return place.node?.name ?? (address === undefined ? 'the command' : urlAt(address, place))
+}
+
+/**
+ * Keeps the raw output out of the step's evidence, and stops waiting at the abort, which a user's module may ignore.
+ * Any failure of Haywire's own access makes an assertion unknown.
+ */
+async function unnoted<T>(read: () => Promise<T>, signal: AbortSignal): Promise<T> {
+  signal.throwIfAborted()
+  using discarded = new NoteTaker()
+  const { promise: aborted, reject } = Promise.withResolvers<never>()
+  const abort = (): void => reject(signal.reason)
+  signal.addEventListener('abort', abort)
+  try {
+    return await Promise.race([aborted, discarded.during(read)])
+  } catch (error) {
+    if (!(error instanceof AccessError) || error.kind === 'host-changed') throw error
+    throw new AccessError('broken', error.message, { cause: error })
+  } finally {
+    signal.removeEventListener('abort', abort)
+  }
+}

@@ -1,0 +1,57 @@
+// Turns the output of an `inSync` item into lines that can be compared and shown, and shows how two of them differ.
+import { createHash, createHmac, randomBytes } from 'node:crypto'
+import { diff } from 'node:util'
+import { withoutSecrets } from '../../../access/secrets-in-text.ts'
+import type { SyncedItem } from './keys.ts'
+import type { Output } from './output.ts'
+import { filledIn, type Place } from './placeholders.ts'
+import { hasWords, printable, quoted } from './text.ts'
+
+/** A diff needs memory for the square of this. */
+const mostLines = 2000
+
+const hashIt = 'pipe it through sha256sum'
+
+/** `cat missing | sha256sum` exits 0, and prints the same on every node. */
+const digestsOfNothing = ['md5', 'sha1', 'sha256', 'sha512'].map(kind => createHash(kind).digest('hex'))
+
+/**
+ * The lines to compare, or why there are none. A line with a secret is masked and gets a digest, so that it still
+ * differs if the secret does. `redacted` removes the secrets that the target file refers to.
+ */
+export function linesOf(
+  { expect = [], only = '', ignore = [], confidential = false }: SyncedItem,
+  { text, errors = '', failure }: Output,
+  { place, redacted }: { place: Place; redacted(text: string): string },
+): { lines: string[] } | { problem: string } {
+  const said = confidential || errors.trim() === '' ? '' : `: ${quoted(withoutSecrets(redacted(errors)))}`
+  if (failure !== undefined) return { problem: `${confidential ? failure.replace(/ \(.*/, '') : failure}${said}` }
+  if (text.includes('\0') || text.includes('\uFFFD')) return { problem: `gave something that is not text: ${hashIt}` }
+  if (digestsOfNothing.some(hex => text.includes(hex))) return { problem: `gave the checksum of empty input${said}` }
+  const missing = expect.map(words => filledIn(words, place)).find(words => !hasWords(text, words))
+  if (missing !== undefined) return { problem: `did not show ${quoted(missing)}` }
+  const [kept, ignored] = [new RegExp(only), ignore.map(pattern => new RegExp(pattern))]
+  let isInKey = false
+  const lines = text.split(/\r?\n/).flatMap(line => {
+    if (/-----BEGIN .*PRIVATE KEY/.test(line)) isInKey = true
+    const isSecret = confidential || isInKey
+    if (line.includes('-----END ')) isInKey = false
+    if (line.trim() === '' || !kept.test(line) || ignored.some(pattern => pattern.test(line))) return []
+    const shown = isSecret ? '…' : withoutSecrets(redacted(printable(line)))
+    return shown === line ? line : `${shown} (digest ${digestOf(line)})`
+  })
+  if (lines.length > mostLines) return { problem: `gave more than ${mostLines} lines: ${hashIt}` }
+  return lines.length > 0 ? { lines } : { problem: `gave no line to compare${said}` }
+}
+
+/** New for each process, so that nobody can guess a short secret from its digest. */
+const digestKey = randomBytes(32)
+
+export function digestOf(text: string): string {
+  return createHmac('sha256', digestKey).update(text).digest('hex').slice(0, 16)
+}
+
+/** The lines that only `from` has, after `-`, and those that only `to` has, after `+`. */
+export function changesBetween(from: string[], to: string[]): string[] {
+  return diff(from, to).flatMap(([side, line]) => (side === 0 ? [] : `${side > 0 ? '-' : '+'}${line}`))
+}
