@@ -14,6 +14,7 @@ import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
 import { bootFile, hostsFile } from './boot.ts'
 import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
+import { inspectsFromClient, placedInspections } from './inspections.ts'
 import { clients, networksOf, readdressed } from './networks.ts'
 
 const [shell, option, systemd] = systemdNeeds.command
@@ -63,8 +64,8 @@ export function clusterTwin(
       ...(hasClientCommands(target) ? [clientsMachine(files(clients, lab))] : []),
       ...fence.machines(lab),
     ],
-    forming: lab => fence.checked(lab, forming(lab, placed(target, lab))),
-    target: lab => placed(target, lab),
+    forming: lab => fence.checked(lab, forming(lab, placed(target, folder, lab))),
+    target: lab => placed(target, folder, lab),
     describe: (up, { key }) => [
       ...probedEndpointsOf(up as DescribedTarget).map(
         ({ name, host, port, node }) =>
@@ -107,12 +108,13 @@ function clientsMachine(files: LabFile[]): SmallMachine {
 }
 
 /** The target with the addresses and logins of this running twin. */
-function placed(target: DescribedTarget, lab: Lab): DescribedTarget {
+function placed(target: DescribedTarget, folder: string, lab: Lab): DescribedTarget {
   const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as DescribedTarget
   const byClients = (command: string): string =>
     `ssh -nF ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(command)}`
   return {
     ...there,
+    ...placedInspections(there, folder, byClients),
     name: lab.name,
     twin: true,
     nodes: there.nodes.map(node => ({ ...node, ssh: lab.ssh(node.name, 'root'), root: lab.ssh(node.name, 'root') })),
@@ -130,7 +132,11 @@ function placed(target: DescribedTarget, lab: Lab): DescribedTarget {
 }
 
 function hasClientCommands(target: DescribedTarget): boolean {
-  return Object.keys(commandsOf(target)).length > 0 || Object.values(target.doors).some(one => 'command' in one)
+  return (
+    Object.keys(commandsOf(target)).length > 0 ||
+    inspectsFromClient(target) ||
+    Object.values(target.doors).some(one => 'command' in one)
+  )
 }
 
 function commandsOf({ onThisHost }: DescribedTarget): Record<string, string> {

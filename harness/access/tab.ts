@@ -1,5 +1,5 @@
 // One browser tab that loads pages with a user's timeout, and drops its connections after a failed load.
-import type { BrowserContext, Page, Response } from 'playwright-core'
+import type { BrowserContext, BrowserContextOptions, Page, Response } from 'playwright-core'
 import { AccessError } from '../access.ts'
 import { giveUpPage } from '../steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
@@ -27,13 +27,15 @@ export type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>
 
 export class Tab {
   readonly #browser: KeptBrowser
+  readonly #login: Pick<BrowserContextOptions, 'httpCredentials'>
   #context: BrowserContext | undefined
   #page: Page | undefined
   /** kept when the connections are dropped, as a session may survive a failover */
   #cookies: Cookies = []
 
-  /** Opens nothing until the first page is requested. */
-  constructor(browser: KeptBrowser) {
+  /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
+  constructor(browser: KeptBrowser, login: Pick<BrowserContextOptions, 'httpCredentials'> = {}) {
+    this.#login = login
     this.#browser = browser
   }
 
@@ -114,6 +116,7 @@ export class Tab {
     const browser = await this.#browser.launched()
     // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
     this.#context = await browser.newContext({
+      ...this.#login,
       ignoreHTTPSErrors: true,
       viewport: { width: 1280, height: 900 },
       reducedMotion: 'reduce',

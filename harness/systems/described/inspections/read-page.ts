@@ -14,7 +14,7 @@ import { messageOf } from '../../../text/error-text.ts'
 import { NotObserved } from '../../../time/eventually.ts'
 import type { PageStep, Source } from './keys.ts'
 import type { Output } from './output.ts'
-import { filledIn, urlAt, type Place } from './placeholders.ts'
+import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 
 /** The default export of a source's `module`. */
@@ -30,22 +30,33 @@ const mostRejectedLogins = 2
 export class PageSession {
   readonly #tab: Tab
   readonly #source: Source
+  readonly #url: string
   readonly #folder: string
   #hasLoggedIn = false
   #rejectedLogins = 0
 
   /** `folder` is where a relative `module` is. */
-  constructor(source: Source, browser: KeptBrowser, folder: string) {
-    this.#tab = new Tab(browser)
+  constructor(source: Source, browser: KeptBrowser, { url, folder }: { url: string; folder: string }) {
+    const { login } = source
+    const httpCredentials = login && {
+      username: login.user,
+      password: readSecret(login.password),
+      origin: new URL(url).origin,
+    }
+    this.#tab = new Tab(browser, httpCredentials && { httpCredentials })
+    this.#url = url
     this.#source = source
     this.#folder = folder
   }
 
   async read(place: Place, signal: AbortSignal): Promise<Output> {
+    if (!this.#hasLoggedIn && this.#rejectedLogins >= mostRejectedLogins)
+      return { text: '', failure: `rejected the login ${mostRejectedLogins} times, so it is not tried again` }
     try {
       return await this.#tab.attempt(() => this.#read(place, signal), signal)
     } catch (error) {
       if (!(error instanceof NoPage)) throw error
+      if (/^http 401$|AUTH_CREDENTIALS/.test(error.message)) this.#rejectedLogins += 1
       return { text: '', failure: `did not load (${error.message})` }
     }
   }
@@ -59,12 +70,13 @@ export class PageSession {
     const page = await this.#tab.page()
     const reader = new PageReader(page, { within: `${stepLimitS}s` })
     using requests = watchRequests(page)
-    const url = urlAt(this.#source.page ?? '', place)
+    const url = this.#url
     const open = async (): Promise<void> => {
       await this.#tab.goTo(page, url, signal)
       await idle(page)
     }
     await open()
+    if (this.#source.login && !this.#source.loginSteps) this.#hasLoggedIn = true
     const { returned, failure } = await (async () => {
       if (await this.#logIn(reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
       for (const step of this.#source.steps ?? []) await take(step, reader, place, signal)
@@ -88,8 +100,6 @@ export class PageSession {
     const [first] = loginSteps
     const lastField = loginSteps.findLast(step => 'fill' in step)
     if (!first || !lastField || !isPossible(first, await settled(reader, signal))) return false
-    if (!this.#hasLoggedIn && this.#rejectedLogins >= mostRejectedLogins)
-      throw new Error(`the login was rejected ${mostRejectedLogins} times, and is not tried again`)
     for (const step of loginSteps) await take(step, reader, place, signal)
     // Counted first, because the wait may be aborted.
     this.#rejectedLogins += 1

@@ -110,7 +110,7 @@ const keysByKind = {
   command: ['exitCode'],
   clientCommand: ['exitCode'],
   url: ['acceptStatus', ...Object.keys(httpFields)],
-  page: ['loginSteps', 'steps', 'module'],
+  page: ['login', 'loginSteps', 'steps', 'module'],
 }
 
 function sourceMistakes(source: NamedCheck): Mistake[] {
@@ -124,7 +124,11 @@ function sourceMistakes(source: NamedCheck): Mistake[] {
     ...httpMistakes({ method, headers }),
     ...unknownPlaceholders(source),
     ...typedPasswords(source),
-    ...mistakeIf(loginSteps?.every(step => !('fill' in step)), ['loginSteps'], 'needs a `fill` step'),
+    ...mistakeIf(
+      loginSteps?.every(step => !('fill' in step)),
+      ['loginSteps'],
+      'needs a `fill` step',
+    ),
     ...mistakeIf(
       source.on !== undefined && !isOnEachNode(source),
       ['on'],
@@ -171,7 +175,11 @@ function checkMistakes(check: NamedCheck): Mistake[] {
   const provesNothing = (page !== undefined && module === undefined) || exitCode === 'any'
   return [
     ...mistakeIf(provesNothing && !(expect ?? primary), [], 'needs `expect` or `primary`, or an error would pass'),
-    ...mistakeIf(primary && !/(?<!\\)\((?!\?[:=!]|\?<[=!])/.test(primary), ['primary'], 'needs a group: Leader: (\\S+)'),
+    ...mistakeIf(
+      primary && !/(?<!\\)\((?!\?[:=!]|\?<[=!])/.test(primary),
+      ['primary'],
+      'needs a group: Leader: (\\S+)',
+    ),
     ...mistakeIf(
       when?.includes('no-quorum') && refersToPrimary(check),
       ['when'],

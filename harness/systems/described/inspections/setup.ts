@@ -65,7 +65,11 @@ function tryCheck(name: string, check: NamedCheck): Trial {
   return withSources(async (sources, signal) => {
     const reach = { intact: sources.target.nodes, impaired: [] }
     const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
-    const { result, output } = await tryOut(check, signal => lookAtCheck(name, check, { reach, sources }, signal), signal)
+    const { result, output } = await tryOut(
+      check,
+      signal => lookAtCheck(name, check, { reach, sources }, signal),
+      signal,
+    )
     if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
     if (mustHold) return withOutput(result.observed, output)
     if (result.satisfied && !momentsOf(check).includes('during'))

@@ -61,8 +61,10 @@ export class Sources {
     if (source.command !== undefined) return readOnNode(source, place, this.#access, signal)
     if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, signal)
     if (source.url !== undefined) return readUrl(source, place)
-    const id = `${key} ${place.node?.name}`
-    const session = this.#sessions.get(id) ?? new PageSession(source, this.#browser, this.target.onThisHost.folder)
+    const url = urlAt(source.page ?? '', place)
+    const id = `${key} ${url}`
+    const { folder } = this.target.onThisHost
+    const session = this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder })
     this.#sessions.set(id, session)
     return session.read(place, signal)
   }
