@@ -12,6 +12,9 @@ export interface FenceDevice {
 /** Where fence agents on the nodes find the password. */
 const passwordFile: LabFile = { path: '/etc/bmc-password', from: bmcPasswordFile, mode: 0o600 }
 
+/** The engine's status for a command in a container that is not running. */
+const notRunning = 409
+
 /** The parts that fence devices add to a twin. Without devices, each adds nothing. */
 export function fenceParts(devices: readonly FenceDevice[]) {
   const [first] = devices
@@ -27,7 +30,14 @@ export function fenceParts(devices: readonly FenceDevice[]) {
         async inspect() {
           const why = first && (await (tried ??= whyBmcFails(lab, first.node)))
           if (why !== undefined) throw new DidNotForm(`the lab ${lab.name} cannot provide \`fenceDevices\`: ${why}`)
-          return forming.inspect()
+          return forming.inspect().catch((cause: { statusCode?: number }) => {
+            if (!first || cause.statusCode !== notRunning) throw cause
+            throw new DidNotForm(
+              `a node of the lab ${lab.name} lost power while the cluster was forming; the cluster probably fenced it. ` +
+                "Turn fencing off in the cluster's configuration to find out why",
+              { cause },
+            )
+          })
         },
       }
     },

@@ -95,3 +95,32 @@ test('what is wrong with a folder is said', () => {
   )
   expect(wrong({ 'target.yaml': target().replace(/^doors.*/m, ''), Dockerfile: '' })).toThrow('endpoints: is missing')
 })
+
+const withDevices = (devices: string) =>
+  clusterIn(folder({ 'target.yaml': `${target()}fenceDevices: ${devices}`, Dockerfile: '' }))
+
+test('fenceDevices gives each node a BMC that switches only that node, and the nodes get its password', () => {
+  const twin = withDevices('{ a: 192.0.2.21, b: 192.0.2.22 }')
+  if (!twin) throw new Error('it is not found')
+  const lab = { ...unbuilt(twin, 'usual'), name: 'lab', dir: folder({ 'bmc-password': 'secret\n' }) }
+  const settings = twin.around?.(lab).map(({ files }) => files.find(({ path }) => path === '/etc/bmc/bmc.json'))
+  expect(settings).toMatchObject(
+    ['a', 'b'].map(node => ({
+      content: JSON.stringify({ node, container: `lab-${node}`, username: 'admin', password: 'secret' }),
+    })),
+  )
+  expect(variantOf(twin, 'usual').networks).toMatchObject({ public: { hosts: { 'a-bmc': 21, 'b-bmc': 22 } } })
+  expect(twin.node(lab, 'a').files).toContainEqual({ path: '/etc/bmc-password', from: 'bmc-password', mode: 0o600 })
+})
+
+test.each([
+  ['true', 'must give an IPv4 address for each node, such as { a: 192.0.2.21 }'],
+  ['{ c: 192.0.2.21 }', 'names "c", but the nodes are a, b'],
+  ['{ a: 192.0.3.21 }', "gives a 192.0.3.21, which is not in the /24 of any node's address"],
+  ['{ a: 192.0.2.12 }', 'gives a 192.0.2.12, which is taken; choose a free address from .2 to .253'],
+  ['{ a: 192.0.2.1 }', 'gives a 192.0.2.1, which is taken'],
+  ['{ a: 192.0.2.254 }', 'gives a 192.0.2.254, which is taken'],
+  ['{ a: 192.0.2.21, b: 192.0.2.21 }', 'gives b 192.0.2.21, which is taken'],
+])('fenceDevices: %s is refused', (devices, why) => {
+  expect(() => withDevices(devices)).toThrow(`\`fenceDevices\` ${why}`)
+})

@@ -1,0 +1,43 @@
+name: pacemaker
+system: described
+nodes:
+  - { name: db-1, addresses: { public: 192.0.2.11 } }
+  - { name: db-2, addresses: { public: 192.0.2.12 } }
+  - { name: db-3, addresses: { public: 192.0.2.13 } }
+fenceDevices: { db-1: 192.0.2.21, db-2: 192.0.2.22, db-3: 192.0.2.23 }
+endpoints: { sql: 'tcp://192.0.2.10:5432' }
+onNodes:
+  # PostgreSQL runs, and not as a standby. This starts no process, and does not rely on what Pacemaker believes.
+  isPrimary: |
+    read -r pid < /run/postgresql/15-main.pid && test -d /proc/$pid &&
+      test ! -e /var/lib/postgresql/15/main/standby.signal
+  healthCheck: | # Pacemaker could promote any of the three nodes, and both standbys are streaming
+    test $(crm_mon -1 --include=none,attributes | grep -cE 'master-db\s*: [1-9]') = 3 &&
+      test $(psql service=demo -Atc "select count(*) from pg_stat_replication where sync_state = 'quorum'") = 2
+  stop: systemctl stop pacemaker corosync
+  start: systemctl start corosync pacemaker
+  services: [postgres, pacemaker, corosync]
+  logs: { units: [pacemaker.service], failOn: PANIC|invalid page|could not read block }
+  replicatesFrom: psql -U postgres -Atqc "select sender_host from pg_stat_wal_receiver where status = 'streaming'"
+  readContent: list-records -U postgres
+clientCommands:
+  setup: psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text)'
+  write: | # psql quotes its variables for SQL
+    echo "insert into haywire (name, content) values (:'name', :'content')" |
+      psql service=demo -q -v ON_ERROR_STOP=1 -v name="$HAYWIRE_NAME" -v content="$HAYWIRE_CONTENT"
+  refused: 'ERROR:|psql: error: connection to server'
+  read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
+  readContent: list-records service=demo
+  remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
+guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
+capabilities: { nft: true, recorder: true }
+workload: { prefix: hw, perSecond: 3, cleanUp: remove }
+limits: { convergence: 2min }
+faults:
+  switchover:
+    do: pcs resource move-with-constraint db-clone "$HAYWIRE_CANDIDATE" --promoted
+    undo: pcs resource clear db-clone
+  maintenance-mode:
+    do: pcs property set maintenance-mode=true
+    prove: crm_attribute --name maintenance-mode --query --quiet | grep -qx true
+    undo: crm_attribute --name maintenance-mode --delete
