@@ -17,6 +17,8 @@ onNodes:
   stop: systemctl stop pacemaker corosync
   start: systemctl start corosync pacemaker
   services: [postgres, pacemaker, corosync]
+  wipe: find /var/lib/postgresql/15/main -mindepth 1 -delete
+  isEmpty: test ! -e /var/lib/postgresql/15/main/PG_VERSION
   logs: { units: [pacemaker.service], failOn: PANIC|invalid page|could not read block }
   replicatesFrom: psql -U postgres -Atqc "select sender_host from pg_stat_wal_receiver where status = 'streaming'"
   readContent: list-records -U postgres
