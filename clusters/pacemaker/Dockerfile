@@ -7,7 +7,8 @@ RUN mkdir /etc/postgresql-common && echo 'create_main_cluster = false' > /etc/po
 
 # Every node unpacks the same empty database at its first start. Small WAL segments make pg_rewind fast.
 RUN echo lab > /tmp/password \
- && pg_createcluster 15 main --start-conf=disabled -- --data-checksums --wal-segsize=1 --no-sync --pwfile=/tmp/password \
+ && pg_createcluster 15 main --start-conf=disabled -- --data-checksums --wal-segsize=1 --no-sync \
+      --auth=md5 --pwfile=/tmp/password \
  && echo "include_dir = 'conf.d'" >> /etc/postgresql/15/main/postgresql.conf \
  && tar -C /var/lib/postgresql/15/main -cf /var/lib/postgresql/initial.tar . \
  && find /var/lib/postgresql/15/main -mindepth 1 -delete

@@ -5,15 +5,15 @@ nodes:
   - { name: db-2, addresses: { public: 192.0.2.12 } }
   - { name: db-3, addresses: { public: 192.0.2.13 } }
 fenceDevices: { db-1: 192.0.2.21, db-2: 192.0.2.22, db-3: 192.0.2.23 }
-endpoints: { sql: 'tcp://192.0.2.10:5432' }
+endpoints: { vip: http://192.0.2.10/ping }
 onNodes:
   # PostgreSQL runs, and not as a standby. This starts no process, and does not rely on what Pacemaker believes.
   isPrimary: |
     read -r pid < /run/postgresql/15-main.pid && test -d /proc/$pid &&
       test ! -e /var/lib/postgresql/15/main/standby.signal
   healthCheck: | # Pacemaker could promote any of the three nodes, and both standbys are streaming
-    test $(crm_mon -1 --include=none,attributes | grep -cE 'master-db\s*: [1-9]') = 3 &&
-      test $(psql service=demo -Atc "select count(*) from pg_stat_replication where sync_state = 'quorum'") = 2
+    crm_mon -1 --include=none,attributes | grep -cE 'master-db\s*: [1-9]' | grep -qx 3 &&
+      psql service=demo -Atc "select count(*) from pg_stat_replication where sync_state = 'quorum'" | grep -qx 2
   stop: systemctl stop pacemaker corosync
   start: systemctl start corosync pacemaker
   services: [postgres, pacemaker, corosync]
@@ -31,6 +31,17 @@ clientCommands:
   read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
   readContent: list-records service=demo
   remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
+inSync:
+  licence: { command: cat /etc/demo/licence }
+  configuration: { command: cibadmin --query --scope resources && cibadmin --query --scope constraints }
+checks:
+  crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted: \[ (\S+) \]' }
+  status-page:
+    page: http://192.0.2.10/
+    login: { user: admin, password: 'file:page-password' }
+    expect: partition with quorum
+    primary: 'Promoted: \[ (\S+) \]'
+  quorum-loss: { command: crm_mon -1, expect: partition WITHOUT quorum, when: no-quorum }
 guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }

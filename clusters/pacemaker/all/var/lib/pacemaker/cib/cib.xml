@@ -29,11 +29,12 @@
           <operations>
             <op id="db-start" name="start" interval="0s" timeout="120s"/>
             <op id="db-stop" name="stop" interval="0s" timeout="60s"/>
-            <op id="db-promote" name="promote" interval="0s" timeout="30s"/>
+            <op id="db-promote" name="promote" interval="0s" timeout="90s"/>
             <op id="db-demote" name="demote" interval="0s" timeout="60s"/>
             <op id="db-notify" name="notify" interval="0s" timeout="60s"/>
-            <op id="db-monitor-primary" name="monitor" interval="4s" timeout="10s" role="Promoted"/>
-            <op id="db-monitor-standby" name="monitor" interval="10s" timeout="10s" role="Unpromoted"/>
+            <op id="db-probe" name="monitor" interval="0s" timeout="40s"/>
+            <op id="db-monitor-primary" name="monitor" interval="5s" timeout="40s" role="Promoted"/>
+            <op id="db-monitor-standby" name="monitor" interval="15s" timeout="40s" role="Unpromoted"/>
           </operations>
         </primitive>
       </clone>
@@ -43,7 +44,9 @@
           <nvpair id="vip-cidr_netmask" name="cidr_netmask" value="24"/>
         </instance_attributes>
         <operations>
-          <op id="vip-monitor" name="monitor" interval="10s" timeout="20s"/>
+          <op id="vip-start" name="start" interval="0s" timeout="60s"/>
+          <op id="vip-stop" name="stop" interval="0s" timeout="60s"/>
+          <op id="vip-monitor" name="monitor" interval="15s" timeout="40s"/>
         </operations>
       </primitive>
       <primitive id="fence-db-1" class="stonith" type="fence_redfish">
