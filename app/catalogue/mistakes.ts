@@ -119,6 +119,7 @@ function assertedInTime(
   if (failure === 'upgrade') return true
   const afterIsEnough =
     affects === 'all' ||
+    affects === 'several' ||
     failure === 'overlapping' ||
     failure === 'blips' ||
     (failure === 'degraded' && faults.every(({ kind }) => serviceFaults.has(kind)))

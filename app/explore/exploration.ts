@@ -7,10 +7,13 @@ import { decoded } from '../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { rerunCommand } from '../run/rerun-command.ts'
 import type { ScenarioVerdict } from '../scenario/result.ts'
+import { latestFaultSet } from './kinds.ts'
 import { contains, encounters, saySequence, sequenceSchema, type Sequence } from './sequence.ts'
 
 const schema = z.object({
   seed: z.int(),
+  /** which faults the seed draws from; absent means 1 */
+  faultSet: z.int().min(1).optional(),
   /** The target as the user named it. Early versions did not record it. */
   target: z.object({ name: z.string(), system: z.string(), yes: z.string().optional() }).optional(),
   /** folders of the planted defects */
@@ -73,7 +76,7 @@ export class Exploration {
   /** Resumes from the folder with its recorded seed. `seed` is used only for a new exploration. */
   constructor(folder: string, seed: number) {
     this.#path = join(folder, fileName)
-    this.#kept = existsSync(this.#path) ? read(this.#path) : { seed, tried: [], found: [] }
+    this.#kept = existsSync(this.#path) ? read(this.#path) : { seed, faultSet: latestFaultSet, tried: [], found: [] }
   }
 
   get kept(): Readonly<Kept> {

@@ -46,8 +46,7 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
   const found = target.real
     ? (await target.up({ defects: [], say: screen.say, signal: interrupts.interrupted })).target
     : described
-  const possible = kindsFor(found)
-  if (possible.length === 0)
+  if (kindsFor(found).length === 0)
     throw new ExitError(
       exitCodes.usage,
       `${described.name} supports none of the faults. Run \`haywire target check\` to see why.`,
@@ -60,6 +59,7 @@ export async function explore(options: ExploreOptions): Promise<{ record: Explor
     build: buildOf({ versions: versions(options.build) }),
   })
   try {
+    const possible = kindsFor(found, record.kept.faultSet ?? 1)
     const all = sequences(possible, described.nodes.length)
     await tryAll({ ...options, record, possible, all, player: new Player(options) })
     record.end(interrupts.interrupted.aborted ? 'interrupted' : undefined)

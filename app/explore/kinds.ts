@@ -7,6 +7,8 @@ import { lackingFor } from '../catalogue/capabilities.ts'
 interface Kind {
   /** the function of `haywire/faults` that it calls */
   imports?: string
+  /** the function of `haywire` that it calls */
+  helper?: string
   /** the call that gives its lease; `node` is what the file calls the node */
   injects(node: string): string
   needs: Need[]
@@ -18,7 +20,16 @@ interface Kind {
   isOver?: true
   /** it is done on all nodes, so that none of them can have another fault meanwhile */
   takesAll?: true
+  /** it may break more than one node, which `blastRadius: single-node` forbids */
+  breaksSeveral?: true
+  /** the first set of faults that has it; default: 1 */
+  since?: number
 }
+
+/** A seed gives other sequences if there are more faults to draw from, so an exploration keeps the set it began with. */
+export const latestFaultSet = 2
+
+const ofSeveralNodes = { genericOnly: true, takesAll: true, breaksSeveral: true, since: 2 } as const
 
 /** One of `haywire/faults`: its function, and what follows the node in the call. */
 function general(name: string, ...options: string[]): Pick<Kind, 'imports' | 'injects'> {
@@ -89,6 +100,34 @@ const ofNodes = {
     genericOnly: true,
     says: 'has a busy disk',
   },
+  shutdown: {
+    ...general('shutDown'),
+    needs: ['power', 'root-shell'],
+    genericOnly: true,
+    says: 'is shut down',
+    since: 2,
+  },
+  'two-power-off': {
+    ...ofSeveralNodes,
+    imports: 'powerOff',
+    helper: 'othersThan',
+    injects: node => `t.cluster.injectAll([${node}, othersThan(${node}, t.cluster)[0]].map(powerOff))`,
+    needs: ['power', 'three-nodes', 'quorum-rule'],
+    says: 'loses power together with a second node',
+  },
+  'site-power-off': {
+    ...ofSeveralNodes,
+    imports: 'powerOff',
+    injects: node => `t.cluster.injectAll(t.siteOf(${node}).map(powerOff))`,
+    needs: ['power', 'sites', 'quorum-rule'],
+    says: 'loses power together with its site',
+  },
+  'site-split': {
+    ...ofSeveralNodes,
+    injects: node => `t.cluster.injectAll(t.partitionFromPeers(t.siteOf(${node})))`,
+    needs: ['packet-filter', 'sites', 'majority'],
+    says: 'is cut off together with its site',
+  },
 } satisfies Record<string, Kind>
 
 const ofServices = {
@@ -123,14 +162,15 @@ export function kindOf(name: KindName): Kind {
 }
 
 /** Those that can be done to that target. */
-export function kindsFor(target: Target): KindName[] {
+export function kindsFor(target: Target, faultSet = latestFaultSet): KindName[] {
   const { services } = systemOf(target)
   const names = [
     ...Object.keys(ofNodes),
     ...services(target).flatMap(service => Object.keys(ofServices).map(does => `${does} ${service}`)),
   ] as KindName[]
   return names.filter(name => {
-    const { needs, genericOnly } = kindOf(name)
+    const { needs, genericOnly, breaksSeveral, since = 1 } = kindOf(name)
+    if (since > faultSet || (breaksSeveral && target.mayLose === 'one node')) return false
     return (!genericOnly || target.system === 'described') && lackingFor(target, { needs }) === undefined
   })
 }

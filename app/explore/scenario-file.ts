@@ -16,9 +16,10 @@ export function scenarioFile(
   const faults = [...new Set(used.flatMap(kind => kind.imports ?? []))].sort()
   const needs = [...new Set(used.flatMap(kind => kind.needs))]
   const last = Math.max(...sequence.map(({ to }) => (to === nextPrimary ? 0 : to)))
+  const helpers = new Set([...(last > 0 ? ['othersThan'] : []), 'scenario', ...used.flatMap(kind => kind.helper ?? [])])
   const head = [
     ...why.map(line => `// ${line}`),
-    `import { ${last > 0 ? 'othersThan, ' : ''}scenario } from 'haywire'`,
+    `import { ${[...helpers].sort().join(', ')} } from 'haywire'`,
     ...(faults.length > 0 ? [`import { ${faults.join(', ')} } from 'haywire/faults'`] : []),
   ]
   return `${head.join('\n')}

@@ -20,6 +20,8 @@ export interface ScenarioContext {
 
   /** Asks the cluster which node is the primary now. While some nodes are lost, pass the others as `among`. */
   primary: (among?: readonly ClusterNode[]) => Promise<ClusterNode>
+  /** All nodes with the same `site` as this one, including itself. */
+  siteOf: (node: ClusterNode) => ClusterNode[]
   /**
    * Whether these nodes have to serve without the others: they are a majority, or the target guarantees
    * `last-node-serves`. False if all of them are witnesses. For generic clusters only.
@@ -60,7 +62,7 @@ export interface ScenarioContext {
   stopNode: (node: ClusterNode) => Fault
   /**
    * The faults, for `cluster.injectAll()`, that partition a node, or a group of nodes, from the others while clients
-   * still reach every node. A group should be the smaller side. For generic clusters only. Needs `packet-filter`.
+   * still reach every node. For generic clusters only. Needs `packet-filter`.
    */
   partitionFromPeers: (nodes: ClusterNode | readonly ClusterNode[]) => Fault[]
   /** A fault that blocks a node on all other nodes, so that the partition outlasts its reboot. Needs `packet-filter`. */
@@ -128,6 +130,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     dryRun: story.dryRun,
     story,
     primary: among => driver.primary(among),
+    siteOf: node => cluster.nodes.filter(({ site }) => site === node.site),
     mustServe: nodes => driver.mustServe?.(nodes) ?? unavailable('mustServe'),
     expectServed: by => driver.expectServed(by),
     expectPrimaryStays: primary => driver.expectPrimaryStays(primary),

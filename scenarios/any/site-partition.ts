@@ -16,12 +16,12 @@ export default scenario(
     // Two sites can be partitioned in only one way.
     for (const site of sites.length === 2 ? sites.slice(0, 1) : sites)
       await t.step(message('step.site-cut-off', 'the site {site} is cut off', { site }), async () => {
-        const [inside, outside] = [nodes.filter(node => node.site === site), nodes.filter(node => node.site !== site)]
-        const [smaller, larger] = inside.length <= outside.length ? [inside, outside] : [outside, inside]
+        const inside = nodes.filter(node => node.site === site)
+        const outside = nodes.filter(node => node.site !== site)
         t.stage('fault')
-        await using partition = await t.cluster.injectAll(t.partitionFromPeers(smaller))
+        await using partition = await t.cluster.injectAll(t.partitionFromPeers(inside))
         t.stage('observe')
-        if (t.mustServe(larger)) await t.expectServed(larger)
+        for (const side of [inside, outside]) if (t.mustServe(side)) await t.expectServed(side)
         await partition.hold(t.detectionTime, t.signal)
 
         t.stage('heal')

@@ -12,6 +12,7 @@ import { addIpv6Address, secondFamilyKind } from '../../harness/faults/second-fa
 import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
 import { stopService, stopServiceKind } from '../../harness/faults/stop-service.ts'
 import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
+import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/described/quorum/partition-at-peers.ts'
 import { contractOnCluster, nodes, target, untilHealthy } from './cluster.ts'
 
 const [node = '', peer = ''] = nodes
@@ -34,6 +35,12 @@ for (const contract of [
     seen: unreachable('heartbeat'),
   },
   { title: 'its peer', kind: unheardNodeKind, fault: unheardNode(peer, node), seen: unreachable('public') },
+  {
+    title: 'on its peer',
+    kind: partitionAtPeersKind,
+    fault: partitionAtPeers(node, [peer]),
+    seen: unreachable('public'),
+  },
   { title: 'all links', kind: blipsKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
   { title: 'one network', kind: linkDownKind, fault: linkDown(node, 'heartbeat'), seen: unreachable('heartbeat') },
   {

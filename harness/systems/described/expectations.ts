@@ -21,6 +21,7 @@ import { askNodes, withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
 import { partitionAtPeers } from './quorum/partition-at-peers.ts'
+import { smallerSide } from './quorum/smaller-side.ts'
 import { wipeNode } from './quorum/wipe-node.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
@@ -137,7 +138,7 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   partitionFromPeers(nodes: ClusterNode | readonly ClusterNode[]): Fault[] {
-    const side = [nodes].flat()
+    const side = nodes instanceof Array ? smallerSide(nodes, this.cluster) : [nodes]
     return side.flatMap(node => {
       const others = othersThan(node, this.cluster).filter(other => !side.some(({ name }) => name === other.name))
       return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]

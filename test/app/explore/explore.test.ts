@@ -24,7 +24,7 @@ import {
 import { shrink } from '../../../app/explore/shrink.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { clusterOf, pair } from '../../systems/described/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 let folder = ''
@@ -105,10 +105,41 @@ test('service faults, splits and noisy neighbours are tried only if the system h
     'less-processor',
     'less-memory',
     'disk-traffic',
+    'shutdown',
     'kill web',
     'hang web',
     'kill cluster',
     'hang cluster',
+  ])
+})
+
+test.each([
+  ['two-power-off', ['n1', 'n2']],
+  ['site-power-off', ['n1', 'n3']],
+  ['site-split', ['n2']],
+] as const)('%s breaks %j, and is not tried if only one node may be lost', async (does, broken) => {
+  const target = clusterOf('a', 'b', 'a')
+  const file = join(folder, `${does}.ts`)
+  writeFileSync(file, scenarioFile([{ does, to: 0, afterS: 3, forS: 30 }], { why: [] }))
+  const scenario = (await ownScenario(file)).find(({ system }) => system === 'described')
+  expect(await dryRun(target, scenario)).toEqual(broken)
+  expect(scenario.promises).toContain('no-write-without-quorum')
+  expect(kindsFor(target)).toContain(does)
+  expect(kindsFor({ ...target, mayLose: 'one node' })).not.toContain(does)
+})
+
+test('an exploration keeps the faults that it began with, so that its seed gives the same sequences', () => {
+  const kept = join(folder, 'earlier')
+  mkdirSync(kept)
+  expect(new Exploration(kept, 1).kept.faultSet).toBe(2)
+  writeFileSync(join(kept, 'explore.json'), JSON.stringify({ seed: 1, tried: [], found: [] }))
+  expect(new Exploration(kept, 1).kept.faultSet).toBeUndefined()
+  const target = clusterOf('a', 'b', 'a')
+  expect(kindsFor(target).filter(kind => !kindsFor(target, 1).includes(kind))).toEqual([
+    'shutdown',
+    'two-power-off',
+    'site-power-off',
+    'site-split',
   ])
 })
 

@@ -30,3 +30,9 @@ export const pair: DescribedTarget = describedTargetSchema.parse({
   capabilities: { nft: true, recorder: true },
   workload: { prefix: 'hw', perSecond: 5, cleanUp: 'remove' },
 })
+
+/** The same target with one node in each of these sites. */
+export function clusterOf(...sites: string[]): DescribedTarget {
+  const nodes = sites.map((site, index) => ({ ...node(`n${index + 1}`, `192.0.2.${index + 1}`), site }))
+  return describedTargetSchema.parse({ ...pair, nodes })
+}

@@ -74,7 +74,11 @@ test('a file with only endpoints and power can lose all nodes; each command enab
   const additions = await additionsTo(target, scenarios)
   const adding = (key: string) => additions.find(({ things }) => things.some(thing => thing.includes(key)))
   expect(adding('`onNodes.isPrimary`')?.scenarios).toContain('any/loss-of-the-holder')
-  expect(adding('`onNodes.services`')?.scenarios).toEqual(['any/hangs-of-the-holder', 'any/kills-of-the-holder'])
+  expect(adding('`onNodes.services`')?.scenarios).toEqual([
+    'any/hangs-of-the-holder',
+    'any/kills-of-the-holder',
+    'any/standby-services-killed',
+  ])
   expect(adding('`onNodes.healthCheck`')?.promises).toEqual(['cluster-converges'])
   expect(adding('`clientCommands.write`')?.promises).toContain('writes-stall-shorter-than-bound')
   expect(adding('`clientCommands.read`')?.promises).toEqual(['lists-are-current', 'no-acknowledged-record-lost'])

@@ -57,7 +57,9 @@ export const noWriteWithoutQuorum: Check = {
           `no acknowledged write without quorum (${listed(minority.faults.map(named))})`,
           `${acknowledged.length} of ${writes.length} were acknowledged, ${fromTo(first.completed, last.completed)}; ` +
             `the last was sent ${sayMs(last.invoked - minority.proven)} after quorum was lost` +
-            (graceMs(view) > 0 ? `, limit ${sayMs(graceMs(view))} (\`limits.demotion\`)` : ''),
+            (graceMs(view) > 0
+              ? `, limit ${sayMs(graceMs(view))} (\`limits.demotion\`)`
+              : '. If a primary may go on until it notices, set `limits.demotion`'),
           first.completed,
           last.completed,
         )

@@ -50,8 +50,8 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
   },
   proveHealed: (parameters, _node, context) =>
     provenOnEach(parameters, (isolation, peer) => isolateKind.proveHealed(isolation, peer, context)),
-  undo: ({ rules }, _node, lease) =>
-    rules.map(({ peer, isolation }) => isolateKind.undo(isolation, peer, lease)).join('; then '),
+  undo: ({ rules }, node, lease) =>
+    `to unblock ${node}, ${rules.map(({ peer, isolation }) => isolateKind.undo(isolation, peer, lease)).join('; then ')}`,
 }
 
 type Action<T> = (isolation: Isolation, peer: string) => Promise<T>
