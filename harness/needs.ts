@@ -34,6 +34,7 @@ const generic = [
   'holds-command',
   'in-sync', // `inSync`
   'lasting-login',
+  'linearizable', // the guarantee of that name
   'login',
   'logs',
   'majority',
@@ -42,9 +43,11 @@ const generic = [
   'named-checks-no-quorum', // `checks` that hold on a node without quorum
   'named-checks-primary', // `checks` that name the primary all the time
   'no-failback',
+  'no-stale-reads', // the guarantee of that name
   'primary', // `onNodes.isPrimary`
   'quorum-rule', // the guarantee `minority-holds-nothing` or `last-node-serves`
   'read-back',
+  'reads-are-durable', // the guarantee of that name
   'replica-records', // `onNodes.read`
   'services',
   'sites', // every node has a `site`, and there are two or more

@@ -6,6 +6,8 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { recordHeld, type Held } from '../../harness/workload/held.ts'
 import type { HistoryWriter } from '../../harness/history/history.ts'
 import type { Journal } from '../../harness/leases/journal.ts'
+import { registerChecks } from '../../harness/workload/register-ops.ts'
+import { Registers } from '../../harness/workload/registers.ts'
 import { repeats } from '../../harness/workload/repeats.ts'
 import { limitFor, type Scenario } from '../../harness/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
@@ -13,7 +15,7 @@ import type { Load } from '../../harness/systems/system.ts'
 import type { Target } from '../../harness/target.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import { Workload, type Writer } from '../../harness/workload/workload.ts'
-import { asksFor, unseenOn } from '../catalogue/capabilities.ts'
+import { asksFor, checksOn } from '../catalogue/capabilities.ts'
 
 /** A rate that no client reaches, so each sends its next request as soon as it has an answer. */
 const fullLoad = 1000
@@ -38,6 +40,9 @@ export class Clients {
   readonly #all: Workload[]
   readonly #held: Held[]
   readonly #repeats: boolean
+  /** absent unless a check judges registers */
+  readonly #registerWriter: Writer | undefined
+  #registers: Registers | undefined
   /** The cluster has recovered: held sessions and failed writes must work now. */
   #recovered = false
 
@@ -59,10 +64,11 @@ export class Clients {
         : undefined
     this.#all = this.#workload ? [this.#workload] : []
     const { target, access } = parts
-    const unseen = unseenOn(target, scenario)
-    const isJudged = (check: string): boolean => scenario.promises.includes(check) && !unseen.has(check)
+    const checks = checksOn(target, scenario)
+    const isJudged = (check: string): boolean => checks.includes(check)
     this.#held = (systemOf(target).held?.(target, access) ?? []).filter(({ checks }) => checks.some(isJudged))
     this.#repeats = isJudged(repeats.check)
+    this.#registerWriter = this.#workload && Object.values(registerChecks).some(isJudged) ? writer : undefined
   }
 
   /** the part of the workload that a scenario may use */
@@ -78,7 +84,16 @@ export class Clients {
     await this.#workload?.start(signal)
     using working = limited(writesWithinMs, signal)
     await this.#workload?.acknowledgedOnce(working.signal).catch(() => undefined)
+    await this.#startRegisters(signal)
     await recordHeld(this.#held, 'take', { history: this.#parts.history, signal })
+  }
+
+  async #startRegisters(signal: AbortSignal): Promise<void> {
+    if (!this.#registerWriter) return
+    const store = await this.#registerWriter.registers?.()
+    if (!store) throw new Error('a guarantee about reads needs `set` and `get` in the workload module')
+    this.#registers = new Registers({ ...this.#parts, store })
+    await this.#registers.start(signal)
   }
 
   async alsoWrite(writer: Writer, perSecond: number, signal: AbortSignal): Promise<Load> {
@@ -108,7 +123,7 @@ export class Clients {
 
   async stop(signal: AbortSignal): Promise<void> {
     try {
-      await this.#each(load => load.stop(signal))
+      await Promise.all([this.#each(load => load.stop(signal)), this.#registers?.stop()])
       if (this.#recovered) await recordHeld(this.#held, 'revisit', { history: this.#parts.history, signal })
     } finally {
       // Whatever cannot be released expires by itself.
@@ -119,7 +134,7 @@ export class Clients {
   /** Reads the writes back from every place that lists them, then retries some of those that failed. */
   async readBack(signal: AbortSignal): Promise<void> {
     const { access } = this.#parts
-    await this.#each(load => load.readBack({ access, signal }))
+    await Promise.all([this.#each(load => load.readBack({ access, signal })), this.#registers?.readBack(signal)])
     if (this.#recovered && this.#repeats) await this.#workload?.repeatFailed({ access, signal })
   }
 

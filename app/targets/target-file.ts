@@ -1,8 +1,10 @@
 // Reads and writes target files (YAML). A file with mistakes is refused, with the line and key of each.
 import { existsSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
 import { stringify } from 'yaml'
 import { z } from 'zod'
 import { allTwins } from '../../containers/index.ts'
+import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { targetAliases } from '../aliases.ts'
@@ -41,7 +43,15 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   const { value: outline } = documentContentOf(source, outlineFormat)
   const read = readAs(source, formatFor(outline), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
-  return read.value
+  return withModuleFound(read.value, path)
+}
+
+/** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */
+function withModuleFound(target: Target & Partial<Pick<DescribedTarget, 'workload'>>, path: string): Target {
+  if (target.workload?.module === undefined) return target
+  const workload = { ...target.workload, module: resolve(dirname(path), target.workload.module) }
+  if (existsSync(workload.module)) return { ...target, workload }
+  throw new ExitError(exitCodes.usage, `${path}: \`workload.module\` is ${workload.module}, which does not exist`)
 }
 
 /** Validates the content of a target file that is not written yet. */

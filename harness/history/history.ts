@@ -1,10 +1,10 @@
 // The append-only, typed event log of a run: the single source of truth for every check and every report.
-import { appendFileSync, readFileSync, statSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
+import { appendFileSync, statSync } from 'node:fs'
 import type { NotedEndpoint } from '../endpoints/endpoint.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import type { LogLists } from '../logs.ts'
 import { messageBehind, type Message } from '../message.ts'
+import { linesOf } from './lines.ts'
 
 /** The limits that a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`, `loadPerSecond`. */
 export type LimitValues = Record<string, number>
@@ -219,6 +219,8 @@ export type OpEvent = {
   id: number
   client: string
   f: string
+  /** the register that it writes or reads; absent for any other operation */
+  key?: string
   value?: unknown
   phase: 'invoke' | 'ok' | 'fail' | 'info'
   node?: string
@@ -371,43 +373,32 @@ export function endOfHistory(path: string): number {
  * was cut short because the writer was killed.
  */
 export function readHistory(path: string, { after = 0 } = {}): HistoryEvent[] {
-  const bytes = bytesOf(path)
-  const head = after === 0 ? 0 : bytes.indexOf('\n') + 1
-  return parseHistory(bytes.toString('utf8', 0, head) + bytes.toString('utf8', after), path)
+  return eventsOf(linesOf(path, after), path)
 }
 
 /** Whether the file ends in the middle of a line, which `readHistory` leaves out. */
 export function hasTornLastLine(path: string): boolean {
-  const bytes = bytesOf(path)
-  const last = bytes.toString('utf8', bytes.lastIndexOf('\n') + 1)
+  let last = ''
+  for (const line of linesOf(path, 0)) last = line
   return last.trim() !== '' && readLine(last).problem !== undefined
 }
 
-function bytesOf(path: string): Buffer {
-  const saved = readFileSync(path)
-  return isGzip(saved) ? gunzipSync(saved) : saved
-}
-
-/** Detects gzip by its magic number, not by the file name. */
-function isGzip(bytes: Buffer): boolean {
-  return bytes[0] === 0x1f && bytes[1] === 0x8b
-}
-
 export function parseHistory(text: string, path = 'history'): HistoryEvent[] {
-  const lines = text.split('\n')
-  const torn = lines.pop()
+  return eventsOf(text.split('\n'), path)
+}
+
+/** The last of `lines` is the text after the last line break, which may be cut short. */
+function eventsOf(lines: Iterable<string>, path: string): HistoryEvent[] {
   const events: HistoryEvent[] = []
-  if (torn) {
-    const last = readLine(torn)
+  let number = 0
+  let last: ReturnType<typeof readLine> = {}
+  for (const text of lines) {
+    if (last.problem) throw new HistoryError(`${path}: line ${number}: ${last.problem}`)
     if (last.event) events.push(last.event)
+    number += 1
+    last = text.trim() === '' ? {} : readLine(text)
   }
-  lines.forEach((text, index) => {
-    if (text.trim() === '') return
-    const read = readLine(text)
-    if (read.problem) throw new HistoryError(`${path}: line ${index + 1}: ${read.problem}`)
-    if (read.event) events.push(read.event)
-  })
-  return events.sort((a, b) => a.t - b.t)
+  return (last.event ? [last.event, ...events] : events).sort((a, b) => a.t - b.t)
 }
 
 function readLine(text: string): { event?: HistoryEvent; problem?: string } {

@@ -157,6 +157,16 @@ const upgrade = z
     'needs `rollback`, a command that restores the previous version, or `irreversible: true` to keep the new one',
   )
 
+// Clients wait with timers, which fire at once if they are set to more than 24 days.
+export const perSecond = z.number().min(0.00002, 'must be at least 0.00002, which is two a day')
+export const mostPerSecond = 100
+
+export const workload = z.strictObject({
+  prefix: name,
+  perSecond: perSecond.max(mostPerSecond),
+  cleanUp: z.enum(['remove', 'keep']),
+})
+
 /** The fields of every target but `system` and `nodes`. */
 const common = {
   name,
@@ -192,14 +202,7 @@ const common = {
   // The system defines which labels and readings exist.
   words: z.record(z.string(), z.string().min(1)).optional(),
   unwatched: z.record(z.string(), z.string()).optional(),
-  workload: z
-    .strictObject({
-      prefix: name,
-      // Clients wait with timers, which fire at once if they are set to more than 24 days.
-      perSecond: z.number().min(0.00002, 'must be at least 0.00002, which is two a day').max(100),
-      cleanUp: z.enum(['remove', 'keep']),
-    })
-    .optional(),
+  workload: workload.optional(),
 }
 
 /**

@@ -1,6 +1,5 @@
 // Runs clients that keep writing numbered records, and logs each write as acknowledged, refused or indeterminate.
 import { textOf } from '../text/error-text.ts'
-import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { contentOf, type ContentField } from './content.ts'
 import { sayMs } from '../time/duration.ts'
@@ -10,6 +9,9 @@ import type { HistoryWriter, OpEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { Target } from '../target.ts'
 import type { Writes } from '../presentation.ts'
+import { Pacing } from './pacing.ts'
+import { testDataPrefix } from './prefix.ts'
+import type { RegisterStore } from './register-store.ts'
 import { repeats, worthRepeating, type FailedWrite } from './repeats.ts'
 import { Waiters } from '../time/waiters.ts'
 
@@ -50,6 +52,8 @@ export interface Writer {
   /** the maximum length of a name; absent if unlimited */
   longestName?: number
   writes: Writes
+  /** how many records to write at the same time, if not the usual number */
+  readonly clients?: number | undefined
   logIn(signal: AbortSignal): Promise<void>
   /** how many more records the product accepted at login; absent if unlimited */
   readonly room?: number
@@ -70,6 +74,8 @@ export interface Writer {
     signal: AbortSignal,
     gone?: () => void,
   ): Promise<{ removed: number; left: number; why?: string }>
+  /** The values that clients can overwrite and read, if the product has such. `remove` deletes them too. */
+  registers?(): Promise<RegisterStore | undefined>
   /** Releases its resources after the last removal. */
   close?(): Promise<void>
 }
@@ -114,7 +120,7 @@ export class Workload {
     journal,
     writer,
     perSecond = target.workload?.perSecond,
-    clients = usualClients,
+    clients = writer.clients ?? usualClients,
     lastsMs = 0,
   }: {
     target: Target
@@ -135,10 +141,7 @@ export class Workload {
     this.#clients = clients
     this.#lastsMs = lastsMs
     this.#remove = target.workload.cleanUp === 'remove'
-    // Each workload of a run has its own prefix, so that it reads back only its own records.
-    const begun = Math.round(now(history.clock)).toString(36)
-    const room = (writer.longestName ?? 120) - `${target.workload.prefix}--${begun}-000000`.length
-    this.#prefix = `${target.workload.prefix}-${run.replaceAll(/[^\w.-]/g, '-').slice(0, Math.min(80, room))}-${begun}-`
+    this.#prefix = testDataPrefix(target, { run, clock: history.clock, longestName: writer.longestName })
   }
 
   /**
@@ -271,19 +274,14 @@ export class Workload {
 
   /** The loop of one client. It writes at its share of the rate, and skips the time slots that it missed. */
   async #create(client: string, index: number): Promise<void> {
-    const { clock } = this.#history
-    const { signal } = this.#over
     const usualMs = 1000 / this.#perSecond
-    let due = now(clock) + index * usualMs
-    while (!signal.aborted) {
-      await pause(Math.max(0, due - now(clock)), undefined, { signal }).catch(() => undefined)
+    const pacing = new Pacing(this.#history.clock, index * usualMs)
+    while (await pacing.slot(this.#over.signal)) {
       const isSlow = this.everyMs > usualMs
       // At a slower pace one client is enough.
-      if (signal.aborted || (isSlow && index > 0) || this.#created >= (this.#writer.room ?? Infinity)) return
+      if ((isSlow && index > 0) || this.#created >= (this.#writer.room ?? Infinity)) return
       await this.#createOne(client)
-      const everyMs = isSlow ? this.everyMs : usualMs * this.#clients
-      // Each client keeps its own time slot. Otherwise all of them send at once after an outage.
-      due += everyMs * Math.max(1, Math.ceil((now(clock) - due) / everyMs))
+      pacing.advance(isSlow ? this.everyMs : usualMs * this.#clients)
     }
   }
 

@@ -43,12 +43,13 @@ export interface Ledger {
   odd: Finding[]
 }
 
-/** The operations, each from its invocation to its answer. */
+/** The operations, each from its invocation to its answer. Those on registers are in `registersOf`. */
 export const operationsOf = memoized((view): Operation[] => {
   const open = new Map<string, { operation: Operation }>()
   const operations: Operation[] = []
   const lines = new Set<string>()
   for (const event of evidenceOf(view).ops) {
+    if (event.key !== undefined) continue
     const key = `${event.client} ${event.id}`
     // A line that is in the file twice, time included, is one event. A second answer has another time or id.
     const line = `${key} ${event.phase} ${event.t}`

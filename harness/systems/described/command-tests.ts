@@ -11,7 +11,7 @@ import type { DescribedTarget } from './target.ts'
 type Test = CommandInspection<DescribedTarget>['see']
 
 /** No record needs to have this prefix: a command that lists none must still exit 0. */
-const prefix = 'haywire-check-'
+export const prefix = 'haywire-check-'
 
 /** One test for each of these keys that the target has. None of them writes a record. */
 export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandInspection<DescribedTarget>[] {
@@ -43,7 +43,7 @@ async function findLogFiles(access: Access<DescribedTarget>, signal: AbortSignal
 }
 
 /** Before the first run, a command may fail only because `setup` has not created what it needs. */
-function afterSetup(test: Test): Test {
+export function afterSetup(test: Test): Test {
   return async (access, signal) => {
     try {
       return await test(access, signal)

@@ -20,19 +20,18 @@ import { records } from './writes.ts'
 export const readBackBy = 'clients'
 
 /** Timeout for a write, in ms. After it, the outcome of the write is unknown. */
-const writeMs = 10_000
-const readMs = 60_000
+export const writeMs = 10_000
+export const readMs = 60_000
 const againMs = 1000
 /** Enough for an hour of records at a hundred per second. */
 const listCharacters = 64 * 1024 * 1024
 
-const usualLongestContent = 2000
+export const usualLongestContent = 2000
 
 export class CommandWriter implements Writer {
   readonly writes = records
   readonly field: ContentField | undefined
   readonly #commands: DescribedTarget['onThisHost']
-  readonly #refused: RegExp | undefined
   readonly #onNodes: DescribedTarget['onNodes']
 
   constructor({
@@ -43,7 +42,6 @@ export class CommandWriter implements Writer {
     this.field = readContent === undefined ? undefined : { longest: longestContent }
     this.#onNodes = onNodes ?? {}
     this.#commands = onThisHost
-    this.#refused = onThisHost.refused === undefined ? undefined : new RegExp(onThisHost.refused, 'm')
   }
 
   async logIn(signal: AbortSignal): Promise<void> {
@@ -52,12 +50,9 @@ export class CommandWriter implements Writer {
   }
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
-    const { write = '' } = this.#commands
+    const { write = '', refused } = this.#commands
     const ended = await this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs: writeMs })
-    if (ended.code === 0) return { phase: 'ok' }
-    // A write that was killed here may still reach the cluster.
-    const said = ended.cutShort === undefined && this.#refused?.exec(ended.printed)
-    return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
+    return writeAnswerOf(ended, refused)
   }
 
   readers(access?: Access): RecordReader[] {
@@ -68,27 +63,8 @@ export class CommandWriter implements Writer {
       forClients: true,
       read: (prefix, signal) => askAgain(() => this.#list(prefix, signal), signal),
     }
-    // The nodes are compared with the same list, which is read once.
-    let listed: Promise<StoredRecord[]> | undefined
-    const ofClients = (prefix: string, signal: AbortSignal): Promise<StoredRecord[]> =>
-      (listed ??=
-        readContent === undefined
-          ? clients.read(prefix, signal).then(names => names.map(name => ({ name })))
-          : askAgain(() => this.#contents(prefix, signal), signal))
-    const key = this.#onNodes.readContent === undefined ? 'read' : 'readContent'
-    const command = this.#onNodes[key]
-    if (access === undefined || command === undefined)
-      return [readContent === undefined ? clients : { ...clients, readContent: ofClients }]
-    const nodes = dataNodesOf(access.target.nodes).map(({ name: node }) => {
-      const reader = readerOf(node, async (prefix, signal) => {
-        const wanted = await ofClients(prefix, signal)
-        const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>
-          recordsOn(node, key, command, { access, prefix, signal: until })
-        return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal })
-      })
-      return key === 'read' ? { node, read: reader.read } : reader
-    })
-    return [{ ...clients, readContent: ofClients }, ...nodes]
+    const contents: ListRecords = (prefix, signal) => askAgain(() => this.#contents(prefix, signal), signal)
+    return withNodeReaders(clients, readContent === undefined ? undefined : contents, this.#onNodes, access)
   }
 
   async remove(
@@ -168,8 +144,45 @@ export class CommandWriter implements Writer {
   }
 }
 
+/** `refused` is the pattern for the output of a write that had no effect. */
+export function writeAnswerOf(ended: CommandExit, refused: string | undefined): CreateAnswer {
+  if (ended.code === 0) return { phase: 'ok' }
+  // A write that was killed here may still reach the cluster.
+  const said = ended.cutShort === undefined && refused !== undefined && new RegExp(refused, 'm').exec(ended.printed)
+  return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
+}
+
+type ListRecords = NonNullable<RecordReader['readContent']>
+
+/** The clients' reader, and one for each node if a command reads the node's own copy. */
+export function withNodeReaders(
+  clients: RecordReader,
+  contents: ListRecords | undefined,
+  onNodes: DescribedTarget['onNodes'],
+  access: Access | undefined,
+): RecordReader[] {
+  // The nodes are compared with the same list, which is read once.
+  let listed: Promise<StoredRecord[]> | undefined
+  const ofClients: ListRecords = (prefix, signal) =>
+    (listed ??= contents?.(prefix, signal) ?? clients.read(prefix, signal).then(names => names.map(name => ({ name }))))
+  const key = onNodes.readContent === undefined ? 'read' : 'readContent'
+  const command = onNodes[key]
+  if (access === undefined || command === undefined)
+    return [contents ? { ...clients, readContent: ofClients } : clients]
+  const nodes = dataNodesOf(access.target.nodes).map(({ name: node }) => {
+    const reader = readerOf(node, async (prefix, signal) => {
+      const wanted = await ofClients(prefix, signal)
+      const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>
+        recordsOn(node, key, command, { access, prefix, signal: until })
+      return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal })
+    })
+    return key === 'read' ? { node, read: reader.read } : reader
+  })
+  return [{ ...clients, readContent: ofClients }, ...nodes]
+}
+
 /** Retries a failed read, as a client would: the cluster may be electing a primary. */
-async function askAgain<T>(list: () => Promise<T>, signal: AbortSignal): Promise<T> {
+export async function askAgain<T>(list: () => Promise<T>, signal: AbortSignal): Promise<T> {
   const until = performance.now() + readMs
   for (;;) {
     try {

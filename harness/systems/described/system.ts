@@ -18,7 +18,7 @@ import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
 import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
 import { readings } from './readings.ts'
-import { CommandWriter } from './records.ts'
+import { writerOf } from './registers/writer.ts'
 import { healthWithReplication } from './replication/expectation.ts'
 import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
@@ -54,7 +54,7 @@ export const described = systemWith<Described, DescribedTarget>({
   capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },
   services: ({ onNodes }) => onNodes.services ?? [],
   faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
-  writer: target => new CommandWriter(target),
+  writer: writerOf,
   held: heldLogins,
   async open({ cluster, story, workload }) {
     return {

@@ -85,6 +85,9 @@ export const guaranteeNames = [
   'no-record-stored-twice',
   'records-keep-their-order',
   'login-survives',
+  'no-stale-reads',
+  'reads-are-durable',
+  'linearizable',
 ] as const
 export type Guarantee = (typeof guaranteeNames)[number]
 

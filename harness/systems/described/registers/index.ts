@@ -1,4 +1,56 @@
-// The registers of a generic cluster.
+// Clients that overwrite and read registers, the guarantees that they test, and workload modules.
+import { linearizable, noStaleReads, readsAreDurable } from '../../../checks/registers/index.ts'
+import { registerChecks } from '../../../workload/register-ops.ts'
+import type { Capability } from '../../capability.ts'
+import { always, ruleFor } from '../../standard-checks.ts'
+import { capabilities } from '../capabilities.ts'
+import { needing } from '../checks/needing.ts'
 import type { Feature } from '../feature.ts'
+import { command } from '../field-schemas.ts'
+import type { DescribedTarget, Guarantee } from '../target.ts'
+import { validate, workloadSchema } from './schema.ts'
+import { trials } from './trials.ts'
 
-export const registers: Feature = {}
+const guarantees = Object.values(registerChecks)
+
+export const registers: Feature = {
+  keys: { workload: workloadSchema.optional() },
+  clientCommands: { set: command.optional(), get: command.optional() },
+  validate,
+  capabilities: {
+    ...Object.fromEntries(guarantees.map(name => [name, stating(name)])),
+    ...Object.fromEntries(['workload', 'read-back', 'content'].map(name => [name, orByModule(capabilities[name])])),
+  },
+  questions: [
+    {
+      key: 'clientCommands.get',
+      after: 'clientCommands.remove',
+      asks: 'To find stale reads: client command that prints the value of $HAYWIRE_NAME at $HAYWIRE_ADDRESS (optional)',
+      usual: () => '',
+    },
+    {
+      key: 'clientCommands.set',
+      after: 'clientCommands.get',
+      asks: 'Client command that stores $HAYWIRE_VALUE under $HAYWIRE_NAME, replacing any earlier value (not run now)',
+    },
+  ],
+  trials,
+  checks: [
+    needing(registerChecks.stale, noStaleReads, 'workload'),
+    needing(registerChecks.durable, readsAreDurable, 'workload'),
+    needing(registerChecks.linearizable, linearizable, 'workload'),
+  ],
+  rules: ruleFor(guarantees, always),
+}
+
+function stating(guarantee: Guarantee): Capability<DescribedTarget> {
+  return {
+    has: target => target.promises.includes(guarantee),
+    called: `guarantee about reads (add \`${guarantee}\` to \`guarantees\`)`,
+  }
+}
+
+/** A workload module gives the same capability as the client commands. */
+function orByModule(byCommands: Capability<DescribedTarget> | undefined): Capability<DescribedTarget> {
+  return { ...byCommands, has: target => target.workload?.module !== undefined || byCommands?.has(target) === true }
+}

@@ -1,3 +1,16 @@
-// The keys of a target file for registers.
+// The keys of a target file for registers and workload modules.
 
-export interface RegisterKeys {}
+export interface RegisterKeys {
+  onThisHost: {
+    /** stores HAYWIRE_VALUE under HAYWIRE_NAME, and exits 0 once that is acknowledged */
+    set?: string
+    /** prints the value of HAYWIRE_NAME, or nothing if it has none */
+    get?: string
+  }
+  workload?: {
+    /** the path of a workload module, which replaces the client commands for records and registers */
+    module?: string
+    /** how many records the module writes at the same time */
+    connections?: number
+  }
+}

@@ -24,11 +24,11 @@ const periodMs = 2000
 
 export const replication: Feature = {
   onNodes: { replicatesFrom: command.optional(), read: command.optional() },
-  validate({ nodes, onNodes, onThisHost, bounds: limits }, wrong) {
+  validate({ nodes, onNodes, onThisHost, workload, bounds: limits }, wrong) {
     const hasPrimary = onNodes.holds !== undefined
     if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
       wrong(['onNodes', 'replicatesFrom'], 'needs `onNodes.isPrimary`, and at least two nodes that are not witnesses')
-    if (onNodes.read !== undefined && onThisHost.read === undefined)
+    if (onNodes.read !== undefined && (onThisHost.read ?? workload?.module) === undefined)
       wrong(['onNodes', 'read'], 'needs `clientCommands.read`')
     if (limits.dataLossMs && !hasPrimary)
       wrong(['bounds', 'dataLossMs'], 'needs `onNodes.isPrimary`, because only a fault on the primary may lose data')

@@ -1,0 +1,34 @@
+// The messages between Haywire and the thread that runs a workload module.
+import type { WorkloadNode } from '../../../workload/module-definition.ts'
+
+export interface ThreadData {
+  /** the module's absolute path */
+  path: string
+  nodes: WorkloadNode[]
+}
+
+/** What a loaded module offers. */
+export interface ModuleOutline {
+  hasSetup: boolean
+  hasRegisters: boolean
+  readsAtNodes: boolean
+  timeoutMs: number | undefined
+  maxContentLength: number | undefined
+}
+
+/** A call of one of the module's functions. */
+export interface Call {
+  /** `connect` only opens a connection, unless one is idle */
+  f: 'connect' | 'setup' | 'write' | 'read' | 'remove' | 'set' | 'get'
+  argument?: unknown
+  /** the node to connect to; by default the connection is the application's usual one */
+  node?: string | undefined
+}
+
+/** `fail`: the call certainly had no effect. `info`: it may have had one. */
+export type Answer = { phase: 'ok'; result?: unknown } | { phase: 'fail' | 'info'; error: string }
+
+/** `abandon` follows a call that timed out. After `close`, the thread exits. */
+export type ToThread = { id: number; call: Call } | { abandon: number } | 'close'
+
+export type FromThread = { outline: ModuleOutline } | { unusable: string } | { id: number; answer: Answer }
