@@ -55,6 +55,8 @@ export default ssmScenario(
       'SSM-13',
       'SSM-14',
       'SSM-15',
+      'SSM-16',
+      'SSM-17',
       'SSM-19',
       'SSM-20',
       'SSM-21',
@@ -106,6 +108,7 @@ export default ssmScenario(
     story.stage('fault')
     const failover = await cluster.inject(haStop(first))
     await ssm.expectSaid(first, 'ha_cluster_stop', failover.said, stopTranscript, ['SSM-11'])
+    const early = await ssm.statusNow(second)
     await observeHandover(ssm, first, second, {
       vip: ['SSM-12'],
       page: ['SSM-13', 'SSM-14'],
@@ -113,6 +116,7 @@ export default ssmScenario(
       master: [],
     })
     const { replication } = (await ssm.expectStatus(second, withLocation(masterAlone(first), replayLocation))) ?? {}
+    await ssm.expectMasterDespite(second, early)
 
     // The first server must pick up this deletion when it rejoins.
     if (ssm.mayMakeAccounts) await ssm.deleteAccount(deletedAlone)

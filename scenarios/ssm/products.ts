@@ -1,18 +1,17 @@
 // Cisco's second demonstration: two products register through the VIP before the failover and two after it. Instances,
-// licences and last contacts are unchanged after the fallback.
-import type { ClusterNode } from 'haywire'
+// licences and last contacts are unchanged after the fallback. With the user's own product, the certificate stays as
+// it is, and that one product takes all the steps.
 import { addIpv6Address } from 'haywire/faults'
 import {
   convergence,
-  degradedPage,
-  haStop,
+  failOverAndBack,
+  hasRoot,
   hostLate,
-  masterOf,
-  normalPage,
   plannedOutage,
-  slaveOf,
+  productRegistration,
   ssmScenario,
   usageOf,
+  type Inventory,
   type Ssm,
 } from 'haywire/ssm'
 
@@ -41,6 +40,7 @@ const purchased = { licence: 'UC Manager Enhanced Plus License (12.x)', count: 5
 const bought = { purchased: { [purchased.licence]: purchased.count } }
 const notice =
   /^Smart Software Licensing: The system is operating with an insufficient number of licenses\..* within \d+ days /
+const rows = { failover: ['SSM-43'], rejoin: ['SSM-44'], failback: ['SSM-45'] }
 
 export default ssmScenario(
   'ssm/products',
@@ -71,15 +71,18 @@ export default ssmScenario(
       'accounts-as-documented',
       'licensing-as-documented',
       'licences-add-up',
+      'licences-survive',
       'outage-shorter-than-bound',
       'every-fault-proven-and-healed',
     ],
     limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '10min',
-    needs: ['accounts', 'surroundings', 'root-shell'],
+    needs: ['local-account', 'product-instance'],
+    uses: ['surroundings', 'root-shell'],
   },
   async ssm => {
     const { cluster, story, licensing } = ssm
+    if (cluster.target.licensing) return withOwnProduct(ssm)
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const account = `LICENSED ${ssm.unique}`
@@ -135,21 +138,23 @@ export default ssmScenario(
       { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
       { rows: ['SSM-35'] },
     )
-    // With both IPv4 and IPv6, one address no longer identifies the host, so an FQDN is required.
-    story.stage('fault')
-    await using two = await cluster.inject(addIpv6Address(first))
-    story.stage('observe')
-    await licensing.expectCommonNameRefused(cluster.vip, /must be a fully qualified domain name, not an IP address/, {
-      rows: ['SSM-34'],
-    })
-    await licensing.setHostCommonName(fqdn)
-    await licensing.expectCertificate(
-      { hostCommonName: fqdn, certificateCommonName: cluster.vip, synchronizationAsked: true },
-      { rows: ['SSM-34'] },
-    )
-    story.stage('heal')
-    await two.heal()
-    await licensing.setHostCommonName(cluster.vip)
+    if (hasRoot(cluster.target)) {
+      // With both IPv4 and IPv6, one address no longer identifies the host, so an FQDN is required.
+      story.stage('fault')
+      await using two = await cluster.inject(addIpv6Address(first))
+      story.stage('observe')
+      await licensing.expectCommonNameRefused(cluster.vip, /must be a fully qualified domain name, not an IP address/, {
+        rows: ['SSM-34'],
+      })
+      await licensing.setHostCommonName(fqdn)
+      await licensing.expectCertificate(
+        { hostCommonName: fqdn, certificateCommonName: cluster.vip, synchronizationAsked: true },
+        { rows: ['SSM-34'] },
+      )
+      story.stage('heal')
+      await two.heal()
+      await licensing.setHostCommonName(cluster.vip)
+    }
 
     story.stage('steady')
     // The certificate is valid for that host name only, even if another name reaches the same server.
@@ -197,104 +202,91 @@ export default ssmScenario(
       { within: ssm.timeouts.page, rows: ['SSM-06'] },
     )
 
-    story.stage('fault')
-    const failover = await cluster.inject(haStop(first))
-    story.stage('observe')
-    await expectHandover(ssm, first, second, ['SSM-43'])
-    await licensing.expectCertificate(
-      { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
-      { within: ssm.timeouts.page, rows: ['SSM-33'] },
-    )
-    await ssm.expectSystemHealth(
-      {
-        ...health,
-        server: second.name,
-        alerts: ['The cluster is degraded One of the cluster nodes is offline', 'Insufficient Licenses'],
+    let instances: typeof contacts
+    let inventory: Inventory = []
+    await failOverAndBack(ssm, first, {
+      rows,
+      async afterFailover() {
+        await licensing.expectCertificate(
+          { hostCommonName: cluster.vip, certificateCommonName: cluster.vip, synchronizationAsked: false },
+          { within: ssm.timeouts.page, rows: ['SSM-33'] },
+        )
+        await ssm.expectSystemHealth(
+          {
+            ...health,
+            server: second.name,
+            alerts: ['The cluster is degraded One of the cluster nodes is offline', 'Insufficient Licenses'],
+          },
+          { within: ssm.timeouts.page, rows: ['SSM-06'] },
+        )
+        await licensing.expectRegistrationByPage(
+          pi37,
+          token,
+          { registration: 'Smart agent registered successfully' },
+          { rows: ['SSM-39'] },
+        )
+        await licensing.expectProductPage(
+          pi37,
+          {
+            productName: 'Prime Infrastructure',
+            registration: 'Registered',
+            authorization: 'Out of Compliance',
+            smartAccount: account,
+            virtualAccount: 'Default',
+            instanceName: 'pi37',
+            transport: 'Transport Gateway',
+            notice,
+          },
+          { rows: ['SSM-39'] },
+        )
+        await licensing.expectTransportForm(
+          cucmPub30,
+          {
+            choices: ['Direct', 'Transport Gateway', 'HTTP/HTTPS Proxy'],
+            proxyFields: ['proxy_host', 'proxy_port', 'proxy_user', 'proxy_password'],
+            checkbox: 'Do not share my hostname or IP address with Cisco.',
+          },
+          { rows: ['SSM-41'] },
+        )
+        await licensing.expectRegistrationByPage(
+          cucmPub30,
+          token,
+          { transport: 'Transport settings saved successfully.', registration: 'Registration completed successfully' },
+          { rows: ['SSM-40'] },
+        )
+        await licensing.expectProductPage(
+          cucmPub30,
+          {
+            registration: 'Registered',
+            authorization: 'Out of Compliance',
+            instanceName: 'cucm-pub-30',
+            exportControlled: 'Allowed',
+            licensingMode: 'Enterprise',
+            notice,
+          },
+          { rows: ['SSM-40'] },
+        )
+        instances = await licensing.expectInstances(account, [...(contacts ?? before), ...after.slice(before.length)], {
+          rows: ['SSM-42'],
+        })
+        await licensing.expectLicences(account, usageOf(all), { ...bought, rows: ['SSM-42'] })
+        await licensing.expectAddingUp(account, all, { on: [second], rows: ['SSM-42'] })
+        await licensing.purchase(account, purchased.licence, purchased.count + 1)
+        await licensing.synchronize(account)
+        await licensing.expectSynchronized(account, { after: later, within: ssm.timeouts.page })
+        await licensing.expectCentralKnows(account, all, { rows: ['SSM-42'] })
+        inventory = await licensing.inventory.read(account)
       },
-      { within: ssm.timeouts.page, rows: ['SSM-06'] },
-    )
-    await licensing.expectRegistrationByPage(
-      pi37,
-      token,
-      { registration: 'Smart agent registered successfully' },
-      { rows: ['SSM-39'] },
-    )
-    await licensing.expectProductPage(
-      pi37,
-      {
-        productName: 'Prime Infrastructure',
-        registration: 'Registered',
-        authorization: 'Out of Compliance',
-        smartAccount: account,
-        virtualAccount: 'Default',
-        instanceName: 'pi37',
-        transport: 'Transport Gateway',
-        notice,
+      async afterFailback() {
+        // No product has reported since, so the last contacts must match to the second.
+        await licensing.expectInstances(account, instances ?? after, { within: ssm.timeouts.page, rows: ['SSM-46'] })
+        await licensing.expectLicences(account, usageOf(all), {
+          purchased: { [purchased.licence]: purchased.count + 1 },
+          rows: ['SSM-46'],
+        })
+        await licensing.inventory.expectKept(inventory)
       },
-      { rows: ['SSM-39'] },
-    )
-    await licensing.expectTransportForm(
-      cucmPub30,
-      {
-        choices: ['Direct', 'Transport Gateway', 'HTTP/HTTPS Proxy'],
-        proxyFields: ['proxy_host', 'proxy_port', 'proxy_user', 'proxy_password'],
-        checkbox: 'Do not share my hostname or IP address with Cisco.',
-      },
-      { rows: ['SSM-41'] },
-    )
-    await licensing.expectRegistrationByPage(
-      cucmPub30,
-      token,
-      { transport: 'Transport settings saved successfully.', registration: 'Registration completed successfully' },
-      { rows: ['SSM-40'] },
-    )
-    await licensing.expectProductPage(
-      cucmPub30,
-      {
-        registration: 'Registered',
-        authorization: 'Out of Compliance',
-        instanceName: 'cucm-pub-30',
-        exportControlled: 'Allowed',
-        licensingMode: 'Enterprise',
-        notice,
-      },
-      { rows: ['SSM-40'] },
-    )
-    const instances = await licensing.expectInstances(
-      account,
-      [...(contacts ?? before), ...after.slice(before.length)],
-      { rows: ['SSM-42'] },
-    )
-    await licensing.expectLicences(account, usageOf(all), { ...bought, rows: ['SSM-42'] })
-    await licensing.expectAddingUp(account, all, { on: [second], rows: ['SSM-42'] })
-    await licensing.purchase(account, purchased.licence, purchased.count + 1)
-    await licensing.synchronize(account)
-    await licensing.expectSynchronized(account, { after: later, within: ssm.timeouts.page })
-    await licensing.expectCentralKnows(account, all, { rows: ['SSM-42'] })
-
-    story.stage('heal')
-    await failover.heal()
-    story.stage('settle')
-    await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin, rows: ['SSM-44'] })
-    await ssm.expectStatus(first, slaveOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-44'] })
-    await ssm.expectPage(normalPage(cluster, second), { within: ssm.timeouts.view, rows: ['SSM-44'] })
-    await ssm.expectHealthy(second)
-    story.stage('fault')
-    const fallback = await cluster.inject(haStop(second))
-    story.stage('observe')
-    await expectHandover(ssm, second, first, ['SSM-45'])
-    // No product has reported since, so the last contacts must match to the second.
-    await licensing.expectInstances(account, instances ?? after, { within: ssm.timeouts.page, rows: ['SSM-46'] })
-    await licensing.expectLicences(account, usageOf(all), {
-      purchased: { [purchased.licence]: purchased.count + 1 },
-      rows: ['SSM-46'],
     })
-    story.stage('heal')
-    await fallback.heal()
-    story.stage('settle')
-    await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-45'] })
-    await ssm.expectStatus(second, slaveOf(first), { within: ssm.timeouts.rejoin, rows: ['SSM-45'] })
-    await ssm.expectPage(normalPage(cluster, first), { within: ssm.timeouts.view, rows: ['SSM-45'] })
     await ssm.expectSystemHealth(
       { ...health, server: first.name, alerts: ['Insufficient Licenses'] },
       { within: ssm.timeouts.page, rows: ['SSM-06'] },
@@ -318,9 +310,40 @@ export default ssmScenario(
   },
 )
 
-/** Expects the GUI at the VIP and not on the stopped server, showing the new active server and a degraded cluster. */
-async function expectHandover(ssm: Ssm, from: ClusterNode, to: ClusterNode, rows: string[]): Promise<void> {
-  await ssm.expectVipServedBy(to, { within: ssm.timeouts.handover, rows })
-  await ssm.expectNoGui(from, { rows })
-  await ssm.expectPage(degradedPage(ssm.cluster, to), { within: ssm.timeouts.view, rows })
+/** An unregistered product registers before the failover and again after it. A registered one only reports. */
+async function withOwnProduct(ssm: Ssm): Promise<void> {
+  const { own, inventory } = ssm.licensing
+  const first = await ssm.active()
+
+  ssm.story.stage('steady')
+  const [account] = await inventory.read()
+  const registers = await own.mayRegister(account)
+  const without = registers ? account : undefined
+  const registration = registers ? await ssm.cluster.inject(productRegistration(own.productName)) : undefined
+  await own.expectListed({ baseline: true, rows: ['SSM-37'] })
+  await own.expectUsageCounted(without, { baseline: true, rows: ['SSM-38'] })
+  await own.expectReports({ baseline: true })
+  let before = await inventory.read()
+
+  await failOverAndBack(ssm, first, {
+    rows,
+    async afterFailover() {
+      // Compare first, because a report would restore usage that was lost.
+      await inventory.expectKept(before)
+      await own.expectReports()
+      if (registers) await own.expectRegistersAgain({ rows: ['SSM-39'] })
+      await own.expectUsageCounted(without, {})
+      before = await inventory.read()
+    },
+    async afterFailback() {
+      await inventory.expectKept(before, { rows: ['SSM-46'] })
+      await own.expectReports()
+      await own.expectUsageCounted(without, {})
+    },
+  })
+  if (!registration) return
+  ssm.story.stage('heal')
+  await registration.heal()
+  ssm.story.stage('settle')
+  await own.expectNotListed()
 }

@@ -1,13 +1,16 @@
 // An account synchronizes with Cisco Software Central manually and on schedule, on either server. If Central refuses or
-// is down, no success is reported and the rest of the service keeps working.
+// is down, no success is reported and the rest of the service keeps working. With the user's own account,
+// only the manual synchronizations run: Haywire changes no schedule and cannot make Cisco fail.
 import {
   centralBehaviour,
   convergence,
+  failOverAndBack,
   haStop,
   hostLate,
   masterOf,
   plannedOutage,
   ssmScenario,
+  type Ssm,
   type Synchronized,
 } from 'haywire/ssm'
 
@@ -30,10 +33,19 @@ export default ssmScenario(
     limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '8min',
     long: true,
-    needs: ['accounts', 'surroundings'],
+    needs: ['local-account', 'cisco-login'],
+    uses: ['surroundings'],
+    changes: [
+      {
+        fact: '^synchronization-page: ',
+        part: String.raw`\d{4}-\w{3}-\d\d \d\d:\d\d:\d\d.*$`,
+        why: 'the scenario synchronizes an account',
+      },
+    ],
   },
   async ssm => {
     const { cluster, story, licensing } = ssm
+    if (cluster.target.licensing) return withOwnAccount(ssm)
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const account = `SYNCHRONIZED ${ssm.unique}`
@@ -125,3 +137,22 @@ export default ssmScenario(
     }
   },
 )
+
+async function withOwnAccount(ssm: Ssm): Promise<void> {
+  const { own } = ssm.licensing
+  const first = await ssm.active()
+
+  ssm.story.stage('steady')
+  let synchronized = await own.expectSynchronizes({ baseline: true })
+  await own.expectDue(synchronized)
+
+  const synchronizeAgain = async (rows: string[]): Promise<void> => {
+    await own.expectStillSynchronized(synchronized?.last)
+    synchronized = await own.expectSynchronizes({ rows })
+  }
+  await failOverAndBack(ssm, first, {
+    afterFailover: () => synchronizeAgain(['SSM-18']),
+    afterFailback: () => own.expectStillSynchronized(synchronized?.last),
+  })
+  await synchronizeAgain(['SSM-32'])
+}

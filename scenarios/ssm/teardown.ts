@@ -51,6 +51,7 @@ export default ssmScenario(
     await ssm.expectAccount(before, 'Active')
     if (cluster.target.surroundings) await ssm.licensing.deregister(ssm.licensing.product(product))
     const synchronized = cluster.target.surroundings ? await synchronizedOnce() : undefined
+    const [own] = cluster.target.licensing ? await ssm.licensing.inventory.read() : []
 
     story.stage('observe')
     for (const answer of ['no', 'YES', '']) await ssm.expectNoTeardown(second, answer, ['SSM-48'])
@@ -91,6 +92,9 @@ export default ssmScenario(
     )
     if (cluster.target.surroundings)
       for (const node of [first, second]) await expectSynchronizedAt(node, synchronized?.last ?? '')
+    if (cluster.target.licensing)
+      for (const node of [first, second])
+        await ssm.licensingOn(node).own.expectStillSynchronized(own?.synchronized, { rows: ['SSM-56'] })
     await expectAlone(second, ['SSM-50'])
     await ssm.expectAccount(before, 'Active', { on: second, rows: ['SSM-50'] })
     if (cluster.target.surroundings) await expectLicensingAlone()

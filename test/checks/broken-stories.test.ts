@@ -703,5 +703,7 @@ test('every check that reads the probes is among those seen to fail', () => {
     'shows-the-same-as-before',
     'load-high-enough',
     'licences-add-up',
+    // Its comparison is tested in inventory.test.ts.
+    'licences-survive',
   ])
 })

@@ -305,6 +305,44 @@ export class Ssm {
     })
   }
 
+  /** Reads `ha_status` once, at a moment when it may be out of date. Undefined if it cannot be read then. */
+  statusNow(node: ClusterNode): Promise<HaStatus | undefined> {
+    return this.story.step(commandOn('ha_status', node), async () => {
+      if (this.story.dryRun) return undefined
+      return (await this.console.haStatus(node, this.story.signal).catch(() => undefined))?.status
+    })
+  }
+
+  /**
+   * Expects the survivor of a switchover to be master, whatever failed actions it lists (SSM-16) and whatever its role
+   * line said `early`, right after the stop (SSM-17). Records both.
+   */
+  async expectMasterDespite(survivor: ClusterNode, early: HaStatus | undefined): Promise<void> {
+    await this.story.expect(
+      message('step.master-despite', '{node} is master, despite failed actions or an outdated role line', {
+        node: survivor,
+      }),
+      {
+        check: 'console-as-documented',
+        expected: 'replication master',
+        rows: ['SSM-16', ...(early || this.story.dryRun ? ['SSM-17'] : [])],
+        look: async signal => {
+          const { replication, failedActions } = (await this.console.haStatus(survivor, signal)).status
+          const failed = [...(early?.failedActions ?? []), ...failedActions].map(
+            ({ operation, node, reason }) => `${operation} on ${node} (${reason})`,
+          )
+          return {
+            value: replication,
+            satisfied: replication?.role === 'master',
+            observed:
+              `role ${replication?.role ?? 'none'}; right after the stop: ${early?.replication?.role ?? 'not read'}; ` +
+              `failed actions: ${[...new Set(failed)].join(', ') || 'none'}`,
+          }
+        },
+      },
+    )
+  }
+
   /** Expects the consoles, the page and the VIP to show a healthy cluster, whichever server is active. */
   async expectSteady(wait: ExpectOptions): Promise<void> {
     await this.#expectHealth('cluster-converges', wait)

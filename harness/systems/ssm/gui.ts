@@ -52,6 +52,11 @@ export class SsmGui {
     this.#tab = new Tab(browser)
   }
 
+  /** The labels of this target's pages. */
+  get words(): SsmWording {
+    return this.#words
+  }
+
   haPage(signal: AbortSignal): Promise<HaPage> {
     return this.read(highAvailability, readHaPage, signal)
   }

@@ -4,6 +4,8 @@ import { message } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
 import { pageTitle } from '../titles.ts'
 import type { SsmGui } from './gui.ts'
+import { Inventories } from './licensing/inventories.ts'
+import { OwnAccount } from './licensing/own-account.ts'
 import { Products } from './licensing/products.ts'
 import { check, usageOf } from './licensing/shown.ts'
 import { apiToolkit, createApiClient } from './pages/api-toolkit.ts'
@@ -18,6 +20,16 @@ export class Licensing extends Products {
   /** The same assertions on another GUI, such as a server's own address. */
   on(gui: SsmGui): Licensing {
     return new Licensing({ ...this.parts, gui })
+  }
+
+  /** Reads the local accounts with their instances and licences, and compares them later. Works on any target. */
+  get inventory(): Inventories {
+    return new Inventories(this.parts)
+  }
+
+  /** The actions and assertions for the account and the product in the target's `licensing`. */
+  get own(): OwnAccount {
+    return new OwnAccount(this.parts)
   }
 
   /** Expects exactly these product instances. */

@@ -7,6 +7,8 @@ import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { SsmConsole } from './console.ts'
 import { eventLogs, readEvents } from './pages/event-log.ts'
 import { SsmGui } from './gui.ts'
+import { describeInventory, nothingToCompare, usesLicences } from './licensing/inventory.ts'
+import { accountsIn } from './pages/inventory.ts'
 import type { HaPage } from './pages/high-availability.ts'
 import type { SsmTarget } from './target.ts'
 import { tiles } from './pages/workspace.ts'
@@ -25,7 +27,7 @@ interface Kind {
   source: string
   factless?: true
   sameDuringLoss?: true
-  read(gui: SsmGui, signal: AbortSignal): Promise<ReadingResult>
+  read(gui: SsmGui, signal: AbortSignal, target: SsmTarget): Promise<ReadingResult>
 }
 
 const pages = {
@@ -113,7 +115,32 @@ const pages = {
   },
   'accounts-page': listIn('accounts', 'account'),
   'synchronization-page': listIn('synchronization'),
+  'licences-in-use': {
+    called: 'the licence usage in Smart Licensing',
+    source: words.smartLicensing.source,
+    factless: true,
+    async read(gui, signal, { licensing, surroundings }) {
+      if (surroundings) return { told: 'scenarios register the simulated products' }
+      for await (const account of accountsIn(gui, licensing?.account, signal))
+        if (usesLicences(account)) return { told: describeInventory([account]) }
+      return { told: '', differs: nothingToCompare }
+    },
+  },
 } satisfies Record<string, Kind>
+
+const localAccount: Kind = {
+  called: 'the account of `licensing.account`',
+  source: 'the target file',
+  factless: true,
+  async read(gui, signal, { licensing }) {
+    const inventory = await Array.fromAsync(accountsIn(gui, licensing?.account, signal))
+    const status = inventory[0]?.status ?? 'not listed in Accounts'
+    return {
+      told: describeInventory(inventory),
+      ...(gui.words.active.includes(status) ? {} : { differs: `${licensing?.account} is ${status}` }),
+    }
+  },
+}
 
 const console: Pick<Reading, 'name' | 'called' | 'source'> = {
   name: 'ha-status',
@@ -122,6 +149,7 @@ const console: Pick<Reading, 'name' | 'called' | 'source'> = {
 }
 
 export function readings(target: SsmTarget): Reading<SsmTarget>[] {
+  const kinds: Record<string, Kind> = { ...pages, ...(target.licensing && { 'local-account': localAccount }) }
   return [
     ...target.nodes.map(({ name: node }) => ({
       ...console,
@@ -131,10 +159,10 @@ export function readings(target: SsmTarget): Reading<SsmTarget>[] {
         return { told: replication?.role ?? cluster, facts: { cluster, ...pcsd, ...daemons } }
       },
     })),
-    ...Object.entries(pages as Record<string, Kind>).map(([name, { read, ...kind }]) => ({
+    ...Object.entries(kinds).map(([name, { read, ...kind }]) => ({
       name,
       ...kind,
-      read: ({ browser, target, signal }: Reader<SsmTarget>) => read(guiIn(browser, target), signal),
+      read: ({ browser, target, signal }: Reader<SsmTarget>) => read(guiIn(browser, target), signal, target),
     })),
   ]
 }

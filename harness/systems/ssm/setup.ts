@@ -1,11 +1,55 @@
 // The questions and discovery steps that create a target file for SSM On-Prem.
+import { readSecret } from '../../access/secrets.ts'
 import { shownAt } from '../../access/tab.ts'
-import type { Setup } from '../setup.ts'
+import type { CommandInspection, Setup, SetupQuestion } from '../setup.ts'
 import { SsmConsole } from './console.ts'
 import { SsmGui } from './gui.ts'
-import type { SsmTarget } from './target.ts'
+import { isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole, tokenOf } from './own-product.ts'
+import type { OwnProduct, SsmTarget } from './target.ts'
 
 const roles = { master: 'active', slave: 'standby', down: 'without a database' }
+
+const optional = { usual: () => '' }
+const overSsh = { after: 'licensing.product.name', unless: ['licensing.product.commands'] }
+
+const licensingQuestions: SetupQuestion<SsmTarget>[] = [
+  { key: 'licensing.account', asks: 'A local account for the licence scenarios (optional)', ...optional },
+  {
+    key: 'licensing.ciscoLogin.username',
+    asks: 'Cisco.com ID, if Haywire may synchronize that account (optional)',
+    after: 'licensing.account',
+    unless: ['licensing.ciscoLogin'],
+    ...optional,
+  },
+  {
+    key: 'licensing.ciscoLogin.password',
+    asks: 'Password of that Cisco.com ID',
+    after: 'licensing.ciscoLogin.username',
+    secret: true,
+  },
+  {
+    key: 'licensing.product.name',
+    asks: 'Name of a product instance whose transport points to the VIP (optional)',
+    after: 'licensing.account',
+    ...optional,
+  },
+  { key: 'licensing.product.ssh.host', asks: 'SSH address of the product', ...overSsh },
+  { key: 'licensing.product.ssh.hostKey', asks: 'Its host key, as `ssh-keyscan` prints it', ...overSsh },
+  { key: 'licensing.product.ssh.user', asks: 'Its SSH user', usual: () => 'admin', ...overSsh },
+  {
+    key: 'licensing.product.ssh.password',
+    asks: 'Its SSH password',
+    secret: true,
+    ...overSsh,
+    unless: [...overSsh.unless, 'licensing.product.ssh.privateKey'],
+  },
+  {
+    key: 'licensing.product.token',
+    asks: 'Where its registration token is, as env:NAME or file:/path (leave empty if it is registered)',
+    after: 'licensing.product.name',
+    ...optional,
+  },
+]
 
 export const setup: Setup<SsmTarget> = {
   user: 'admin',
@@ -16,6 +60,7 @@ export const setup: Setup<SsmTarget> = {
     { key: 'gui.url', asks: 'URL of the web GUI', usual: answered => `https://${answered('vip')}:8443` },
     { key: 'gui.username', asks: 'User of the web GUI', usual: () => 'admin' },
     { key: 'gui.password', asks: 'Password of the web GUI', secret: true },
+    ...licensingQuestions,
   ],
   certificates: { key: 'gui.ca', urls: ({ gui }) => [gui.url] },
   async introduce(access, node, signal) {
@@ -45,4 +90,33 @@ export const setup: Setup<SsmTarget> = {
       await gui.close()
     }
   },
+  looks({ licensing: { ciscoLogin, product } = { account: '' } }) {
+    const login: CommandInspection<SsmTarget>[] =
+      typeof ciscoLogin === 'object'
+        ? [
+            {
+              key: 'licensing.ciscoLogin',
+              async see() {
+                readSecret(ciscoLogin.password)
+                return `the password of ${ciscoLogin.username} is readable; only a synchronization can test it`
+              },
+            },
+          ]
+        : []
+    return [...login, ...(product ? [productInspection(product)] : [])]
+  },
+}
+
+function productInspection(product: OwnProduct): CommandInspection<SsmTarget> {
+  return {
+    key: 'licensing.product',
+    async see(access, signal) {
+      const shown = await new OwnProductConsole(access).status(signal)
+      const state = `${product.name} is ${shown.status}, licences in use: ${licencesUsedBy(shown)}`
+      if (isRegistered(shown)) return `${state}; Haywire will only renew its authorization`
+      if (!isUnregistered(shown)) throw new Error(`${state}; expected REGISTERED or UNREGISTERED`)
+      tokenOf(product)
+      return `${state}; Haywire will register it, and deregister it afterwards`
+    },
+  }
 }

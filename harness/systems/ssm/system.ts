@@ -19,9 +19,11 @@ import { endpointsOf } from './endpoints.ts'
 import { Ssm } from './expectations.ts'
 import { centralBehaviourKind, softwareCentral } from './faults/central-behaviour.ts'
 import { haStopKind } from './faults/ha-stop.ts'
+import { productRegistrationKind } from './faults/product-registration.ts'
 import { SsmGui } from './gui.ts'
 import { health } from './health.ts'
 import { Licensing } from './licensing.ts'
+import { licensingCapabilities } from './licensing/capabilities.ts'
 import { productLog } from './logs.ts'
 import { slowProbes } from './probes/index.ts'
 import { mayDiffer, readings } from './readings.ts'
@@ -69,18 +71,20 @@ export const ssm = systemWith<Ssm, SsmTarget>({
       has: ({ surroundings }) => surroundings !== undefined,
       called: 'simulated Cisco Software Central and products, which only a twin has',
     },
+    ...licensingCapabilities,
   },
-  faults: [haStopKind, centralBehaviourKind],
+  faults: [haStopKind, centralBehaviourKind, productRegistrationKind],
   refuses: { 'link-down': brokenByLinkDown },
   writer: target => new SsmAccounts(target),
   held: target => [heldToken(target)],
-  machines: ({ surroundings }) =>
-    surroundings
-      ? {
-          [softwareCentral]: { ssh: surroundings.central.ssh, login: 'root' },
-          ...Object.fromEntries(surroundings.products.map(({ name, ssh }) => [name, { ssh, login: 'console' }])),
-        }
-      : {},
+  machines: ({ surroundings, licensing }) => ({
+    ...(surroundings && { [softwareCentral]: { ssh: surroundings.central.ssh, login: 'root' } }),
+    ...Object.fromEntries(
+      [...(surroundings?.products ?? []), licensing?.product].flatMap(product =>
+        product && 'ssh' in product ? [[product.name, { ssh: product.ssh, login: 'console' }]] : [],
+      ),
+    ),
+  }),
   async open(parts) {
     const { story, workload, alsoWrite, unique, browser, activeAtFirst, willMake, willDestroy, destroyed } = parts
     const cluster = new SsmCluster(parts.cluster.target, parts.cluster.access, parts.cluster)
@@ -96,6 +100,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
       around,
       rest: new SsmRest(cluster.target),
       alsoWrite: (writer, perSecond) => alsoWrite(writer(), perSecond),
+      askOperator: parts.askOperator,
     })
     return {
       given: new Ssm({

@@ -1,5 +1,6 @@
 // The schema of an SSM On-Prem target file.
 import { z } from 'zod'
+import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, address, name, nodes, secretRef, serviceClock, ssh, targetSchema } from '../target-schema.ts'
 import type { SsmTarget } from './target.ts'
 
@@ -9,6 +10,39 @@ const product = z.strictObject({
   licences: z.record(z.string(), z.int().nonnegative()),
   ssh,
   url: z.url({ protocol: /^https$/ }),
+})
+
+const command = z.string().min(1)
+
+const ownProduct = z
+  .strictObject({
+    name: z.string().min(1),
+    token: secretRef.optional(),
+    ssh: ssh.optional(),
+    commands: z
+      .strictObject({
+        status: command,
+        renew: command,
+        register: command.optional(),
+        deregister: command.optional(),
+        workingDirectory: folder,
+      })
+      .optional(),
+  })
+  .refine(({ ssh, commands }) => (ssh === undefined) !== (commands === undefined), 'needs either `ssh` or `commands`')
+  .refine(
+    ({ token, commands }) => !token || !commands || (commands.register && commands.deregister),
+    'with a `token`, `commands` needs `register` and `deregister`',
+  )
+
+const licensing = z.strictObject({
+  account: z.string().min(1),
+  ciscoLogin: z
+    .union([z.literal('ask'), z.strictObject({ username: z.string().min(1), password: secretRef })], {
+      error: 'must be `ask`, or have a `username` and a `password` that refers to a secret as env:NAME or file:/path',
+    })
+    .optional(),
+  product: ownProduct.optional(),
 })
 
 export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
@@ -29,6 +63,7 @@ export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
       products: z.array(product),
     })
     .optional(),
+  licensing: licensing.optional(),
   databaseLog: absolutePath.optional(),
   api: z
     .strictObject({
@@ -38,4 +73,7 @@ export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
     .optional(),
   // The services that scenarios refer to: the web application, and the daemon that decides which server is active.
   clocks: z.strictObject({ 'ssm-web': serviceClock, 'ssm-guard': serviceClock }).optional(),
+}).refine(({ licensing, surroundings }) => !licensing || !surroundings, {
+  path: ['licensing'],
+  error: 'cannot be combined with `relatedSystems`, which bring their own accounts and products',
 })

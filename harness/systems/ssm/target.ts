@@ -25,11 +25,31 @@ export interface Surroundings {
   products: TargetProduct[]
 }
 
+export type ProductAction = 'status' | 'renew' | 'register' | 'deregister'
+
+/** A product instance of the user's, whose transport already points to the VIP. */
+export type OwnProduct = {
+  /** Its name in Product Instances. */
+  name: string
+  /** A registration token of the account. Haywire uses it only if the product is not registered. */
+  token?: SecretRef
+} & ({ ssh: SshAccess } | { commands: Partial<Record<ProductAction, string>> & { workingDirectory: string } })
+
+/** What the administrator of a real cluster has for testing licences. */
+export interface OwnLicensing {
+  /** An existing local account. */
+  account: string
+  /** Allows Haywire to synchronize the account. With `ask`, the operator does it whenever SSM asks for a login. */
+  ciscoLogin?: 'ask' | { username: string; password: SecretRef }
+  product?: OwnProduct
+}
+
 export interface SsmTarget extends Target {
   vip: string
   gui: { url: string; username: string; password: SecretRef; ca?: SecretRef }
   /** Only on a twin. */
   surroundings?: Surroundings
+  licensing?: OwnLicensing
   /** The path of PostgreSQL's log on each node, if it is not the product's default. */
   databaseLog?: string
   /**
@@ -45,6 +65,11 @@ export interface SsmTarget extends Target {
  */
 export function mayMakeAccounts({ twin, workload, surroundings }: SsmTarget): boolean {
   return workload !== undefined && (twin || surroundings !== undefined)
+}
+
+/** Whether scenarios can create an account, and have a simulated Cisco Software Central and products for it. */
+export function simulatesLicensing(target: SsmTarget): boolean {
+  return target.surroundings !== undefined && mayMakeAccounts(target)
 }
 
 /** The port of the GUI. */

@@ -9,6 +9,8 @@ const information = `${article}, Failover, step 11`
 const newAccount = 'Cisco document LIC225306, steps 2 to 5'
 const deletion = 'Cisco document LIC222991, steps 6 to 10'
 const form = "none: the documents do not show the login form's labels, so these are common ones"
+const inventory = `${article}, product registration, High Availability, steps 8 and 9`
+const notShown = 'none: no public document shows this label'
 
 export const words = {
   username: { is: ['Username', 'User name', 'User ID', 'Login name', 'Email'], source: form },
@@ -68,6 +70,13 @@ export const words = {
   account: { is: 'Account', source: `${article}, Failover, step 12` },
   requestedBy: { is: 'Requested By', source: `${article}, Failover, step 12` },
   accountStatus: { is: 'Account Status', source: `${article}, Failover, step 12` },
+
+  licensingWorkspace: { is: ['Licensing Workspace', 'License Workspace'], source: 'Cisco document LIC225988, step 2' },
+  smartLicensing: { is: 'Smart Licensing', source: inventory },
+  nextPage: { is: ['Next', 'Next Page'], source: notShown },
+  synchronizeNow: { is: ['Standard Synchronization Now...', 'Standard Synchronization Now'], source: notShown },
+  ciscoUser: { is: ['Cisco.com ID', 'CCO ID', 'Cisco ID', 'Username', 'User ID', 'Email'], source: form },
+  ciscoLogIn: { is: ['Submit', 'Log In', 'Login', 'Sign In', 'OK'], source: form },
 } satisfies Words
 
 export type SsmWording = Wording<typeof words>

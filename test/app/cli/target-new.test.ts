@@ -74,6 +74,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     ['URL of the web GUI', url],
     ['User of the web GUI'],
     ['Password of the web GUI', 'hush'],
+    ['A local account for the licence scenarios'],
     [`${url} has a certificate from`, true],
     ['Power driver', 'libvirt'],
     ['power.uri', 'test:///default'],

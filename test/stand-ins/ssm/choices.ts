@@ -11,6 +11,8 @@ const virtualAccountScript = 'https://github.com/anechai/ciscoSL_On-Prem_account
 const centreon = 'https://github.com/centreon/centreon-plugins' // src/apps/cisco/ssms
 const doorkeeper = 'https://github.com/doorkeeper-gem/doorkeeper' // inferred from the form of client ids and of tokens
 const votequorum = 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' // a cluster of two waits for all at its start
+const registration =
+  'https://www.cisco.com/c/en/us/support/docs/licensing/common-licensing-issues/how-to/device-management/lic222992-how-can-i-register-a-device-from-within.html'
 
 type Choice<T> = { is: T; source?: string } // without a source: chosen
 
@@ -46,6 +48,8 @@ const choices = {
   proceed: { is: 'Proceed', source: deletion },
   newVirtualAccount: { is: 'New Local Virtual Account...' },
   haEventColumns: { is: ['Event Time (UTC)', 'Severity', 'Node', 'Description'] },
+  ciscoLoginFields: { is: { username: 'Cisco.com ID', password: 'Password' } },
+  ciscoAnswerMs: { is: 1_500 },
   pageRefreshMs: { is: 10_000 },
   sessionIdleMs: { is: 600_000 },
   rowsOnAPage: { is: 10, source: article },
@@ -58,6 +62,11 @@ const choices = {
   listLimit: { is: 50 }, // `limit` and `offset` are known from lists of licences
   virtualAccountDeletion: { is: 'delete' }, // POST …/virtual-accounts/NAME/delete, in the manner of the cloud's interface
   answerMs: { is: 200 },
+
+  // Products
+  productPath: { is: '/Transportgateway/services/DeviceRequestHandler', source: article },
+  register: { is: 'license smart register idtoken', source: registration },
+  productAnswerMs: { is: 1_000 }, // a product returns to its prompt at once, and sends its request in the background
 
   // Cluster: what the product does in minutes takes seconds here
   waitsForAll: { is: true, source: votequorum },

@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { dropAddress, linkIsUp, takeAddress } from './address.ts'
 import { choice } from './choices.ts'
 import type { Change, Database } from './database.ts'
+import { lostAtTakeover } from './licensing.ts'
 import { log } from './log.ts'
 import { Receiver, Sender } from './replication.ts'
 import { certificate, firstRows } from './rows.ts'
@@ -139,7 +140,8 @@ export class Cluster {
 
   private async serveAlone(): Promise<void> {
     this.state = 'alone'
-    if (this.database.rows('accounts').length === 0) this.database.write(await firstRows())
+    const isFresh = this.database.rows('accounts').length === 0
+    this.database.write(isFresh ? await firstRows() : lostAtTakeover(this.database))
     this.database.write([await certificate(settings.me.public)])
     this.application.open()
     await delay(choice.applicationStartMs)

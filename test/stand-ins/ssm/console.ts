@@ -1,16 +1,14 @@
 // The SSH login of `admin`: a Linux shell that can do little, and the product's console behind `onprem-console`.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import ssh2 from 'ssh2'
 import { choice } from './choices.ts'
 import type { Cluster } from './cluster.ts'
 import { haCommands, lastLogin } from './commands.ts'
 import type { Database } from './database.ts'
+import { hostKey } from './host-key.ts'
 import { log } from './log.ts'
 import { settings } from './settings.ts'
 import { Terminal } from './terminal.ts'
-
-const keyFile = '/etc/ssm/host_key'
 
 export function openConsole(cluster: Cluster, database: Database): void {
   const server = new ssh2.Server({ hostKeys: [hostKey()], ident: 'OpenSSH_7.4' }, client => {
@@ -90,14 +88,4 @@ export function openConsole(cluster: Cluster, database: Database): void {
     terminal.completes = []
     return 0
   }
-}
-
-function hostKey(): string {
-  if (!existsSync(keyFile)) {
-    // Not Ed25519: ssh2 cannot read about one in 256 of the Ed25519 keys that it generates.
-    const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
-    writeFileSync(keyFile, key.private, { mode: 0o600 })
-    writeFileSync(`${keyFile}.pub`, `${key.public}\n`)
-  }
-  return readFileSync(keyFile, 'utf8')
 }

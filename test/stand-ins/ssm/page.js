@@ -111,8 +111,9 @@ function tabbed(tabs) {
   const heads = Object.keys(tabs).map(name => h('li', name, { onclick: () => show(name) }))
   async function show(name) {
     for (const head of heads) head.className = head.textContent === name ? 'on' : ''
-    pane.replaceChildren('Loading…')
-    pane.replaceChildren(await tabs[name](() => show(name)).catch(error => h('p.note', error.message)))
+    const content = h('div', 'Loading…') // a late answer must not fill another tab
+    pane.replaceChildren(content)
+    content.replaceChildren(await tabs[name](() => show(name)).catch(error => h('p.note', error.message)))
   }
   void show(Object.keys(tabs)[0])
   return [h('ul.tabs', heads), pane]
@@ -125,8 +126,8 @@ function openWindow(title, tabs) {
   document.querySelector('.windows').prepend(frame)
 }
 
-function actions(entries) {
-  return h('a', 'Actions ▾', {
+function actions(entries, title = 'Actions') {
+  return h('a', `${title} ▾`, {
     onclick(event) {
       document.querySelector('.menu')?.remove()
       const menu = h(
@@ -140,7 +141,9 @@ function actions(entries) {
 }
 
 function dialog(title, fields, button, send) {
-  const inputs = Object.fromEntries(Object.keys(fields).map(name => [name, h('input', { type: 'text' })]))
+  const inputs = Object.fromEntries(
+    Object.keys(fields).map(name => [name, h('input', { type: name === 'password' ? name : 'text' })]),
+  )
   const message = h('p.bad')
   const close = () => box.remove()
   const submit = () =>
@@ -260,11 +263,14 @@ const synchronizationTabs = {
     paged(
       'accounts',
       ['Name', 'Satellite Name', 'Last Synchronization', 'Synchronization Due', 'Alerts', 'Actions'],
-      ({ name, virtualAccount, synchronized }) => {
+      ({ name, virtualAccount, synchronized, alert = 'Synchronization Successful' }) => {
         const due = new Date(Date.parse(synchronized) + 30 * 86_400_000).toISOString()
-        const now = () => ask(`accounts/${encodeURIComponent(name)}/synchronize`, {}).then(again)
+        const start = login => ask(`accounts/${encodeURIComponent(name)}/synchronize`, login)
+        const askForLogin = () =>
+          dialog('Log in to Cisco', choice.ciscoLoginFields, 'Submit', login => start(login).then(again))
+        const now = () => start({}).then(({ login }) => (login ? askForLogin() : again()))
         const menu = actions({ 'Standard Synchronization Now...': now })
-        return [name, virtualAccount, dateTime(synchronized), dateTime(due), 'Synchronization Successful', menu]
+        return [name, virtualAccount, dateTime(synchronized), dateTime(due), alert, menu]
       },
     ),
 }
@@ -303,14 +309,22 @@ const widgets = {
     }),
 }
 
-async function licensing() {
-  const { rows } = await ask('list/accounts')
-  const { name: account } = rows.find(row => row.status === 'Active')
+/** The licensing workspace shows one window of one local account, which a menu at the top selects. */
+async function licensing(chosen, open) {
+  const names = (await ask('list/accounts')).rows.filter(row => row.status === 'Active').map(row => row.name)
+  const account = chosen ?? names[0]
   const own = `&account=${encodeURIComponent(account)}`
-  document.querySelector('.widgets').replaceChildren(h('p', account))
+  const others = names.filter(name => name !== account).map(name => [name, () => licensing(name, open)])
+  const links = ['Smart Licensing', 'Manage Account'].map(name =>
+    h('div.widget', h('a', name, { onclick: () => licensing(account, name) })),
+  )
+  document.querySelector('.account').replaceChildren(actions(Object.fromEntries(others), account))
+  document.querySelector('.widgets').replaceChildren(...links)
+  document.querySelector('.windows').replaceChildren()
 
   const alert = 'Insufficient Licenses'
   const inventory = {
+    General: async () => h('p', 'Product Instance Registration Tokens'),
     Licenses: () =>
       paged(
         'licenses',
@@ -326,11 +340,11 @@ async function licensing() {
         own,
       ),
   }
-  openWindow('Smart Licensing', {
-    Inventory: async () => h('div', h('h3', 'Local Virtual Account: Default'), tabbed(inventory)),
+  const smartLicensing = {
     Alerts: () => paged('licenses', ['Severity', 'Message', 'Source'], row => ['Major', alert, row.name], own),
-  })
-  openWindow('Manage Account', {
+    Inventory: async () => h('div', h('h3', 'Local Virtual Account: Default'), tabbed(inventory)),
+  }
+  const manageAccount = {
     'Local Virtual Accounts': async again => {
       const send = values => ask(`virtual-accounts/${encodeURIComponent(account)}`, values).then(again)
       const fields = { name: '* Name', description: 'Description' }
@@ -338,7 +352,8 @@ async function licensing() {
       const list = await paged('virtualAccounts', ['Name', 'Description'], row => [row.name, row.description], own)
       return h('div', h('span.btn', choice.newVirtualAccount, { onclick: create }), list)
     },
-  })
+  }
+  if (open) openWindow(open, open === 'Smart Licensing' ? smartLicensing : manageAccount)
 }
 
 async function health(place) {
@@ -385,6 +400,7 @@ async function workspace() {
       h('b', 'Smart Software Manager On-Prem'),
       h('span', 'Logged in'),
       other,
+      h('span.account'),
       h('a', 'Log Out', { onclick: leave }),
     ),
     h(

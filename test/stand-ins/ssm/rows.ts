@@ -10,6 +10,8 @@ const stamp = (time: number): string => new Date(time).toISOString()
 const products = [
   ['UDI_PID:PI-SOFTWARE; UDI_SN:pi39;', 'SDNMGMT'],
   ['cucmpub', 'UCL'],
+  // More than fit on one page.
+  ...Array.from({ length: 9 }, (_, index) => [`branch-${index + 1}`, 'CSR1KV']),
 ]
 const licenses: [string, number][] = [
   ['Prime Infrastructure 3.x, BASE Lic.', 1],
@@ -26,6 +28,15 @@ export async function firstRows(): Promise<Change[]> {
     change('cluster', 'failed action', { time: stamp(now) }),
     await certificate(settings.vip),
     change('users', 'admin', { name: 'admin', role: 'System Administrator', email: 'licensing@northwind.example' }),
+    change('accounts', 'Northwind Archive', {
+      name: 'Northwind Archive',
+      requestedBy: 'licensing@northwind.example',
+      smartAccount: 'northwind.example',
+      virtualAccount: 'Northwind Old',
+      status: 'Active',
+      synchronized: stamp(now),
+    }),
+    change('tokens', settings.token, { account, virtualAccount: 'Default', token: settings.token }),
     change('accounts', account, {
       name: account,
       requestedBy: 'licensing@northwind.example',

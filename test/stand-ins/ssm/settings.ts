@@ -16,6 +16,9 @@ export type Defect =
   | 'page-lies'
   | 'not-replicated'
   | 'falls-back'
+  | 'loses-usage'
+  | 'loses-instances'
+  | 'standby-cannot-synchronize'
 
 export interface Settings {
   me: Machine
@@ -24,6 +27,10 @@ export interface Settings {
   gateway: string
   password: string
   client: { id: string; secret: string }
+  /** the password that Cisco accepts for licensing@northwind.example */
+  ciscoPassword: string
+  /** a registration token that the administrator has created */
+  token: string
   broken: Defect | ''
 }
 

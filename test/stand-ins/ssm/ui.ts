@@ -101,13 +101,12 @@ export class Ui {
     ])
   }
 
-  private async change(name: string, action: string, { reason }: Request['body']): Promise<Answer> {
+  private async change(name: string, action: string, { reason, ...login }: Request['body']): Promise<Answer> {
     const account = this.database.row('accounts', name)
     if (!account) return no('The account does not exist.')
-    const now = new Date().toISOString()
     const changed = (row: Row | null, message: string): Promise<Answer> =>
       this.save([{ table: 'accounts', key: name, row }, this.event(name, message)])
-    if (action === 'synchronize') return changed({ ...account, synchronized: now }, 'Synchronization Successful')
+    if (action === 'synchronize') return this.synchronize(account, login)
     if (action === 'activate') return changed({ ...account, status: 'Active' }, 'Account activated')
     if (action === 'deactivate' && !reason) return no('Please enter a reason.')
     if (action === 'deactivate') return changed({ ...account, status: 'Inactive' }, `Account deactivated: ${reason}`)
@@ -116,6 +115,22 @@ export class Ui {
     const virtual = this.database.rows('virtualAccounts').filter(row => row.account === name)
     await this.save(virtual.map(row => ({ table: 'virtualAccounts', key: `${name}/${String(row.name)}`, row: null })))
     return changed(null, 'Account deleted')
+  }
+
+  /** Asks for a Cisco login if the account has no access token, and keeps the token that Cisco then issues. */
+  private async synchronize(account: Row, { username, password }: Request['body']): Promise<Answer> {
+    if (!account.hasAccessToken && !username) return ok({ login: true })
+    if (username && (username !== account.requestedBy || password !== settings.ciscoPassword))
+      return no('Cisco did not accept this login.')
+    const name = String(account.name)
+    const isCutOff = settings.broken === 'standby-cannot-synchronize' && settings.me.name === 'secondary-node'
+    const alert = isCutOff ? 'Synchronization Failed' : 'Synchronization Successful'
+    const row = { ...account, hasAccessToken: true, alert: 'Synchronization In Progress' }
+    setTimeout(() => {
+      const done = { ...row, alert, ...(isCutOff ? {} : { synchronized: new Date().toISOString() }) }
+      void this.save([{ table: 'accounts', key: name, row: done }, this.event(name, alert)]).catch(() => undefined)
+    }, choice.ciscoAnswerMs)
+    return this.save([{ table: 'accounts', key: name, row }])
   }
 
   private list(table: string, query: URLSearchParams): unknown {

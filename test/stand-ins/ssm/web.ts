@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { choice } from './choices.ts'
 import type { Application, Cluster } from './cluster.ts'
 import type { Database } from './database.ts'
+import { fromProduct } from './licensing.ts'
 import { log } from './log.ts'
 import { rest } from './rest.ts'
 import { Ui } from './ui.ts'
@@ -35,7 +36,7 @@ const badGateway = `<html>
 export class Web implements Application {
   cluster!: Cluster
   private readonly database: Database
-  private server?: Server
+  private servers: Server[] = []
   private ui?: Ui
 
   constructor(database: Database) {
@@ -44,12 +45,14 @@ export class Web implements Application {
 
   open(): void {
     const pem = String(this.database.row('cluster', 'certificate')?.pem)
-    this.server = createServer({ key: pem, cert: pem }, (request, response) => {
-      this.answer(request, response).catch((error: unknown) => {
-        log('satellite', `Internal error: ${String(error)}`)
-        response.writeHead(500).end()
-      })
-    }).listen(8443, '0.0.0.0')
+    this.servers = [8443, 443].map(port =>
+      createServer({ key: pem, cert: pem }, (request, response) => {
+        this.answer(request, response).catch((error: unknown) => {
+          log('satellite', `Internal error: ${String(error)}`)
+          response.writeHead(500).end()
+        })
+      }).listen(port, '0.0.0.0'),
+    )
   }
 
   start(): void {
@@ -60,11 +63,9 @@ export class Web implements Application {
   async close(): Promise<void> {
     this.ui?.close()
     this.ui = undefined
-    const { server } = this
-    if (!server) return
-    const closed = new Promise(done => server.close(done))
-    server.closeAllConnections()
-    await closed
+    const closed = this.servers.map(server => new Promise(done => server.close(done)))
+    for (const server of this.servers) server.closeAllConnections()
+    await Promise.all(closed)
   }
 
   private async answer(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -85,7 +86,7 @@ export class Web implements Application {
     await delay(choice.answerMs)
     const { status, json, headers } = path.startsWith('/backend/ui/')
       ? await this.ui.answer(request)
-      : await rest(request, this.cluster, this.database)
+      : await (path === choice.productPath ? fromProduct : rest)(request, this.cluster, this.database)
     response.writeHead(status, { ...headers, ...(json === undefined ? {} : { 'Content-Type': 'application/json' }) })
     response.end(json === undefined ? '' : JSON.stringify(json))
   }

@@ -159,7 +159,7 @@ export const ssmChecks: Check[] = [
     statement:
       'Accounts synchronize, products register using the certificate for the Host Common Name, and the pages list ' +
       'them as documented.',
-    needs: ['surroundings'],
+    needs: ['local-account'],
   }),
   assertedCheck({
     name: 'licences-add-up',
@@ -167,6 +167,13 @@ export const ssmChecks: Check[] = [
     statement:
       "Each licence's usage equals the total of the registered products, on the page, through REST and in every " +
       "server's database.",
-    needs: ['surroundings'],
+    needs: ['product-instance'],
+  }),
+  assertedCheck({
+    name: 'licences-survive',
+    title: 'Licences survive a failover',
+    statement:
+      'After a failover, every local account and product instance is still listed, licence counts are the same, and ' +
+      'no last contact or last synchronization is older. At least one licence is in use.',
   }),
 ]

@@ -7,7 +7,7 @@ import type { Story } from '../../../steps/story.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { Writer } from '../../../workload/workload.ts'
 import type { ExpectOptions } from '../../expectations.ts'
-import type { Load } from '../../system.ts'
+import type { Load, Parts } from '../../system.ts'
 import type { SsmGui, Way } from '../gui.ts'
 import {
   readInstances,
@@ -31,6 +31,7 @@ export interface LicensingParts {
   around: SsmEnvironment
   rest: SsmRest
   alsoWrite: (writer: () => Writer, perSecond: number) => Promise<Load>
+  askOperator?: Parts['askOperator']
 }
 
 export class LicensingShown {

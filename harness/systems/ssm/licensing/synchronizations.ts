@@ -27,6 +27,7 @@ export interface Synchronized {
 /** Days from a synchronization until the next is due (SSM-07). */
 const dueDays = 30
 const dayMs = 86_400_000
+export const dueMs = dueDays * dayMs
 const minuteMs = 60_000
 
 export class Synchronizations extends Certificates {
@@ -128,7 +129,7 @@ export class Synchronizations extends Certificates {
         if (row?.alert !== 'Synchronization Successful')
           return unlike(undefined, `${account}: ${row ? `${row.last}, ${row.alert || 'no alert'}` : 'not listed'}`)
         const observed = `${account}: ${row.last}, due ${row.due}, ${row.alert}`
-        if (timeOf(row.due) - timeOf(row.last) !== dueDays * dayMs)
+        if (timeOf(row.due) - timeOf(row.last) !== dueMs)
           return unlike(undefined, `${observed}: not ${dueDays} days apart`)
         const central = (await this.parts.around.centralAccounts(signal)).find(each => each.account === account)
         if (!central || Date.parse(central.synchronized_at) !== timeOf(row.last))

@@ -1,6 +1,6 @@
 // The Accounts window: listing, requesting, approving and deleting accounts.
 import type { PageReader } from '../../../access/page-reader.ts'
-import type { TextPattern } from '../../../access/seen.ts'
+import type { Seen, TextPattern } from '../../../access/seen.ts'
 import { choose, openMenu, send } from './form.ts'
 import { readList } from './table.ts'
 import { anyOf, type SsmWord, type SsmWording } from '../words.ts'
@@ -16,6 +16,16 @@ export interface Account {
 /** Placeholders for the Smart Account, which a twin's Central ignores, and for the notification address. */
 const smartAccount = 'haywire.example'
 const email = 'haywire@haywire.example'
+
+export function readAccounts(seen: Seen, words: SsmWording): Account[] | undefined {
+  return readList(seen, {
+    name: anyOf(words.account),
+    requestedBy: anyOf(words.requestedBy),
+    smartAccount: anyOf(words.smartAccount),
+    virtualAccount: anyOf(words.virtualAccount),
+    status: anyOf(words.accountStatus),
+  })
+}
 
 export class AccountsPage {
   readonly #reader: PageReader
@@ -34,17 +44,10 @@ export class AccountsPage {
   /** All accounts whose names contain this text. */
   async search(name: string, signal: AbortSignal): Promise<Account[]> {
     await this.#reader.fill(this.#label('searchAccount'), name, signal, { enter: true })
-    const heads = {
-      name: this.#label('account'),
-      requestedBy: this.#label('requestedBy'),
-      smartAccount: this.#label('smartAccount'),
-      virtualAccount: this.#label('virtualAccount'),
-      status: this.#label('accountStatus'),
-    }
     return this.#reader.until(
       `the accounts that match ${name}`,
       seen => {
-        const rows = readList(seen, heads)
+        const rows = readAccounts(seen, this.#words)
         return rows?.every(row => row.name.includes(name)) ? rows : undefined
       },
       signal,

@@ -117,6 +117,6 @@ export async function newToken(reader: PageReader, description: string, signal: 
 }
 
 function count(text: string): number {
-  if (!/^-?\d+$/.test(text)) throw new NoPage(`the page shows ${JSON.stringify(text)} instead of a count`)
-  return Number(text)
+  if (!/^[+-]?\d[\d,]*$/.test(text)) throw new NoPage(`the page shows ${JSON.stringify(text)} instead of a count`)
+  return Number(text.replaceAll(',', ''))
 }

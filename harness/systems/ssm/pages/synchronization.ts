@@ -2,7 +2,11 @@
 // next is due.
 import type { PageReader } from '../../../access/page-reader.ts'
 import type { Seen } from '../../../access/seen.ts'
-import { choose, send } from './form.ts'
+import { NoPage } from '../../../access/tab.ts'
+import { NotObserved } from '../../../time/eventually.ts'
+import { anyOf } from '../words.ts'
+import { choose, openMenu, send } from './form.ts'
+import { pagesOf, type OpenWindow, type PagedList } from './paged.ts'
 import { readList } from './table.ts'
 
 export interface Synchronization {
@@ -35,6 +39,11 @@ export function readSynchronizations(seen: Seen): Synchronization[] | undefined 
   return rows?.map(({ actions: _, ...row }) => row)
 }
 
+export const synchronizations: PagedList<Synchronization> = {
+  called: 'the synchronizations',
+  read: readSynchronizations,
+}
+
 export function readSchedules(seen: Seen): Schedule[] | undefined {
   return readList(seen, { name: 'Name', frequency: 'Frequency', next: 'Next Synchronization' })
 }
@@ -42,6 +51,50 @@ export function readSchedules(seen: Seen): Schedule[] | undefined {
 /** Starts a synchronization from the row's menu without waiting for it. */
 export function synchronize(reader: PageReader, account: string, signal: AbortSignal): Promise<void> {
   return choose(reader, account, 'Synchronize', signal)
+}
+
+/** SSM asks Cisco whether its access token is still valid before it asks for a login. */
+const ciscoAnswersWithin = '30s'
+
+/**
+ * Starts a standard synchronization, and returns the time of the previous one. SSM asks for a Cisco login if its access
+ * token has expired (Cisco Community, article 4167182). Without `login`, nothing is started then. A login is sent once.
+ */
+export async function synchronizeNow(
+  account: string,
+  login: { username: string; password: string } | undefined,
+  window: OpenWindow,
+): Promise<{ last: string; started: boolean }> {
+  const { words, signal } = window
+  const reader = window.reader.within(ciscoAnswersWithin)
+  const { last, alert } = await showRow(account, window)
+  await openMenu(reader, account, anyOf(words.synchronizeNow), signal)
+  const asksForLogin = (seen: Seen): boolean => seen.field(anyOf(words.password)) !== undefined
+  const hasBegun = (seen: Seen): boolean =>
+    readSynchronizations(seen)?.some(row => row.name === account && (row.last !== last || row.alert !== alert)) ?? false
+  // The list need not refresh itself, so it may stay as it was.
+  const asks = await reader
+    .until(
+      'a login form or a synchronization',
+      seen => asksForLogin(seen) || (hasBegun(seen) ? false : undefined),
+      signal,
+    )
+    .catch((error: unknown) => (error instanceof NotObserved ? false : Promise.reject(error as Error)))
+  if (!asks || !login) return { last, started: !asks }
+  await reader.fill(anyOf(words.ciscoUser), login.username, signal)
+  await reader.fill(anyOf(words.password), login.password, signal)
+  await send(reader, anyOf(words.ciscoLogIn), signal)
+  await reader.until('SSM accepts the Cisco login', seen => !asksForLogin(seen) || undefined, signal)
+  return { last, started: true }
+}
+
+/** Turns to the page that has this account. */
+async function showRow(account: string, window: OpenWindow): Promise<Synchronization> {
+  for await (const rows of pagesOf(synchronizations, window)) {
+    const row = rows.find(({ name }) => name === account)
+    if (row) return row
+  }
+  throw new NoPage(`Synchronization does not list ${account}`)
 }
 
 /** `next` in UTC. */

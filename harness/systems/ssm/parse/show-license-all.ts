@@ -24,11 +24,12 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
   const registration = fieldsOf(sections.Registration ?? [])
   const transport = fieldsOf(sections.Transport ?? [])
   const authorization = fieldsOf(sections['License Authorization'] ?? []).Status
+  const usage = sections['License Usage'] ?? underlinedUsage(transcript)
   if (
     registration.Status === undefined ||
     authorization === undefined ||
     transport.Type === undefined ||
-    sections['License Usage'] === undefined
+    usage === undefined
   )
     throw new NotUnderstood(
       1,
@@ -45,7 +46,7 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
     authorization,
     transport: transport.Type,
     ...optional('url', transport.URL),
-    usage: usageOf(sections['License Usage']),
+    usage: usageOf(usage),
   }
 }
 
@@ -59,6 +60,12 @@ function sectionsOf(transcript: string): Record<string, string[]> {
     else if (line.startsWith('  ')) current?.push(line)
   }
   return sections
+}
+
+/** IOS XE and ASA underline this heading, and do not indent the licences below it. Returns them indented. */
+function underlinedUsage(transcript: string): string[] | undefined {
+  const [, usage] = /^License Usage *\n *=+ *\n([^]*?)^\S.*\n *=+ *$/m.exec(transcript.replaceAll('\r', '')) ?? []
+  return usage?.split('\n').map(line => `  ${line}`)
 }
 
 function fieldsOf(lines: string[]): Record<string, string> {

@@ -1,0 +1,90 @@
+// Registers the user's product for the length of a scenario. As a lease, it is undone however the run ends.
+import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { proofOf } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
+import { eventually } from '../../../time/eventually.ts'
+import { commandOf, isRegistered, isUnregistered, OwnProductConsole, tokenOf } from '../own-product.ts'
+import type { ProductLicensing } from '../parse/show-license-all.ts'
+import type { SsmTarget } from '../target.ts'
+import { serverAt } from '../wire.ts'
+
+type Registration = Record<string, never>
+
+/** A product registers in the background, and retries if its first request fails. */
+const doneWithin = '120s'
+
+/** Registers the product of `licensing.product` with its token. Healing deregisters it. */
+export function productRegistration(product: string): Fault<Registration> {
+  return {
+    kind: 'product-registration',
+    node: product,
+    parameters: {},
+    title: message('fault.product-registration', "register {product} with the target file's token", { product }),
+  }
+}
+
+export const productRegistrationKind: FaultKind<Registration> = {
+  name: 'product-registration',
+  what: 'Registers an unregistered product with SSM On-Prem. Healing deregisters it.',
+  details: 'This is a change, not a failure. It is refused if the product is registered already.',
+  effect: () => 'unharmed',
+  needs: ['product-instance'],
+
+  async prepare(parameters, node, { access, signal }) {
+    const console = new OwnProductConsole(access)
+    tokenOf(console.product)
+    const shown = await console.status(signal)
+    if (!isUnregistered(shown)) throw new Error(`${node} is ${shown.status}, and Haywire never replaces a registration`)
+    return parameters
+  },
+
+  inject: (_parameters, _node, { access, signal }) => new OwnProductConsole(access).run('register', signal),
+
+  prove: (_parameters, node, context) => becomes(`${node} is registered`, isRegistered, context),
+
+  async heal(_parameters, _node, { access, signal }) {
+    const console = new OwnProductConsole(access)
+    // A failed registration is deregistered too, because the product keeps retrying it.
+    if ((await console.status(signal)).status === 'UNREGISTERED') return undefined
+    await untilVipServes(access.target as SsmTarget, signal)
+    return console.run('deregister', signal)
+  },
+
+  proveHealed: (_parameters, node, context) => becomes(`${node} is not registered`, isUnregistered, context),
+
+  undo(_parameters, node, _lease, target) {
+    const product = (target as SsmTarget | undefined)?.licensing?.product
+    const command = product ? ` with \`${commandOf(product, 'deregister')}\`` : ''
+    return `deregister ${node}${command}, and remove it from Product Instances if it is still listed`
+  },
+}
+
+function becomes(
+  what: string,
+  holds: (shown: ProductLicensing) => boolean,
+  { access, signal }: FaultContext,
+): Promise<Proof> {
+  const console = new OwnProductConsole(access)
+  return proofOf(
+    eventually(
+      what,
+      async signal => {
+        const shown = await console.status(signal)
+        return { value: shown, satisfied: holds(shown), observed: `${console.product.name}: ${shown.status}` }
+      },
+      { within: doneWithin, every: '1s', signal },
+    ),
+  )
+}
+
+/** A product that deregisters during a failover stays listed, so it is deregistered only while SSM can hear it. */
+async function untilVipServes(target: SsmTarget, signal: AbortSignal): Promise<void> {
+  await eventually(
+    'SSM answers at the VIP, so that it learns of the deregistration',
+    async signal => {
+      const answer = await serverAt(target.vip, target, signal)
+      return { value: answer, satisfied: answer.serves, observed: answer.observed }
+    },
+    { within: '10min', every: '1s', signal },
+  )
+}

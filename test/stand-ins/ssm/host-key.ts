@@ -1,0 +1,15 @@
+// The SSH host key of a machine, made at its first start.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import ssh2 from 'ssh2'
+
+const keyFile = '/etc/ssm/host_key'
+
+export function hostKey(): string {
+  if (!existsSync(keyFile)) {
+    // Not Ed25519: ssh2 cannot read about one in 256 of the Ed25519 keys that it generates.
+    const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
+    writeFileSync(keyFile, key.private, { mode: 0o600 })
+    writeFileSync(`${keyFile}.pub`, `${key.public}\n`)
+  }
+  return readFileSync(keyFile, 'utf8')
+}
