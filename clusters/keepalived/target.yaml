@@ -11,10 +11,16 @@ onNodes:
   start: systemctl start nginx keepalived
   services: [keepalived, nginx]
   logs: { files: [/var/log/nginx/error.log], failOn: exited on signal 11 }
+inSync:
+  licence: { command: cat /etc/shop/licence, ignore: '^Installed on' }
+checks:
+  status-page: { url: http://NODE/status, primary: '^(\S+)$' }
+  vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
+  vip-not-on-standby: { command: ip -brief address, on: standbys, absent: 192.0.2.10, when: [before, after] }
 guarantees: [no-automatic-failback]
 upgrade:
   command: dpkg -i /opt/next/*.deb
   rollback: dpkg -i /opt/former/*.deb
   version: dpkg-query -Wf '${Version}' keepalived
 capabilities: { nft: true, recorder: true }
-limits: { outage: 10s, convergence: 60s, recoveryWatch: 20s }
+limits: { outage: 10s, convergence: 60s, recoveryWatch: 20s, statusLag: 10s }

@@ -21,5 +21,5 @@ systemd-run --quiet --unit application /usr/local/sbin/application
 until curl -sf http://127.0.0.1:8000/; do sleep 0.1; done
 site=/etc/nginx/sites-available/default
 sed -i 's|return 200 [^;]*;|proxy_pass http://127.0.0.1:8000; proxy_pass_header Date;|' $site
-grep -q proxy_pass $site
+grep -q proxy_pass_header $site
 systemctl reload nginx

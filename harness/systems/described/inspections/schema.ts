@@ -13,6 +13,12 @@ const text = z.string({ error: 'must be text; put a number in quotes' }).regex(/
 const url = z.string().regex(/^https?:\/\/[^\s/@]+(?:[/?#]\S*)?$/, 'must be an http or https URL without a login')
 const nodeNames = z.array(z.string()).min(1, 'needs at least one node')
 
+/** A value that may be a word is read as text. */
+const exitCode = z.preprocess(
+  written => (typeof written === 'string' && /^\d+$/.test(written) ? Number(written) : written),
+  z.union([z.int().min(0).max(123), z.literal('any')], { error: 'must be 0 to 123, or `any`' }),
+)
+
 const steps = z
   .array(
     z.union(
@@ -30,7 +36,7 @@ const steps = z
 const sourceFields = {
   command: command.optional(),
   clientCommand: command.optional(),
-  exitCode: z.union([z.int().min(0).max(123), z.literal('any')], { error: 'must be 0 to 123, or `any`' }).optional(),
+  exitCode: exitCode.optional(),
   url: url.optional(),
   acceptStatus: z.array(z.int().min(100).max(599)).optional(),
   ...httpFields,

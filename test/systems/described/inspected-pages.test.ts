@@ -1,0 +1,71 @@
+// A page is read after its login and steps, keeps its session, and stops trying a wrong password.
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
+import type { Source } from '../../../harness/systems/described/inspections/keys.ts'
+import { PageSession } from '../../../harness/systems/described/inspections/read-page.ts'
+import { untilEnd } from '../../until-end.ts'
+
+describe.skipIf(!findBrowser())('with a browser', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'haywire-pages-'))
+  const password = `file:${join(folder, 'password')}` as const
+  const browser = new KeptBrowser()
+  let logins = 0
+  const server = createServer(({ url = '', headers }, response) => {
+    const html = (body: string): void => void response.setHeader('content-type', 'text/html').end(body)
+    if (url === '/basic')
+      return headers.authorization === `Basic ${btoa('admin:sesame')}`
+        ? html('<p>Welcome')
+        : void response.writeHead(401, { 'www-authenticate': 'Basic' }).end('no')
+    if (url === '/login?word=sesame') {
+      logins += 1
+      return void response.writeHead(302, { location: '/', 'set-cookie': 'in=1' }).end()
+    }
+    if (headers.cookie) return html('<button onclick="this.outerHTML = `Active: n1`">Nodes</button><p hidden>n2')
+    return html('<form action=/login><label>Password <input type=password name=word></label><button>Go</button></form>')
+  })
+  const sessionAt = (path: string, source: Source): PageSession =>
+    new PageSession(source, browser, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`, folder })
+
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'password'), 'sesame')
+    writeFileSync(join(folder, 'shout.mjs'), 'export default async page => (await page.innerText("p")).toUpperCase()')
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+  })
+  afterAll(async () => {
+    await browser.close()
+    server.close()
+    rmSync(folder, { recursive: true })
+  })
+
+  test('one login serves several reads of the visible text', async () => {
+    const session = sessionAt('/', {
+      loginSteps: [{ fill: 'Password', with: { secret: password } }, { click: 'Go' }],
+      steps: [{ click: 'Nodes' }],
+    })
+    const first = await session.read({}, untilEnd())
+    await session.close()
+    const second = await session.read({}, untilEnd())
+    expect([first.text, second.text, logins]).toEqual(['Active: n1', 'Active: n1', 1])
+  })
+
+  test('a module reads a page behind HTTP authentication', async () => {
+    const session = sessionAt('/basic', { login: { user: 'admin', password }, module: 'shout.mjs' })
+    expect((await session.read({}, untilEnd())).text).toBe('WELCOME')
+  })
+
+  test('a login is given up after two rejections', async () => {
+    const session = sessionAt('/basic', { login: { user: 'nobody', password } })
+    const read = async (): Promise<string | undefined> => (await session.read({}, untilEnd())).failure
+    expect([await read(), await read(), await read()]).toEqual([
+      'did not load (http 401)',
+      'did not load (http 401)',
+      'rejected the login 2 times, so it is not tried again',
+    ])
+  })
+})
