@@ -19,7 +19,8 @@ clientCommands:
   readContent: messages
   remove: for n in 1 2 3; do curl -sf -m 10 -X DELETE http://guest:guest@rabbit-$n:15672/api/queues/%2f/records/contents && exit; done; exit 1
 inSync:
-  users: { url: 'http://NODE:15672/api/users', login: { user: guest, password: 'file:ui-password' }, confidential: true }
+  users:
+    { url: 'http://NODE:15672/api/users', login: { user: guest, password: 'file:ui-password' }, confidential: true }
 checks:
   queue-page:
     page: 'http://NODE:15672/#/queues/%2F/records'
@@ -27,6 +28,7 @@ checks:
       - { fill: Username, with: guest }
       - { fill: Password, with: 'file:ui-password' }
       - { click: Login }
+    on: standbys
     primary: 'Leader (\S+)'
   paused-in-minority:
     command: curl -sS -m 5 http://127.0.0.1:15672/

@@ -83,11 +83,12 @@ export class Tab {
   }
 
   /** Loads a URL. Rejects with `NoPage` if the status is 400 or higher. */
-  async goTo(page: Page, url: string, signal: AbortSignal): Promise<void> {
+  async goTo(page: Page, url: string, signal: AbortSignal, withinMs: number = pageLimitMs): Promise<void> {
     // Changing only the fragment would not reload the page.
     if (url.includes('#')) await page.goto('about:blank', { signal })
-    const response: Response | null = await asLongAsItTakes(limitMs =>
-      page.goto(url, { timeout: limitMs, waitUntil: 'domcontentloaded', signal }),
+    const response: Response | null = await asLongAsItTakes(
+      limitMs => page.goto(url, { timeout: limitMs, waitUntil: 'domcontentloaded', signal }),
+      withinMs,
     )
     const status = response?.status() ?? 0
     if (status >= 400) throw new NoPage(`http ${status}`)
@@ -147,8 +148,11 @@ export class Tab {
  * Retries a request within the page timeout if Chromium dropped it. That happens whenever the test host gains or loses
  * an interface, as when a container starts. Chromium's own reload may then interrupt the retry.
  */
-export async function asLongAsItTakes<T>(ask: (limitMs: number) => Promise<T>): Promise<T> {
-  const limit = performance.now() + pageLimitMs
+export async function asLongAsItTakes<T>(
+  ask: (limitMs: number) => Promise<T>,
+  withinMs: number = pageLimitMs,
+): Promise<T> {
+  const limit = performance.now() + withinMs
   for (;;) {
     try {
       return await ask(Math.max(1, limit - performance.now()))

@@ -8,7 +8,15 @@ import { heal, sample, sampleSeries } from '../../checks/literal.ts'
 import { endpoint, viewOf } from './literal.ts'
 
 const fault = (node: string, effect: Effect): HistoryEvent[] =>
-  (['requested', 'proven'] as const).map(phase => ({ t: 10_000, type: 'fault', id: node, fault: 'f', node, phase, effect }))
+  (['requested', 'proven'] as const).map(phase => ({
+    t: 10_000,
+    type: 'fault',
+    id: node,
+    fault: 'f',
+    node,
+    phase,
+    effect,
+  }))
 
 function trio(...events: HistoryEvent[][]): ScenarioView {
   const view = viewOf([], ...events)

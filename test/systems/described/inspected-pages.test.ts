@@ -30,7 +30,10 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     return html('<form action=/login><label>Password <input type=password name=word></label><button>Go</button></form>')
   })
   const sessionAt = (path: string, source: Source): PageSession =>
-    new PageSession(source, browser, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`, folder })
+    new PageSession(source, browser, {
+      url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
+      folder,
+    })
 
   beforeAll(async () => {
     writeFileSync(join(folder, 'password'), 'sesame')

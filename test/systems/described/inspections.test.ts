@@ -62,15 +62,30 @@ test.each([
 })
 
 test.each([
-  [{ command: 'echo at $HAYWIRE_PRIMARY', expect: 'at $HAYWIRE_PRIMARY' }, 'as expected on n1 and n2, while n1 is primary\n| at n1'],
+  [
+    { command: 'echo at $HAYWIRE_PRIMARY', expect: 'at $HAYWIRE_PRIMARY' },
+    'as expected on n1 and n2, while n1 is primary\n| at n1',
+  ],
   [{ clientCommand: 'echo $HAYWIRE_NODE', on: 'standbys' }, 'as expected on n2, while n1 is primary\n| n2'],
-  [{ command: 'echo no quorum >&2; exit 2', exitCode: 2, expect: 'no quorum' }, 'as expected on n1 and n2\n| no quorum'],
-  [{ command: 'echo at n10', expect: 'at $HAYWIRE_PRIMARY' }, 'FAILS n1 and n2 did not show "at n1", but "at n10", while n1 is primary\n| at n10'],
-  [{ command: 'echo at db@$HAYWIRE_NODE', primary: 'at (.+)' }, 'FAILS n2 named n2 as primary, while n1 is primary\n| at db@n2'],
+  [
+    { command: 'echo no quorum >&2; exit 2', exitCode: 2, expect: 'no quorum' },
+    'as expected on n1 and n2\n| no quorum',
+  ],
+  [
+    { command: 'echo at n10', expect: 'at $HAYWIRE_PRIMARY' },
+    'FAILS n1 and n2 did not show "at n1", but "at n10", while n1 is primary\n| at n10',
+  ],
+  [
+    { command: 'echo at db@$HAYWIRE_NODE', primary: 'at (.+)' },
+    'FAILS n2 named n2 as primary, while n1 is primary\n| at db@n2',
+  ],
   [{ command: 'echo ok; exit 1', expect: 'ok' }, 'FAILS n1 and n2 exited 1: "ok"\n| ok'],
   [{ command: 'echo FAILED token=abc', absent: 'FAILED' }, 'FAILS n1 and n2 showed "FAILED token=…"\n| FAILED token=…'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
-  [{ command: 'true', when: 'no-quorum' }, 'FAILS it holds on the healthy cluster too, so it cannot show a loss of quorum'],
+  [
+    { command: 'true', when: 'no-quorum' },
+    'FAILS it holds on the healthy cluster too, so it cannot show a loss of quorum',
+  ],
 ])('the check %j', async (check, said) => {
   expect(await tried('checks', check)).toBe(said)
 })
@@ -80,7 +95,10 @@ test.each([
   [{ command: 'echo a; echo on $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"on n1" +"on n2"'],
   [{ command: 'echo key=$HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"key=… (digest D)" +"key=… (digest D)"'],
   [{ command: 'echo $HAYWIRE_NODE', confidential: true }, 'FAILS n2 differed from n1: -"… (digest D)" +"… (digest D)"'],
-  [{ command: 'echo -----BEGIN PRIVATE KEY-----; echo $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"… (digest D)" +"… (digest D)"'],
+  [
+    { command: 'echo -----BEGIN PRIVATE KEY-----; echo $HAYWIRE_NODE' },
+    'FAILS n2 differed from n1: -"… (digest D)" +"… (digest D)"',
+  ],
   [{ command: 'echo gone >&2', on: ['n1'] }, 'FAILS n1 gave no line to compare: "gone"'],
   [{ command: 'echo a; exit 1' }, 'FAILS n1 exited 1; n2 exited 1'],
   [{ command: 'true | sha256sum', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
@@ -111,5 +129,7 @@ test('a URL follows redirects, may name the primary, and needs a good status', a
   expect(await tried('checks', { url: `${site}/$HAYWIRE_PRIMARY`, expect: 'fine' })).toBe(
     `as expected on ${site}/n1, while n1 is primary\n| fine`,
   )
-  expect(await tried('checks', { url: `${site}/n2`, expect: 'fine' })).toBe(`FAILS ${site}/n2 answered 503: "fine"\n| fine`)
+  expect(await tried('checks', { url: `${site}/n2`, expect: 'fine' })).toBe(
+    `FAILS ${site}/n2 answered 503: "fine"\n| fine`,
+  )
 })

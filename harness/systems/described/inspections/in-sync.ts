@@ -3,6 +3,7 @@ import { listed } from '../../../checks/analysis/say.ts'
 import { note } from '../../../steps/notes.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { SyncedItem } from './keys.ts'
+import { OnlyTimeouts } from './output.ts'
 import type { Place } from './placeholders.ts'
 import { placeName, type Sources } from './sources.ts'
 import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
@@ -28,7 +29,12 @@ export async function lookAtItem(
     places.map(async place => {
       const output = await sources.read(`inSync.${name}`, item, place, signal)
       const read = linesOf(item, output, { place, redacted: text => sources.redacted(text) })
-      return { where: placeName(item, place), picture: item.confidential ? undefined : output.picture, ...read }
+      return {
+        where: placeName(item, place),
+        picture: item.confidential ? undefined : output.picture,
+        timedOut: output.timedOut,
+        ...read,
+      }
     }),
   )
   for (const { where, picture, ...read } of results) {
@@ -43,6 +49,8 @@ export async function lookAtItem(
     ...results.flatMap(result => ('problem' in result ? sources.redacted(`${result.where} ${result.problem}`) : [])),
     ...differences.map(({ summary }) => summary),
   ]
+  if (problems.length > 0 && problems.length === results.filter(({ timedOut }) => timedOut).length)
+    throw new OnlyTimeouts(problems.join('; '))
   const [first] = copies
   if (problems.length > 0 || !first)
     return { value: undefined, satisfied: false, observed: problems.join('; ') || 'there is no node to ask' }

@@ -5,7 +5,7 @@ import { note } from '../../../steps/notes.ts'
 import type { TargetNode } from '../../../target.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { NamedCheck } from './keys.ts'
-import type { Output } from './output.ts'
+import { OnlyTimeouts, type Output } from './output.ts'
 import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
 import { placeName, placesOf, type Sources } from './sources.ts'
 import { hasWords, nearestLine, primaryIn, printable, quoted } from './text.ts'
@@ -63,13 +63,18 @@ export async function lookAtCheck(
   )
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
-  for (const { where, output, shown } of [...results.filter(result => !wrong.includes(result)), ...wrong])
-    note(where, { title: `${name}: ${where}`, text: () => shown, ...(output.picture && { picture: output.picture }) })
+  for (const { where, output, shown, problem = '' } of [...results.filter(result => !wrong.includes(result)), ...wrong])
+    note(where, {
+      title: `${name}: ${where}`,
+      text: () => shown || sources.redacted(problem),
+      ...(output.picture && { picture: output.picture }),
+    })
   const byProblem = Map.groupBy(wrong, ({ problem }) => problem)
   const observed =
     wrong.length > 0
       ? Array.from(byProblem, ([problem, all]) => `${listed(all.map(({ where }) => where))} ${problem}`).join('; ')
       : `as expected on ${listed(results.map(({ where }) => where))}`
+  if (wrong.length > 0 && wrong.every(({ output }) => output.timedOut)) throw new OnlyTimeouts(observed)
   const primary = places[0]?.primary
   return {
     value: undefined,

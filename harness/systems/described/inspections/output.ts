@@ -9,6 +9,8 @@ export interface Output {
   masked?: string
   /** why the read does not count as a success: `exited 2`, `answered 503` */
   failure?: string
+  /** the failure is a timeout, which an overloaded test host may explain */
+  timedOut?: boolean
   picture?(): Promise<Uint8Array | undefined>
 }
 
@@ -17,3 +19,8 @@ export const readLimitS = 20
 
 export const mostCharacters = 256 * 1024
 export const tooMuch = `gave more than ${mostCharacters / 1024} KiB of text`
+
+/** Thrown by a poll that saw nothing but timeouts, so that its step records that nothing was observed. */
+export class OnlyTimeouts extends Error {
+  override name = 'OnlyTimeouts'
+}

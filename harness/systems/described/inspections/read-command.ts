@@ -44,14 +44,20 @@ export async function readOnThisHost(
     signal,
   })
   const errors = printed.slice(stdout.trim().length)
-  if (code === null) return { text: stdout, errors, failure: `was killed (${cutShort ?? 'by a signal'})` }
+  if (code === null)
+    return {
+      text: stdout,
+      errors,
+      failure: `was killed (${cutShort ?? 'by a signal'})`,
+      timedOut: cutShort === 'timeout',
+    }
   return { text: stdout, errors, ...failureOf(code, exitCode) }
 }
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
 const timedOut = 124
 
-function failureOf(code: number, expected: Source['exitCode'] = 0): Pick<Output, 'failure'> {
-  if (code === timedOut) return { failure: `timed out after ${readLimitS} s` }
+function failureOf(code: number, expected: Source['exitCode'] = 0): Pick<Output, 'failure' | 'timedOut'> {
+  if (code === timedOut) return { failure: `timed out after ${readLimitS} s`, timedOut: true }
   return code === expected || (expected === 'any' && code < timedOut) ? {} : { failure: `exited ${code}` }
 }

@@ -13,7 +13,7 @@ import { AccessError } from '../../../access.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { NotObserved } from '../../../time/eventually.ts'
 import type { PageStep, Source } from './keys.ts'
-import type { Output } from './output.ts'
+import { readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 
@@ -57,7 +57,7 @@ export class PageSession {
     } catch (error) {
       if (!(error instanceof NoPage)) throw error
       if (/^http 401$|AUTH_CREDENTIALS/.test(error.message)) this.#rejectedLogins += 1
-      return { text: '', failure: `did not load (${error.message})` }
+      return { text: '', failure: `did not load (${error.message})`, timedOut: error.message === 'timeout' }
     }
   }
 
@@ -72,7 +72,7 @@ export class PageSession {
     using requests = watchRequests(page)
     const url = this.#url
     const open = async (): Promise<void> => {
-      await this.#tab.goTo(page, url, signal)
+      await this.#tab.goTo(page, url, signal, readLimitS * 1000)
       await idle(page)
     }
     await open()

@@ -16,7 +16,8 @@ export async function readUrl(source: Source, place: Place): Promise<Output> {
   const [endpoint] = probedEndpointsOf({ doors: { [url]: written }, nodes: [] })
   if (!endpoint?.http) throw new Error(`${url} is not an http or https URL`)
   const response = await responseAt(endpoint, endpoint.http, readLimitS * 1000)
-  if ('error' in response) return { text: '', failure: `gave no answer (${response.error})` }
+  if ('error' in response)
+    return { text: '', failure: `gave no answer (${response.error})`, timedOut: response.error === 'timeout' }
   const { status, body } = response
   const isGood = (status >= 200 && status < 300) || acceptStatus.includes(status)
   return { text: body, ...(isGood ? {} : { failure: `answered ${status}` }) }

@@ -39,7 +39,7 @@ interface ShownPrimary {
 }
 
 /** In ms. Status commands and pages are expensive for the nodes and for this host. */
-const periodMs = { page: 5000, other: 3000 }
+const periodMs = { page: 10_000, other: 3000 }
 /** One read that times out, and the wait for the next. */
 const gapMs = 2 * readLimitS * 1000
 
