@@ -1,0 +1,25 @@
+// The last lines of a run give the data loss in seconds and records, and a pass does not hide it.
+import { expect, test } from 'vitest'
+import type { Tally } from '../../../harness/presentation.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
+import { begin, ended, glossary, judged, run, verdict } from '../literal.ts'
+
+function printed(tally: Pick<Tally, 'lost' | 'dataLoss'>, tolerances: string[] = []): string {
+  const made = [{ thing: 'record', acknowledged: 9, refused: 0, unknown: 0, ...tally }]
+  const events = [...begin, verdict('no-acknowledged-record-lost', 'pass', 'kept', { tolerances }), ended]
+  return endText('RUN', judged(events, run('pass'), { ...glossary, measure: () => ({ made }) }))
+}
+
+test('an accepted loss is in the headline and has a line of its own', () => {
+  const dataLoss = { ms: 1920, limitMs: 8000, accepted: true }
+  const text = printed({ lost: ['a', 'b'], dataLoss }, ['accepted-data-loss'])
+  expect(text).toContain('1 check passed; data was lost within the limit\n')
+  expect(text).toContain('data loss: 1.92 s, 2 records (limit 8 s)\n  records: 9 acknowledged, 2 lost within the limit')
+})
+
+test('without a loss, the line appears only if the target sets the limit', () => {
+  expect(printed({ lost: [], dataLoss: { ms: 0, limitMs: 8000, accepted: true } })).toContain(
+    'data loss: none (limit 8 s)',
+  )
+  expect(printed({ lost: [] })).not.toContain('data loss:')
+})
