@@ -63,12 +63,13 @@ export async function lookAtCheck(
   )
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
-  for (const { where, output, shown, problem = '' } of [...results.filter(result => !wrong.includes(result)), ...wrong])
-    note(where, {
-      title: `${name}: ${where}`,
-      text: () => shown || sources.redacted(problem),
-      ...(output.picture && { picture: output.picture }),
-    })
+  for (const { where, output, shown } of [...results.filter(result => !wrong.includes(result)), ...wrong])
+    if (shown !== '' || output.picture)
+      note(where, {
+        title: `${name}: ${where}`,
+        text: () => shown,
+        ...(output.picture && { picture: output.picture }),
+      })
   const byProblem = Map.groupBy(wrong, ({ problem }) => problem)
   const observed =
     wrong.length > 0
