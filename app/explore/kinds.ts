@@ -26,7 +26,7 @@ interface Kind {
   since?: number
 }
 
-/** A seed gives other sequences if there are more faults to draw from, so an exploration keeps the set it began with. */
+/** A seed gives other sequences if there are more faults to draw from, so an exploration keeps its first set. */
 export const latestFaultSet = 2
 
 const ofSeveralNodes = { genericOnly: true, takesAll: true, breaksSeveral: true, since: 2 } as const

@@ -62,7 +62,7 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
             who: node,
             did: `held ${what}`,
             looks: held.get(node) ?? [],
-            until,
+            until: bootedInto(view, minority, node) ? Infinity : until,
             isRole: true,
           }),
         ),
@@ -94,6 +94,14 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
       })
     },
   }
+}
+
+/** Whether the node lost power and booted again while its peers still blocked it, so that it ran until the end. */
+function bootedInto(view: ScenarioView, { faults, from, to }: Minority, node: string): boolean {
+  const isBlocked = faults.some(one => one.fault === 'partition-at-peers' && one.node === node)
+  const last = faultsOf(view).findLast(one => one.node === node && one.effect === 'off' && one.began < to)
+  const booted = last?.phases['proven-healed'] ?? Infinity
+  return isBlocked && booted > from && booted < to
 }
 
 /** Something that only a primary does, sample by sample. */

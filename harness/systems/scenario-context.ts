@@ -65,7 +65,7 @@ export interface ScenarioContext {
    * still reach every node. For generic clusters only. Needs `packet-filter`.
    */
   partitionFromPeers: (nodes: ClusterNode | readonly ClusterNode[]) => Fault[]
-  /** A fault that blocks a node on all other nodes, so that the partition outlasts its reboot. Needs `packet-filter`. */
+  /** A fault that blocks a node on all other nodes, even while it reboots. Needs `packet-filter`. */
   partitionAtPeers: (node: ClusterNode) => Fault
   /**
    * A fault that stops a standby and deletes its data with `onNodes.wipe`. It is refused unless the cluster is healthy.

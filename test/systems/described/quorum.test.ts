@@ -2,11 +2,13 @@
 import { expect, test } from 'vitest'
 import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
 import type { HistoryEvent, LimitValues, OpEvent } from '../../../harness/history/history.ts'
+import { nobodyStates } from '../../../harness/scenario.ts'
 import { describedChecks } from '../../../harness/systems/described/checks/index.ts'
 import { noWriteWithoutQuorum as check } from '../../../harness/systems/described/quorum/no-write-without-quorum.ts'
 import { withoutQuorum } from '../../../harness/systems/described/quorum/outages.ts'
 import { records } from '../../../harness/systems/described/writes.ts'
-import { fault, phase } from '../../checks/literal.ts'
+import { fault, heal, phase } from '../../checks/literal.ts'
+import { record } from './literal.ts'
 
 /** The node boots for 20 s. */
 const off = (node: string, from: number, to: number): HistoryEvent[] => [
@@ -78,6 +80,23 @@ test('quorum is reported as not checked if a majority remained', () => {
   const view = viewOf([twoOff, write(30, 31, 'ok')], { size: 5 })
   const both = describedChecks.filter(({ name }) => [check.name, 'minority-holds-nothing'].includes(name))
   expect(both.map(each => each.unwatched?.(view))).toEqual(Array(2).fill(expect.stringContaining('a majority')))
+})
+
+test.each([
+  [true, 'fail'],
+  [false, 'pass'],
+])('a former primary that boots into a partition and is primary: %s', (isPrimary, verdict) => {
+  const partition = [...fault(5, 'cut', 'partition-at-peers', 'n1'), ...heal(70, 'cut', 'partition-at-peers', 'n1')]
+  const view = viewOf([
+    [{ t: 0, type: 'scenario', phase: 'begin', scenario: 's', boundSources: { giveUpMs: nobodyStates } }],
+    partition.map(event => ({ ...event, effect: 'cut-apart' })),
+    off('n1', 6, 15),
+    record('n1', 0, 6, () => true),
+    record('n1', 35, 80, seconds => isPrimary && seconds < 70),
+    record('n2', 0, 80, seconds => seconds > 8),
+    record('n3', 0, 80, () => false),
+  ])
+  expect(describedChecks.find(({ name }) => name === 'minority-holds-nothing')?.judge(view)).toMatchObject({ verdict })
 })
 
 test('a loss of quorum that is too short for a write is not checked', () => {

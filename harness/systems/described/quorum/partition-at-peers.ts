@@ -51,7 +51,7 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
   proveHealed: (parameters, _node, context) =>
     provenOnEach(parameters, (isolation, peer) => isolateKind.proveHealed(isolation, peer, context)),
   undo: ({ rules }, node, lease) =>
-    `to unblock ${node}, ${rules.map(({ peer, isolation }) => isolateKind.undo(isolation, peer, lease)).join('; then ')}`,
+    `to unblock ${node}, ${rules.map(rule => isolateKind.undo(rule.isolation, rule.peer, lease)).join('; then ')}`,
 }
 
 type Action<T> = (isolation: Isolation, peer: string) => Promise<T>
