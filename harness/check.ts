@@ -48,6 +48,8 @@ export interface Check {
   needs?: Need[]
   /** It concerns only some clusters: a target that lacks its `needs` leaves it out, and does not report it. */
   optIn?: true
+  /** It makes no sense on a target that has this capability, which leaves it out and does not report it. */
+  unless?: Need
   /** Whether the history has anything for this check to judge. Called only if the history does not list its checks. */
   applies(view: ScenarioView): boolean
   /** Why it must be reported as not checked, if that became clear only while the scenario ran. */

@@ -26,6 +26,7 @@ const general = [
 
 /** Commands and guarantees in the target file of a generic cluster. */
 const generic = [
+  'active-active',
   'answerer',
   'cluster-health',
   'content',
@@ -51,6 +52,7 @@ const generic = [
   'replica-records', // `onNodes.read`
   'services',
   'sites', // every node has a `site`, and there are two or more
+  'standby', // the cluster is not active-active
   'stop',
   'stored-in-order',
   'stored-once',

@@ -169,9 +169,12 @@ export function checksOn(target: Target, scenario: Parameters<typeof unseenOn>[1
   return concerning(target, scenario.promises).filter(check => !unseen.has(check))
 }
 
-/** Leaves out the `optIn` checks that the target has not opted in to. */
+/** Leaves out the `optIn` checks that the target has not opted in to, and those that it rules out. */
 function concerning(target: Target, checkNames: string[]): string[] {
-  const left = systemOf(target).checks.filter(({ optIn, needs = [] }) => optIn && lackingFor(target, { needs }))
+  const left = systemOf(target).checks.filter(
+    ({ optIn, needs = [], unless }) =>
+      (optIn && lackingFor(target, { needs })) || (unless && !lackingFor(target, { needs: [unless] })),
+  )
   return checkNames.filter(check => !left.some(({ name }) => name === check))
 }
 

@@ -6,6 +6,7 @@ import { conclude, finding, type Finding } from '../checks/analysis/findings.ts'
 import { intervalsOf, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
 import { atTime } from '../checks/analysis/say.ts'
 import type { History } from '../history/history.ts'
+import { dataNodesOf } from '../target.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
 
@@ -39,7 +40,9 @@ export function neverPrimary(view: ScenarioView): string[] | undefined {
   const [check] = primaryChecksOf(view)
   const held = [...(check?.primaries(view).held ?? [])]
   const seen = held.flatMap(([node, samples]) => (samples.some(({ value }) => value) ? [node] : []))
-  return seen.length === 0 ? undefined : targetNodes(view).flatMap(({ name }) => (seen.includes(name) ? [] : [name]))
+  return seen.length === 0
+    ? undefined
+    : dataNodesOf(targetNodes(view)).flatMap(({ name }) => (seen.includes(name) ? [] : [name]))
 }
 
 function primaryChecksOf(view: ScenarioView): PrimaryCheck[] {

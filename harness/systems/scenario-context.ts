@@ -18,8 +18,12 @@ export interface ScenarioContext {
   /** The scenario's record of steps. `story.expect()` adds an assertion of your own. */
   story: Story
 
-  /** Asks the cluster which node is the primary now. While some nodes are lost, pass the others as `among`. */
-  primary: (among?: readonly ClusterNode[]) => Promise<ClusterNode>
+  /**
+   * Asks the cluster which node is the primary now. While some nodes are lost, pass the others. With several
+   * `services`, pass a service's name, or get the primary of the first; `expectServed` and `expectPrimaryStays` then
+   * refer to that service. In an active-active cluster it picks a node, and the next one after each `expectHealthy()`.
+   */
+  primary: (which?: readonly ClusterNode[] | string) => Promise<ClusterNode>
   /** All nodes with the same `site` as this one, including itself. */
   siteOf: (node: ClusterNode) => ClusterNode[]
   /**
@@ -129,7 +133,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     signal: story.signal,
     dryRun: story.dryRun,
     story,
-    primary: among => driver.primary(among),
+    primary: which => driver.primary(which),
     siteOf: node => cluster.nodes.filter(({ site }) => site === node.site),
     mustServe: nodes => driver.mustServe?.(nodes) ?? unavailable('mustServe'),
     expectServed: by => driver.expectServed(by),

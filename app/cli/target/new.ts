@@ -35,7 +35,12 @@ export function newCommand(): Command {
     .argument('[file]', 'the file to write (default: NAME.yaml)')
     .option('--system <system>', Object.keys(systems).join(', '))
     .option('--name <name>', 'the name of the cluster, as `run --yes` takes it')
-    .option('--node <name=address>', 'a node (repeatable); full form: NAME=ADDRESS:PORT,NETWORK=ADDRESS', collect, [])
+    .option(
+      '--node <name=address>',
+      'a node (repeatable); full form: NAME=ADDRESS:PORT,NETWORK=ADDRESS,role=witness,site=SITE',
+      collect,
+      [],
+    )
     .option('--user <user>', 'the SSH user')
     .option('--login <how>', 'the SSH login: env:VARIABLE with a password, the path of a private key, or agent')
     .option('--root <how>', 'the root login: as for --login, or sudo, or none')

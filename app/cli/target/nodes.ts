@@ -1,5 +1,6 @@
 // Discovers the nodes of a cluster: each node's host key, name and role, and the peers that its console lists.
 import { lookup } from 'node:dns/promises'
+import { isIP } from 'node:net'
 import { AccessError } from '../../../harness/access.ts'
 import { fingerprintOf, shownHostKey } from '../../../harness/access/host-key.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -26,6 +27,8 @@ export interface NodeOptions {
 
 /** A node as far as it is known. */
 interface Draft extends Acquaintance {
+  /** `role` and `site`, for the systems that have them */
+  keys?: Record<string, string>
   host: string
   port: number
 }
@@ -86,8 +89,9 @@ export async function meetNodes(
       )
   answers.set(
     'nodes',
-    nodes.map(({ draft: { name, addresses }, ssh, entry }) => ({
+    nodes.map(({ draft: { name, keys, addresses }, ssh, entry }) => ({
       name,
+      ...keys,
       addresses,
       ssh,
       ...(entry === undefined ? {} : { console: { entry } }),
@@ -175,11 +179,14 @@ function unfit(error: unknown): never {
   throw new ExitError(exitCodes.unfit, explainError(error), { cause: error })
 }
 
-/** `NAME=ADDRESS:PORT,NETWORK=ADDRESS` */
+/** `NAME=ADDRESS:PORT,NETWORK=ADDRESS,role=witness,site=SITE` */
 function draftOf(text: string): Draft {
   const [first = '', ...others] = text.split(',')
   const [name, place] = pair(first)
-  return { name, ...placeOf(place), addresses: Object.fromEntries(others.map(pair)) }
+  const { keys = [], addresses = [] } = Object.groupBy(others.map(pair), ([key, value]) =>
+    ['role', 'site'].includes(key) && isIP(value) === 0 ? 'keys' : 'addresses',
+  )
+  return { name, ...placeOf(place), keys: Object.fromEntries(keys), addresses: Object.fromEntries(addresses) }
 }
 
 function placeOf(typed: string): Draft {

@@ -12,7 +12,8 @@ export const capabilities: Record<string, Described> = {
   primary,
   'health-check': healthCheck,
   // The earlier names, which histories store. They have no remedy, so that it is suggested only once.
-  holder: { ...primary, remedy: undefined },
+  // Scenarios need `holder` to choose a node. In an active-active cluster, any node will do.
+  holder: { ...primary, has: target => primary.has(target) || target.activeActive === true, remedy: undefined },
   whole: { ...healthCheck, remedy: undefined },
   workload: {
     has: ({ workload, onThisHost }) => workload !== undefined && onThisHost.write !== undefined,

@@ -17,7 +17,7 @@ import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode, thoseThatRun } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
-import { askNodes, withFailures } from './on-nodes.ts'
+import { askNodes, holdsService, withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
 import { partitionAtPeers } from './quorum/partition-at-peers.ts'
@@ -28,6 +28,8 @@ import type { DescribedTarget } from './target.ts'
 
 /** A busy node may answer late. */
 const primaryWithin = '10s'
+
+export type Which = Parameters<ClusterDriver['primary']>[0]
 
 interface Parts {
   cluster: Cluster<DescribedTarget>
@@ -41,22 +43,26 @@ export class Described implements ClusterDriver, ServiceFaults {
   readonly workload: Load
   readonly detectionTime: ClusterDriver['detectionTime']
   readonly upgrades = new OwnUpgrades(this)
-  readonly #timeouts: ReturnType<typeof timeoutsFor>
+  protected readonly timeouts: ReturnType<typeof timeoutsFor>
+  /** the service whose primary the scenario asked for last */
+  #service: string | undefined
 
   constructor({ cluster, story, workload }: Parts) {
     this.cluster = cluster
     this.story = story
     this.workload = workload
-    this.#timeouts = timeoutsFor(cluster.target)
-    this.detectionTime = this.#timeouts.noticed
+    this.timeouts = timeoutsFor(cluster.target)
+    this.detectionTime = this.timeouts.noticed
   }
 
-  async primary(among = this.cluster.nodes): Promise<ClusterNode> {
+  async primary(which?: Which): Promise<ClusterNode> {
+    const { service, among } = this.meaningOf(which)
+    this.#service = service
     // Nodes are not asked at the same instant, so a failover may happen in between.
     const { value } = await eventually(
-      'exactly one node is primary (`isPrimary`)',
+      `exactly one node is primary${service === undefined ? '' : ` of ${service}`} (\`isPrimary\`)`,
       async signal => {
-        const { holding, explained } = await this.#holding(dataNodesOf(among), signal)
+        const { holding, explained } = await this.holding(among, signal)
         return { value: holding[0], satisfied: holding.length === 1, observed: explained(sayNodes(holding)) }
       },
       { within: primaryWithin, every: '500ms', signal: this.story.signal },
@@ -67,49 +73,25 @@ export class Described implements ClusterDriver, ServiceFaults {
   async expectServed(nodes: readonly ClusterNode[]): Promise<void> {
     const by = dataNodesOf(nodes)
     if (by.length === 0) throw new Error(`${sayNodes(nodes)} cannot serve: a witness only votes`)
-    const { target, access } = this.cluster
-    if (target.onNodes.holds !== undefined)
-      await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
-        check: 'service-is-held',
-        expected: by.join(' or '),
-        within: this.#timeouts.held,
-        every: '500ms',
-        look: async signal => {
-          const { holding, explained } = await this.#holding(by, signal)
-          return {
-            value: holding,
-            satisfied: holding.length === 1,
-            observed: explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`),
-          }
-        },
-      })
-    await this.story.expect(message('step.clients-answered', 'clients are served'), {
-      check: 'outage-shorter-than-bound',
-      expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
-      within: this.#timeouts.held,
-      every: '500ms',
-      look: async () => {
-        const closed = await closedEverywhere(access.target, by)
-        return { value: closed, satisfied: closed.length === 0, observed: closed.join('; ') || 'all answer' }
-      },
-    })
+    await this.expectServedBy(by)
     // A degraded cluster may list stale data, so data loss is checked only at the end.
-    if (target.workload)
+    if (this.cluster.target.workload)
       await expectWritten(this, {
         title: message('step.records-acknowledged', 'writes are acknowledged'),
         thing: 'record',
-        within: this.#timeouts.writing,
+        within: this.timeouts.writing,
       })
   }
 
   async expectPrimaryStays(primary: ClusterNode): Promise<void> {
+    if (this.cluster.target.onNodes.holds === undefined && this.cluster.target.activeActive) return
     await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
       check: 'service-stays',
       expected: primary.name,
-      for: this.#timeouts.noticed,
+      for: this.timeouts.noticed,
       every: '1s',
       look: async signal => {
-        const { holding, explained } = await this.#holding([primary], signal)
+        const { holding, explained } = await this.holding([primary], signal)
         return {
           value: holding,
           satisfied: holding.length === 1,
@@ -126,7 +108,7 @@ export class Described implements ClusterDriver, ServiceFaults {
         'reason.no-node-finds-anything-missing-one',
         'every health check passes, one node is primary, and every endpoint answers',
       ),
-      within: this.#timeouts.whole,
+      within: this.timeouts.whole,
       every: '1s',
       look: signal => health(this.cluster.access, signal),
     })
@@ -180,23 +162,91 @@ export class Described implements ClusterDriver, ServiceFaults {
     return stopNode(node, { stop, start, services: seen ? services : [] })
   }
 
+  /** The service that the argument of `primary()` names, and the nodes that may be its primary. */
+  protected meaningOf(which: Which = this.cluster.nodes): { service?: string; among: readonly ClusterNode[] } {
+    if (typeof which !== 'string') return { among: dataNodesOf(which) }
+    const names = Object.keys(this.cluster.target.services ?? {})
+    if (names.includes(which)) return { service: which, among: this.cluster.dataNodes }
+    const known = names.length > 0 ? `its \`services\` are: ${names.join(', ')}` : 'it has no `services`'
+    throw new Error(`the target has no service ${JSON.stringify(which)}; ${known}`)
+  }
+
+  protected async expectServedBy(by: ClusterNode[]): Promise<void> {
+    const { target } = this.cluster
+    if (target.onNodes.holds !== undefined)
+      await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
+        check: 'service-is-held',
+        expected: by.join(' or '),
+        within: this.timeouts.held,
+        every: '500ms',
+        look: async signal => {
+          const { holding, explained } = await this.holding(by, signal)
+          return {
+            value: holding,
+            satisfied: holding.length === 1,
+            observed: explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`),
+          }
+        },
+      })
+    const services = Object.keys(target.services ?? {})
+    for (const service of services) if (service !== (this.#service ?? services[0])) await this.#expectHeld(service, by)
+    await this.expectAnswers(() => closedEverywhere(target, by))
+  }
+
+  protected async expectAnswers(closedEndpoints: () => Promise<string[]>): Promise<void> {
+    await this.story.expect(message('step.clients-answered', 'clients are served'), {
+      check: 'outage-shorter-than-bound',
+      expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
+      within: this.timeouts.held,
+      every: '500ms',
+      look: async () => {
+        const closed = await closedEndpoints()
+        return { value: closed, satisfied: closed.length === 0, observed: closed.join('; ') || 'all answer' }
+      },
+    })
+  }
+
   /** `explained` appends what the commands printed if no node is the primary. */
-  async #holding(
+  protected async holding(
     asked: readonly ClusterNode[],
     signal: AbortSignal,
+    service = this.#service,
   ): Promise<{ holding: ClusterNode[]; explained: (observed: string) => string }> {
     const words = await askNodes(this.cluster.access, signal, asked)
-    const silent = words.find(([, { holds }]) => holds === null)
+    const silent = words.find(([, word]) => holdsService(word, service) === null)
     if (silent) throw new Error(withFailures(`\`isPrimary\` gave no answer on ${silent[0]}`, [silent]))
-    const holding = words.flatMap(([name, { holds }]) => (holds ? [this.cluster.node(name)] : []))
+    const holding = words.flatMap(([name, word]) => (holdsService(word, service) ? [this.cluster.node(name)] : []))
     return { holding, explained: observed => (holding.length === 0 ? withFailures(observed, words) : observed) }
+  }
+
+  /** A service that the scenario does not aim at may be on any node. Those outside `by` may be down. */
+  async #expectHeld(service: string, by: ClusterNode[]): Promise<void> {
+    const others = this.cluster.dataNodes.filter(node => !by.includes(node))
+    await this.story.expect(message('step.primary-of-service', 'find the primary of {service}', { service }), {
+      check: 'service-is-held',
+      expected: message('reason.one-node', 'one node'),
+      within: this.timeouts.held,
+      every: '500ms',
+      look: async signal => {
+        const { holding, explained } = await this.holding(by, signal, service)
+        const elsewhere = await Promise.allSettled(
+          holding.length > 0 ? [] : others.map(node => this.holding([node], signal, service)),
+        )
+        const all = [...holding, ...elsewhere.flatMap(one => (one.status === 'fulfilled' ? one.value.holding : []))]
+        return {
+          value: all,
+          satisfied: all.length === 1,
+          observed: all.length > 0 ? sayNodes(all) : explained('no node'),
+        }
+      },
+    })
   }
 }
 
 /** For dry runs: no node is asked, and the first one counts as the primary. */
 export class RehearsedDescribed extends Described {
-  override async primary(among = this.cluster.nodes): Promise<ClusterNode> {
-    const [first] = dataNodesOf(among)
+  override async primary(which?: Which): Promise<ClusterNode> {
+    const [first] = this.meaningOf(which).among
     if (!first) throw new Error('the cluster has no nodes')
     return first
   }

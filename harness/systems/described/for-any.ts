@@ -29,7 +29,9 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     limit: '30min',
     ...(needs.includes('wipe') && { destroys: 'for a while' }),
     // A fault on every node does not have to know which one is the primary.
-    needs: losesQuorum(facts) ? needs : [...needs, 'holder'],
+    needs: losesQuorum(facts)
+      ? needs
+      : [...needs, 'holder', ...(facts.affects === 'standby' ? (['standby'] as const) : [])],
     uses: ['workload', 'recorder'],
     body,
   }

@@ -4,20 +4,27 @@ import { unlike } from '../../steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import { lacking } from './checks/health.ts'
 import { endpointTrials } from './endpoint-trials.ts'
-import { askNodes, withFailures } from './on-nodes.ts'
+import { askNodes, holdsService, withFailures } from './on-nodes.ts'
 import type { DescribedTarget } from './target.ts'
 
 export async function health(
   access: Access<DescribedTarget>,
   signal: AbortSignal,
 ): Promise<PollResult<string | undefined>> {
-  const { nodes, onNodes } = access.target
-  const asked = onNodes.holds !== undefined || onNodes.whole !== undefined
+  const { nodes, onNodes, onWitnesses, services, activeActive } = access.target
+  const asked = (onNodes.holds ?? onNodes.whole ?? onWitnesses?.healthCheck) !== undefined
   const [words, closed] = await Promise.all([asked ? askNodes(access, signal) : [], closedEndpoints(access.target)])
   const why = (asked ? lacking(words) : undefined) ?? closed[0]
   if (why !== undefined) return unlike(undefined, withFailures(why, words))
-  const primary = words.find(([, word]) => word.holds)?.[0]
-  const held = primary === undefined ? '' : `${primary} is primary, `
+  const primaryOf = (service?: string): string | undefined => words.find(([, word]) => holdsService(word, service))?.[0]
+  const primary = activeActive ? undefined : primaryOf()
+  const held = services
+    ? Object.keys(services)
+        .map(service => `${primaryOf(service)} is primary of ${service}, `)
+        .join('')
+    : primary === undefined
+      ? ''
+      : `${primary} is primary, `
   return { value: primary, satisfied: true, observed: `${held}${nodes.length} nodes, and every endpoint answers` }
 }
 

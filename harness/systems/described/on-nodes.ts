@@ -11,9 +11,13 @@ export interface NodeWord {
   whole?: boolean | null
   /** a witness is never primary, so it is not asked */
   witness?: true
+  /** by service; `holds` is the answer for the first */
+  services?: Record<string, boolean | null>
+  /** `holds` says whether the node accepts writes */
+  activeActive?: true
 }
 
-export type StatusCommand = keyof typeof statusCommandKeys
+type StatusCommand = keyof typeof statusCommandKeys
 
 /** Timeout for each command on a node, in s. */
 const answerWithinS = 5
@@ -22,7 +26,7 @@ const nothingSaid = 124
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */
 export interface ExplainedWord extends NodeWord {
-  failures: Partial<Record<StatusCommand, string>>
+  failures: Partial<Record<StatusCommand | `services.${string}`, string>>
 }
 
 /** Without what the commands printed: probes write this to the history every few seconds. */
@@ -45,14 +49,49 @@ export function askNodes(
  * node is the primary.
  */
 export function withFailures(message: string, words: readonly (readonly [string, ExplainedWord])[]): string {
-  const hasPrimary = words.some(([, { holds }]) => holds === true)
-  const failures = words.flatMap(([node, { holds, failures }]) =>
-    Object.entries(failures)
-      .filter(([command]) => command !== 'holds' || holds === null || !hasPrimary)
-      .map(([command, failure]) => `\`${statusCommandKeys[command as StatusCommand]}\` on ${node} ${failure}`),
+  const failures = words.flatMap(([node, word]) =>
+    Object.entries(word.failures).flatMap(([key, failure]) => {
+      const service = /^services\.(.+)/.exec(key)?.[1]
+      const isStandby =
+        key !== 'whole' &&
+        !word.activeActive &&
+        holdsService(word, service) !== null &&
+        words.some(([, other]) => holdsService(other, service))
+      const command = service === undefined ? statusCommandKeys[key as StatusCommand] : `${key}.isPrimary`
+      return isStandby ? [] : [`\`${command}\` on ${node} ${failure}`]
+    }),
   )
   const more = failures.length - mostFailures
   return [message, ...failures.slice(0, mostFailures), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')
+}
+
+/** Whether the node is the primary of this service; without a name, of the first or only one. */
+export function holdsService(word: NodeWord, service: string | undefined): boolean | null | undefined {
+  return service === undefined || word.witness ? word.holds : word.services?.[service]
+}
+
+/** Each node's answer. Throws unless the `right` nodes say yes. */
+export function sayAnswers(
+  words: readonly (readonly [string, ExplainedWord])[],
+  answerIn: (word: ExplainedWord) => boolean | null | undefined,
+  right: 'exactly one node' | 'every node',
+): string {
+  const answers = words.map(([node, word]) => [node, answerIn(word)] as const)
+  const said = answers
+    .map(([node, answer]) => `${node} ${answer ? 'yes' : answer === false ? 'no' : 'nothing'}`)
+    .join(', ')
+  if (answers.filter(([, answer]) => answer).length === (right === 'every node' ? words.length : 1)) return said
+  throw new Error(
+    withFailures(`${said}; ${right} must say yes${right === 'every node' ? '' : adviceOnPrimaries(words)}`, words),
+  )
+}
+
+/** What to do if a plain `isPrimary` is true on several nodes that are healthy; otherwise empty. */
+export function adviceOnPrimaries(words: readonly (readonly [string, NodeWord | undefined])[]): string {
+  const primaries = words.filter(([, word]) => word?.holds && word.whole !== false && !word.services)
+  return primaries.length < 2
+    ? ''
+    : '; if that is intended, use `services` for services with different primaries, or `activeActive: true`'
 }
 
 const mostFailures = 3
@@ -64,11 +103,7 @@ async function explainedWord(
   signal: AbortSignal,
 ): Promise<ExplainedWord> {
   const node = nodeOf(access.target, name)
-  const { holds, whole } = access.target.onNodes
-  const isWitness = node?.role === 'witness'
-  const asked = Object.entries(isWitness ? { whole: access.target.onWitnesses?.healthCheck } : { holds, whole }).filter(
-    (entry): entry is [StatusCommand, string] => entry[1] !== undefined,
-  )
+  const asked = questionsFor(access.target, node?.role === 'witness')
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const { code: exitCode, stdout } = await shellOn(access, name).run(
@@ -78,7 +113,7 @@ async function explainedWord(
       `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS} || :)`,
       // A pipe, because the disk may be full. sed stops at the mark even if a background process keeps the pipe open.
       ...asked.map(
-        ([, command]) =>
+        ({ command }) =>
           `{ $limit sh -c ${quote(command)} </dev/null 2>&1; printf '\\n${mark} %s\\n' $?; } |
             LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes + mark.length}`,
       ),
@@ -87,17 +122,42 @@ async function explainedWord(
   )
   const parts = stdout.split(new RegExp(`${mark} (\\d+)`))
   if (asked.length === 0 ? exitCode !== 0 : parts.length <= 2 * asked.length) throw new Error(`${name} gave no answer`)
-  const word: ExplainedWord = {
-    failures: {},
-    ...(isWitness && { witness: true, ...(holds !== undefined && { holds: false }) }),
-  }
-  for (const [index, [command]] of asked.entries()) {
+  const word: ExplainedWord = { failures: {}, ...givenBy(access.target, node?.role === 'witness') }
+  for (const [index, { key, service }] of asked.entries()) {
     const code = Number(parts[2 * index + 1])
-    word[command] = saidBy(code)
+    if (service !== undefined) word.services = { ...word.services, [service]: saidBy(code) }
+    if (!(key in word)) word[key] = saidBy(code)
     const failure = code === 0 ? undefined : describeFailure(code, parts[2 * index] ?? '')
-    if (failure !== undefined) word.failures[command] = failure
+    if (failure !== undefined) word.failures[service === undefined ? key : (`services.${service}` as const)] = failure
   }
   return word
+}
+
+interface Question {
+  key: StatusCommand
+  service?: string
+  command: string
+}
+
+/** The first answer for a key is the node's answer, so `holds` is that of the first service. */
+function questionsFor({ onNodes, onWitnesses, services }: DescribedTarget, isWitness: boolean): Question[] {
+  const question = (key: StatusCommand, command: string | undefined): Question[] =>
+    command === undefined ? [] : [{ key, command }]
+  if (isWitness) return question('whole', onWitnesses?.healthCheck)
+  const roles = services
+    ? Object.entries(services).map(([service, { isPrimary }]): Question => ({
+        key: 'holds',
+        service,
+        command: isPrimary,
+      }))
+    : question('holds', onNodes.holds)
+  return [...roles, ...question('whole', onNodes.whole)]
+}
+
+/** What is known about a node without asking it. */
+function givenBy({ onNodes, activeActive }: DescribedTarget, isWitness: boolean): NodeWord {
+  if (isWitness) return { witness: true, ...(onNodes.holds !== undefined && { holds: false }) }
+  return activeActive ? { activeActive } : {}
 }
 
 function describeFailure(code: number, output: string): string | undefined {

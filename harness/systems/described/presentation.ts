@@ -4,6 +4,7 @@ import { message } from '../../message.ts'
 import { endpointProbe, presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
 import { merged } from './features.ts'
 import type { NodeWord } from './on-nodes.ts'
+import { roleIn } from './topology/roles.ts'
 import { records } from './writes.ts'
 
 export const presentation: Presentation = {
@@ -31,11 +32,13 @@ const presenters: Record<string, (sample: SampleEvent) => Lane> = {
 function told({ node = '', value, error }: SampleEvent, by: string): Lane {
   const lane = { about: 'node', name: node, by } as const
   if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), more: error }
-  const { holds, whole: healthy, witness } = value as NodeWord
-  if (holds === null || healthy === null)
+  const word = value as NodeWord
+  const { holds, whole: healthy, services = {} } = word
+  if ([holds, healthy, ...Object.values(services)].includes(null))
     return { ...lane, style: 'down', text: message('state.no-answer', 'no answer') }
   const lacking = healthy === false ? { more: 'health check fails' } : {}
-  if (witness) return { ...lane, ...lacking, style: 'standby', text: message('state.witness', 'witness') }
+  const role = roleIn(word)
+  if (role) return { ...lane, ...lacking, ...role }
   if (holds === undefined)
     return {
       ...lane,

@@ -7,10 +7,11 @@ import { commandTests } from './command-tests.ts'
 import { features } from './features.ts'
 import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
-import { askNode, askNodes, withFailures, type NodeWord, type StatusCommand } from './on-nodes.ts'
+import { askNode, askNodes, sayAnswers, type NodeWord } from './on-nodes.ts'
 import { CommandWriter } from './records.ts'
 import { inspectServices } from './inspect-services.ts'
 import type { DescribedTarget } from './target.ts'
+import { roleIn } from './topology/roles.ts'
 
 const nothing = (): string => ''
 /** The test record that `target new` writes and removes. Its name is unique: an earlier one may still exist. */
@@ -31,18 +32,23 @@ const asks: SetupQuestion<DescribedTarget>[] = [
     tried: ({ target }) => served(target),
   },
   {
+    key: 'activeActive',
+    asks: 'Active-active: `true` if all nodes serve at once; the next command then tells if a node accepts writes (optional)',
+    unless: ['services'],
+    usual: nothing,
+  },
+  {
     key: 'onNodes.isPrimary',
+    unless: ['services'],
     asks: 'Node command that exits 0 on the primary and 1 on other nodes (optional)',
     usual: nothing,
-    tried: (access, signal) =>
-      saidBy(access, 'holds', { right: 'exactly one node', isRight: all => all.filter(Boolean).length === 1 }, signal),
+    tried: (access, signal) => saidBy(access, 'holds', signal),
   },
   {
     key: 'onNodes.healthCheck',
     asks: 'Health check: node command that exits 0 if the node and the cluster are healthy (optional)',
     usual: nothing,
-    tried: (access, signal) =>
-      saidBy(access, 'whole', { right: 'every node', isRight: all => all.every(Boolean) }, signal),
+    tried: (access, signal) => saidBy(access, 'whole', signal),
   },
   {
     key: 'onNodes.services',
@@ -137,35 +143,26 @@ async function served(target: DescribedTarget): Promise<string> {
   return ['it answers', ...caveats].join('; ')
 }
 
-function sayWord({ holds, whole: healthCheck, witness }: NodeWord): string {
+function sayWord(word: NodeWord): string {
+  const role = roleIn(word)
   const says = [
-    ...(witness ? ['witness'] : holds === undefined ? [] : [holds ? 'primary' : 'not primary']),
-    ...(healthCheck === false ? ['unhealthy'] : []),
+    ...(role ? [role.text] : word.holds === undefined ? [] : [word.holds ? 'primary' : 'not primary']),
+    ...(word.whole === false ? ['unhealthy'] : []),
   ]
   return says.join(', ') || 'login works'
 }
 
-/** Each node's answer to that command. Rejects if the answers together cannot be right. */
+/** Each data node's answer to that command. Rejects if the answers together cannot be right. */
 async function saidBy(
   access: Access<DescribedTarget>,
-  command: StatusCommand,
-  {
-    right,
-    isRight,
-  }: {
-    /** which nodes must say yes */
-    right: string
-    isRight(answers: NodeWord[StatusCommand][]): boolean
-  },
+  command: 'holds' | 'whole',
   signal: AbortSignal,
 ): Promise<string> {
-  const words = await askNodes(access, signal, dataNodesOf(access.target.nodes))
-  const said = words.map(([node, { [command]: answer }]) => `${node} ${sayAnswer(answer)}`).join(', ')
-  if (!isRight(words.map(([, word]) => word[command])))
-    throw new Error(withFailures(`${said}; ${right} must say yes`, words))
-  return said
-}
-
-function sayAnswer(answer: boolean | null | undefined): string {
-  return typeof answer === 'boolean' ? (answer ? 'yes' : 'no') : 'nothing'
+  const { nodes, activeActive } = access.target
+  const words = await askNodes(access, signal, dataNodesOf(nodes))
+  return sayAnswers(
+    words,
+    word => word[command],
+    command === 'whole' || activeActive ? 'every node' : 'exactly one node',
+  )
 }

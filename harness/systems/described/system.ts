@@ -23,6 +23,7 @@ import { healthWithReplication } from './replication/expectation.ts'
 import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
 import type { DescribedTarget } from './target.ts'
+import { ActiveActive } from './topology/active-active.ts'
 
 export const described = systemWith<Described, DescribedTarget>({
   name: 'described',
@@ -43,8 +44,10 @@ export const described = systemWith<Described, DescribedTarget>({
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
   record: {
     script: join(import.meta.dirname, 'on-node/flight-look.py'),
-    options: ({ nodes, onNodes: { holds = 'exit 125' } }) => ({
+    options: ({ nodes, services = {}, activeActive = false, onNodes: { holds = 'exit 125' } }) => ({
       holds,
+      services: Object.entries(services).map(([name, { isPrimary }]) => [name, isPrimary]),
+      activeActive,
       witnesses: nodes.flatMap(({ name, role }) => (role === 'witness' ? name : [])),
       nodes: Object.fromEntries(nodes.map(node => [node.name, addressOf(node)])),
     }),
@@ -58,11 +61,12 @@ export const described = systemWith<Described, DescribedTarget>({
   held: heldLogins,
   async open({ cluster, story, workload }) {
     return {
-      given: new Described({ cluster, story, workload }),
+      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload }),
       health: signal => healthWithReplication(cluster.access, signal),
       close: async () => undefined,
     }
   },
   forAny,
-  rehearse: parts => new RehearsedDescribed({ ...parts, workload: rehearsedLoad }),
+  rehearse: parts =>
+    new (parts.cluster.target.activeActive ? ActiveActive : RehearsedDescribed)({ ...parts, workload: rehearsedLoad }),
 })

@@ -4,8 +4,9 @@ import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, name, nodes, targetSchema } from '../target-schema.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
-import { command, pattern } from './field-schemas.ts'
+import { command, listed, pattern } from './field-schemas.ts'
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
+import { withFirstService } from './topology/schema.ts'
 
 const services = z
   .array(
@@ -79,32 +80,30 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
     .prefault({}),
   promises: z.array(z.enum(guaranteeNames)).default([]),
   ...merged(feature => feature.keys),
-}).superRefine((target, context) => {
-  const { workload, onThisHost, onNodes } = target
-  const { write, read, remove } = onThisHost
-  const wrong = (path: (string | number)[], message: string): void =>
-    context.addIssue({ code: 'custom', path, message })
-  for (const feature of features) feature.validate?.(target, wrong)
-  if (remove !== undefined && read === undefined && removesOne(remove))
-    wrong(
-      ['onThisHost', 'remove'],
-      'removes one record at a time, but no command lists the records: ' +
-        'add `clientCommands.read`, or remove them all by HAYWIRE_PREFIX',
-    )
-  for (const [key, needed] of dependentKeys)
-    if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
-      wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
-  if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
-    wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
-  if (workload && write === undefined)
-    wrong(['workload'], 'needs `clientCommands.write`, a command that writes a record')
-  else if (workload?.cleanUp === 'remove' && remove === undefined)
-    wrong(
-      ['workload', 'cleanUp'],
-      'needs `clientCommands.remove`; or set `cleanUp: keep` to leave the records in place',
-    )
 })
-
-function listed(names: string): string[] {
-  return names.split(/[\s,]+/).filter(name => name !== '')
-}
+  .overwrite(withFirstService)
+  .superRefine((target, context) => {
+    const { workload, onThisHost, onNodes } = target
+    const { write, read, remove } = onThisHost
+    const wrong = (path: (string | number)[], message: string): void =>
+      context.addIssue({ code: 'custom', path, message })
+    for (const feature of features) feature.validate?.(target, wrong)
+    if (remove !== undefined && read === undefined && removesOne(remove))
+      wrong(
+        ['onThisHost', 'remove'],
+        'removes one record at a time, but no command lists the records: ' +
+          'add `clientCommands.read`, or remove them all by HAYWIRE_PREFIX',
+      )
+    for (const [key, needed] of dependentKeys)
+      if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
+        wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
+    if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
+      wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
+    if (workload && write === undefined)
+      wrong(['workload'], 'needs `clientCommands.write`, a command that writes a record')
+    else if (workload?.cleanUp === 'remove' && remove === undefined)
+      wrong(
+        ['workload', 'cleanUp'],
+        'needs `clientCommands.remove`; or set `cleanUp: keep` to leave the records in place',
+      )
+  })

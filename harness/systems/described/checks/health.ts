@@ -1,7 +1,7 @@
 // A cluster is healthy if every health check passes, one node is primary, and clients are served. The number of
 // primaries is not judged from the history, because a failover may happen between the samples of two nodes.
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
-import type { NodeWord } from '../on-nodes.ts'
+import { adviceOnPrimaries, holdsService, type NodeWord } from '../on-nodes.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
 
@@ -41,20 +41,31 @@ type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 
 /** Why the cluster is unhealthy according to the nodes' latest answers; undefined if it is healthy. */
 export function lacking(words: Words): string | undefined {
-  const holding = words.flatMap(([node, word]) => (word?.holds ? [node] : []))
+  const answers = words.flatMap(([, word]) => word ?? [])
+  if (answers.some(({ activeActive }) => activeActive)) return missed(words)
+  const services = Object.keys(answers.find(word => word.services)?.services ?? {})
   return (
     missed(words) ??
-    (holding.length === 1 || words.every(([, word]) => word?.holds === undefined)
-      ? undefined
-      : `${holding.length === 0 ? 'no node is' : `${holding.join(' and ')} are`} primary (\`isPrimary\`)`)
+    (services.length > 0 ? services : [undefined]).map(service => notOnePrimary(words, service)).find(Boolean)
   )
 }
 
-/** Says if the node gave no answer or fails its health check. */
+function notOnePrimary(words: Words, service: string | undefined): string | undefined {
+  const holding = words.flatMap(([node, word]) => (word && holdsService(word, service) ? [node] : []))
+  if (holding.length === 1 || words.every(([, word]) => word?.holds === undefined)) return undefined
+  const who = holding.length === 0 ? 'no node is' : `${holding.join(' and ')} are`
+  return service === undefined
+    ? `${who} primary (\`isPrimary\`)${adviceOnPrimaries(words)}`
+    : `${who} primary of the service ${service} (\`services.${service}.isPrimary\`)`
+}
+
+/** Says if the node gave no answer, fails its health check, or should accept writes and does not. */
 function missed(words: Words): string | undefined {
   for (const [node, word] of words) {
-    if (!word || word.whole === null || word.holds === null) return `${node} gave no answer`
+    if (!word || [word.whole, word.holds, ...Object.values(word.services ?? {})].includes(null))
+      return `${node} gave no answer`
     if (word.whole === false) return `${node} fails its health check (\`healthCheck\`)`
+    if (word.activeActive && word.holds === false) return `${node} accepts no writes (\`isPrimary\`)`
   }
   return undefined
 }

@@ -31,6 +31,7 @@ import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorte
 import { features } from '../features.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
+import { forEachService } from '../topology/each-service.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -38,14 +39,13 @@ import { readers, recordChecks } from './records.ts'
 import { leakedState } from './leaked-state.ts'
 import { health } from './health.ts'
 import { lostNode } from './lost-node.ts'
-import { needing } from './needing.ts'
+import { needing, ofThePrimary } from './needing.ts'
 
 const endpoint = 'an endpoint'
 const service = 'the service'
 
 export const describedChecks: Check[] = [
-  needing(
-    'holder',
+  ofThePrimary(
     onePrimaryAtATime({
       name: 'one-holder-at-a-time',
       statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
@@ -58,28 +58,30 @@ export const describedChecks: Check[] = [
       seen: view => [{ what: 'both answered clients in turn', deeds: answerers(view) }],
     }),
   ),
-  needing(
-    'holder',
+  ofThePrimary(
     givesUpBeforeTakeover({
       statement: 'A partitioned primary steps down before another node takes over.',
       holders: primaries,
       writes: records,
       mayBeDeposed: true,
     }),
+    { faultedAlike: true },
   ),
   needing(
     'holder',
-    minorityHoldsNothing({
-      statement: 'A node without a majority steps down within the limit, and does not become primary.',
-      what: service,
-      holders: primaries,
-      answers: answersOf,
-      writes: records,
-    }),
+    forEachService(
+      minorityHoldsNothing({
+        statement: 'A node without a majority steps down within the limit, and does not become primary.',
+        what: service,
+        holders: primaries,
+        answers: answersOf,
+        writes: records,
+      }),
+    ),
     'majority',
+    'primary',
   ),
-  needing(
-    'holder',
+  ofThePrimary(
     noAutomaticFailback({
       statement: 'The primary changes only if a fault hit it, never because another node returned.',
       holder: 'primary',
@@ -89,6 +91,7 @@ export const describedChecks: Check[] = [
       holders: primaries,
       idle: view => (byMajority(view) ? withoutMajority(view) : []),
     }),
+    {},
     'no-failback',
   ),
   needing(
@@ -98,6 +101,7 @@ export const describedChecks: Check[] = [
       title: 'A primary takes over',
       statement: 'One node is primary, and another takes over if it is lost.',
     }),
+    'primary',
   ),
   needing(
     'holder',
@@ -106,6 +110,7 @@ export const describedChecks: Check[] = [
       title: 'No needless failover',
       statement: 'There is no failover while the primary is healthy.',
     }),
+    'primary',
   ),
   needing(
     'read-back',
@@ -124,7 +129,7 @@ export const describedChecks: Check[] = [
     writes: records,
   }),
   recoveryInterruptsNobody({ door: endpoint, doors: endpoints, writes: records }),
-  readsSeeNoGap({ door: 'the endpoints', doors: endpoints }),
+  forEachService(readsSeeNoGap({ door: 'the endpoints', doors: endpoints }), { faultedAlike: true }),
   writesStallShorterThanLimit({
     statement: 'Writes never stall for longer than the limit.',
     writes: records,
@@ -140,14 +145,19 @@ export const describedChecks: Check[] = [
     allWrites: [records],
     doors: endpoints,
   }),
-  needing(
-    'answerer',
-    oneStartForEachFault({
-      statement: 'The service restarts at most once for each fault.',
-      what: service,
-      answers: answerers,
-    }),
-  ),
+  {
+    ...needing(
+      'answerer',
+      forEachService(
+        oneStartForEachFault({
+          statement: 'The service restarts at most once for each fault.',
+          what: service,
+          answers: answerers,
+        }),
+      ),
+    ),
+    unless: 'active-active',
+  },
   needing('whole', clusterConverges(health)),
   ...recordChecks,
   ...features.flatMap(feature => feature.checks ?? []),

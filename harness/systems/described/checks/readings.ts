@@ -76,7 +76,11 @@ function readWord(value: unknown): NodeWord | undefined {
   if (!isRecord(value)) return undefined
   const { holds, whole: healthy } = value
   return isAnswer(holds) && isAnswer(healthy)
-    ? { ...(isSaid(holds) && { holds }), ...(isSaid(healthy) && { whole: healthy }) }
+    ? {
+        ...(isSaid(holds) && { holds }),
+        ...(isSaid(healthy) && { whole: healthy }),
+        ...(value.activeActive === true && { activeActive: true }),
+      }
     : undefined
 }
 

@@ -47,7 +47,8 @@ export const stopNodeKind: FaultKind<StopNode> = {
       eventually(
         `${node} is no longer primary`,
         async signal => {
-          const { holds } = await askNode(access as Parameters<typeof askNode>[0], node, signal)
+          // An active-active cluster may have only a health check.
+          const { whole, holds = whole } = await askNode(access as Parameters<typeof askNode>[0], node, signal)
           const observed = holds === false ? 'not primary' : holds ? 'still primary' : 'no answer'
           return { value: holds, satisfied: holds === false, observed }
         },

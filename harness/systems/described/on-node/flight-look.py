@@ -51,7 +51,11 @@ class Asked(object):
 def looker(options):
     own = addresses()
     name, address = next(([name, address] for name, address in options['nodes'].items() if address in own), ['', ''])
-    asked = Asked(options['holds'], {'HAYWIRE_NODE': name, 'HAYWIRE_ADDRESS': address})
+    environment = {'HAYWIRE_NODE': name, 'HAYWIRE_ADDRESS': address}
+    asked = Asked(options['holds'], environment)
+    # The command of the first service is `holds`.
+    services = options.get('services', [])
+    others = [(service, Asked(command, environment)) for service, command in services[1:]]
     due = [0]
 
     def look(now):
@@ -60,9 +64,13 @@ def looker(options):
         if name in options.get('witnesses', []):
             due[0] = now + EVERY_NS
             return {'holds': False, 'witness': True}
-        holds = asked.ask()
+        word = {'holds': asked.ask()}
+        if services:
+            word['services'] = dict([(services[0][0], word['holds'])] + [(service, other.ask()) for service, other in others])
+        if options.get('activeActive'):
+            word['activeActive'] = True
         ended = time.monotonic_ns()
         due[0] = max(now + EVERY_NS, ended + min(MOST_NS, REST * (ended - now)))
-        return {'holds': holds}
+        return word
 
     return look

@@ -1,10 +1,22 @@
 // The topology of a generic cluster: which nodes serve what.
-import { z } from 'zod'
 import type { Feature } from '../feature.ts'
-import { command } from '../field-schemas.ts'
+import { oneSideServes } from './one-side-serves.ts'
+import { topologyKeys } from './schema.ts'
+import { topologyTrials } from './trials.ts'
 import { validate } from './validate.ts'
 
 export const topology: Feature = {
-  keys: { onWitnesses: z.strictObject({ healthCheck: command.optional() }).optional() },
+  keys: topologyKeys,
   validate,
+  capabilities: {
+    'active-active': { has: ({ activeActive }) => activeActive === true, called: '`activeActive: true`' },
+    standby: { has: ({ activeActive }) => activeActive !== true, called: 'standby (it is active-active)' },
+  },
+  trials: topologyTrials,
+  noted: ({ services, activeActive }) => ({
+    ...(services && { services: Object.entries(services).map(([name, { endpoints }]) => ({ name, endpoints })) }),
+    ...(activeActive && { activeActive }),
+  }),
+  checks: [oneSideServes],
+  rules: { [oneSideServes.name]: ({ failure }) => failure === 'partition' },
 }

@@ -8,6 +8,7 @@ type Wrong = (path: (string | number)[], message: string) => void
 export function validate(target: DescribedTarget, wrong: Wrong): void {
   validateNodes(target, wrong)
   validateEndpoints(target, wrong)
+  validateServices(target, wrong)
 }
 
 function validateNodes({ nodes, onWitnesses }: DescribedTarget, wrong: Wrong): void {
@@ -25,4 +26,15 @@ function validateEndpoints({ nodes, doors: endpoints }: DescribedTarget, wrong: 
     for (const [index, node] of endpoint.nodes.entries())
       if (!names.includes(node)) wrong([...path, index], `must be one of the nodes that serve: ${names.join(', ')}`)
   }
+}
+
+function validateServices({ services, activeActive, onNodes, doors }: DescribedTarget, wrong: Wrong): void {
+  if (!services) return
+  if (activeActive) wrong(['activeActive'], 'cannot be combined with `services`, each of which has one primary')
+  if (onNodes.holds !== Object.values(services)[0]?.isPrimary)
+    wrong(['onNodes', 'holds'], 'cannot be combined with `services`: each service has its own `isPrimary`')
+  for (const [name, { endpoints }] of Object.entries(services))
+    for (const [index, endpoint] of endpoints.entries())
+      if (!Object.hasOwn(doors, endpoint))
+        wrong(['services', name, 'endpoints', index], `must be one of the endpoints: ${Object.keys(doors).join(', ')}`)
 }

@@ -1,0 +1,98 @@
+// Judges a check once for each service, on a history that shows only that service's primary and endpoints.
+import { worst, type Check, type ScenarioView, type Verdict } from '../../../check.ts'
+import { isRecord, memoized } from '../../../checks/analysis/evidence.ts'
+import { faultsOf } from '../../../checks/analysis/faults.ts'
+import { isPrimaryCheck, type Interval, type PrimaryCheck } from '../../../checks/analysis/intervals.ts'
+import type { HistoryEvent, RunEvent } from '../../../history/history.ts'
+import { primaries } from '../checks/readings.ts'
+
+interface ServiceView {
+  name: string
+  view: ScenarioView
+}
+
+/**
+ * A scenario aims its faults at the first service. With `faultedAlike`, another service is judged only if the faults
+ * hit its primary too, or spared both.
+ */
+export function forEachService(check: Check, { faultedAlike = false } = {}): Check {
+  const judge = (view: ScenarioView): Verdict => {
+    const [first, ...others] = serviceViews(view)
+    if (!first) return check.judge(view)
+    const judged = others.filter(other => !faultedAlike || wasFaulted(other.view) === wasFaulted(first.view))
+    return combined([first, ...judged].map(service => named(service.name, check.judge(service.view))))
+  }
+  if (!isPrimaryCheck(check)) return { ...check, judge }
+  const brokenIn: PrimaryCheck['brokenIn'] = interval => {
+    const services = serviceViews(interval.previous)
+    if (services.length === 0) return check.brokenIn(interval)
+    return services.flatMap(({ name }) => check.brokenIn(intervalOf(name, interval)).map(one => named(name, one)))
+  }
+  return { ...check, judge, brokenIn } as PrimaryCheck
+}
+
+const serviceViews = memoized((view): ServiceView[] => {
+  const { run } = view
+  const services: unknown = run?.target?.services
+  if (!run || !Array.isArray(services) || !services.every(isService)) return []
+  return services.map(({ name, endpoints }, index) => {
+    // The first service also has the workload, and the endpoints that no service lists.
+    const isOwn = (endpoint: string): boolean =>
+      endpoints.includes(endpoint) || (index === 0 && !services.some(other => other.endpoints.includes(endpoint)))
+    const doors = (run.target.doors ?? []).filter(endpoint => isOwn(endpoint.name))
+    const events = view.events.filter(({ type }) => index === 0 || type !== 'op').map(event => seenBy(name, event))
+    return { name, view: { ...view, run: { ...run, target: { ...run.target, doors } }, events } }
+  })
+})
+
+function isService(value: unknown): value is NonNullable<RunEvent['target']['services']>[number] {
+  return isRecord(value) && typeof value.name === 'string' && Array.isArray(value.endpoints)
+}
+
+/** A sample of a node's role that lacks this service has no answer for it. */
+function seenBy(service: string, event: HistoryEvent): HistoryEvent {
+  if (event.type !== 'sample' || !isRecord(event.value) || !('holds' in event.value) || event.value.witness)
+    return event
+  const { services } = event.value
+  const holds = isRecord(services) && Object.hasOwn(services, service) ? services[service] : null
+  return { ...event, value: { ...event.value, holds } }
+}
+
+function intervalOf(service: string, { previous, next, to, views }: Interval): Interval {
+  const viewOf = (view: ScenarioView): ScenarioView =>
+    serviceViews(view).find(({ name }) => name === service)?.view ?? view
+  return { previous: viewOf(previous), next: next && viewOf(next), to, views: views.map(viewOf) }
+}
+
+/** Whether a fault began on a node while it was the primary. */
+function wasFaulted(view: ScenarioView): boolean {
+  const { held } = primaries(view)
+  return faultsOf(view).some(
+    ({ node, effect, began }) =>
+      effect !== 'unharmed' && held.get(node)?.findLast(({ end, value }) => end <= began && value !== undefined)?.value,
+  )
+}
+
+function named<Reason extends Pick<Verdict, 'why' | 'short' | 'told'>>(service: string, reason: Reason): Reason {
+  const { why, short, told } = reason
+  const about = (text: string): string => `service ${service}: ${text}`
+  return { ...reason, why: about(why), ...(short && { short: about(short) }), ...(told && { told: about(told) }) }
+}
+
+/** The worst verdict, with the reasons of all services that have it. */
+function combined(verdicts: Verdict[]): Verdict {
+  const verdict = worst(verdicts.map(one => one.verdict))
+  const alike = verdicts.filter(one => one.verdict === verdict)
+  const joined = (text: (one: Verdict) => string): string => alike.map(text).join('; ')
+  const tolerances = [...new Set(verdicts.flatMap(one => one.tolerances ?? []))]
+  const undecided = alike.every(one => one.undecided) && alike[0]?.undecided
+  return {
+    verdict,
+    why: joined(({ why }) => why),
+    at: [...new Set(alike.flatMap(({ at }) => at))],
+    ...(alike.some(({ short }) => short) && { short: joined(({ short, why }) => short ?? why) }),
+    ...(undecided && { undecided, told: joined(({ told, why }) => told ?? why) }),
+    ...(alike.every(one => one.missedLimits) && { missedLimits: alike.flatMap(one => one.missedLimits ?? []) }),
+    ...(tolerances.length > 0 && { tolerances }),
+  }
+}
