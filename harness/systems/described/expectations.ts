@@ -112,7 +112,7 @@ export class Described implements ClusterDriver, ServiceFaults {
       every: '1s',
       look: signal => health(this.cluster.access, signal),
     })
-    await expectReplication(this.cluster.access, this.story, this.#timeouts.whole)
+    await expectReplication(this.cluster.access, this.story, this.timeouts.whole)
   }
 
   mustServe(nodes: readonly ClusterNode[]): boolean {
