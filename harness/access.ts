@@ -43,6 +43,8 @@ export interface Power {
   on(signal: AbortSignal): Promise<void>
   /** Cuts the power without a shutdown. No packet leaves the machine, and its disk is kept. */
   off(signal: AbortSignal): Promise<void>
+  /** Starts a container that has stopped because it rebooted itself, and resolves with false if it is really off. */
+  finishReboot?(signal: AbortSignal): Promise<boolean>
   /** Replaces the machine with a fresh installation that has the same addresses. Absent if unsupported. */
   reinstall?(signal: AbortSignal): Promise<void>
   /** Pauses and resumes the machine. Absent if unsupported. */

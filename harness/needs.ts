@@ -30,6 +30,7 @@ const generic = [
   'answerer',
   'cluster-health',
   'content',
+  'fencing', // the guarantee `fencing` or `always-fences`
   'health-check', // `onNodes.healthCheck`
   'holder', // the earlier name of `primary`
   'holds-command',

@@ -19,9 +19,13 @@ export function packed(context: RunContext): LeftBehind | null {
   if (!existsSync(context.journalPath)) return null
   const journal = readFileSync(context.journalPath, 'utf8')
   const state = parseJournal(journal)
-  const { configuration, processes, made } = state
+  const { configuration, processes, made, fenced } = state
   // Ignore local processes: they outlive the scenarios, and this machine's guardian stops them.
-  const open = openLeases(state).length + made.length + processes.filter(({ node, ended }) => node && !ended).length
+  const open =
+    openLeases(state).length +
+    made.length +
+    fenced.length +
+    processes.filter(({ node, ended }) => node && !ended).length
   if (open === 0 && configuration?.phase !== 'noted') return null
   return {
     run: context.run,

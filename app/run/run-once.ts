@@ -232,6 +232,7 @@ function stillOpen(journal: Journal): string[] {
   const state = journal.read()
   return [
     ...openLeases(state).map(inForce),
+    ...state.fenced.map(node => `  ${node} was powered off during a fault\n    by hand: switch ${node} on`),
     ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
     ...(state.configuration?.phase === 'changed'
       ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]

@@ -11,6 +11,7 @@ import { messageOf } from '../../harness/text/error-text.ts'
 import { followFacts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
+import { PowerWatch } from '../../harness/leases/power-watch.ts'
 import { limitFor, type Scenario } from '../../harness/scenario.ts'
 import { Story } from '../../harness/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
@@ -57,11 +58,13 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const pace = context.paced
     ? new Pace({ historyPath: context.historyPath, history, limit, outlook: await outlookOf(target, scenario) })
     : undefined
+  using power = system.mayFence ? new PowerWatch({ access, journal, history, ownership }) : undefined
   const leases = new Leases({
     access,
     journal,
     history,
     kinds: faultKinds,
+    power,
     ...(ownership && { ownership }),
     ...(pace ? { pace } : {}),
   })
@@ -136,6 +139,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     writer,
     leftovers,
     losses,
+    power,
     promises: checks,
     snapshots: checks.includes(showsTheSameAsBefore.name) ? stateSnapshotsFor(scenario, session) : undefined,
     found: known ? undefined : session.readInPeace,

@@ -8,6 +8,7 @@ import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
+import type { PowerWatch } from '../../harness/leases/power-watch.ts'
 import { message } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
@@ -53,6 +54,7 @@ interface Around {
   writer: Writer | undefined
   leftovers: Leftovers
   losses: Losses
+  power: PowerWatch | undefined
   /** the checks that judge the scenario on this target */
   promises: string[]
   /** absent if the scenario does not compare the cluster's state before and after */
@@ -62,7 +64,7 @@ interface Around {
 }
 
 export function participantsIn(around: Around): Participant[] {
-  const { scenario, session, clients, snapshots } = around
+  const { scenario, session, clients, snapshots, power } = around
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
@@ -70,6 +72,7 @@ export function participantsIn(around: Around): Participant[] {
     ...(snapshots ? [snapshotsAfter(snapshots)] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
+    ...(power ? [{ begins: '', ends: '', start: () => power.start(), stop: () => power.stop() }] : []),
     keptConnections(around),
     probes(around),
     survivors(around),

@@ -22,7 +22,8 @@ const [shell, option, systemd] = systemdNeeds.command
 const nodeNeeds = {
   ...systemdNeeds,
   // systemd hides other processes from a service (ProtectProc=), and then needs this to see the service's own.
-  capabilities: [...systemdNeeds.capabilities, 'SYS_PTRACE'],
+  // SYS_BOOT lets a node fence itself: in a container, reboot(2) ends only that container.
+  capabilities: [...systemdNeeds.capabilities, 'SYS_PTRACE', 'SYS_BOOT'],
   // PostgreSQL and others need more shared memory than the default.
   shmMiB: 256,
   command: [shell, option, `${bootFile.path}; ${systemd}`],

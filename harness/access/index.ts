@@ -140,7 +140,7 @@ export function openAccess<T extends Target>(
  * command would hang.
  */
 function hangingUp(power: Power, hangUp: () => void): Power {
-  const { reinstall, freezer, cards, requireReturn } = power
+  const { reinstall, freezer, cards, requireReturn, finishReboot } = power
   return {
     status: signal => power.status(signal),
     on: signal => power.on(signal),
@@ -149,6 +149,7 @@ function hangingUp(power: Power, hangUp: () => void): Power {
       hangUp()
     },
     ...(requireReturn === undefined ? {} : { requireReturn }),
+    ...(finishReboot === undefined ? {} : { finishReboot }),
     ...(freezer === undefined ? {} : { freezer }),
     ...(cards === undefined
       ? {}

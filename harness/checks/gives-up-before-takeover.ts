@@ -4,6 +4,7 @@ import { sayMs } from '../time/duration.ts'
 import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from './analysis/faults.ts'
+import { sayPeerFenced } from './analysis/fencings.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
@@ -43,7 +44,9 @@ export function givesUpBeforeTakeover({
     judge(view) {
       const primaries = primariesIn(view)
       const { held, limitMs, missing, tolerated = [] } = primaries
-      const takeovers = takeoversIn(spansOf(held, limitMs))
+      const spans = spansOf(held, limitMs)
+      const takeovers = takeoversIn(spans)
+      const [stayed] = takeovers.length === 0 ? sayPeerFenced(view, spans) : []
       const attempts = attemptsOf(view, writes)
       const deposals = mayBeDeposed ? deposalsOf(view, primaries, writes) : []
       const ordered = takeovers.map(takeover => {
@@ -66,9 +69,12 @@ export function givesUpBeforeTakeover({
         missing: [
           ...wrongBy(0).map(({ why, at }) => finding(`${why}; but clocks may be off by ${sayMs(skewMs)}`, ...at)),
           ...missing,
-          ...(takeovers.length === 0 ? [finding('no node took over, so the order could not be checked')] : []),
+          ...(takeovers.length === 0 && !stayed
+            ? [finding('no node took over, so the order could not be checked')]
+            : []),
         ],
         seen: () =>
+          stayed ??
           finding(
             ordered
               .map(({ takeover, last, acknowledged }) => sayOrder(view, takeover, last.t, acknowledged))

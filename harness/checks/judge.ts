@@ -6,6 +6,11 @@ import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overl
 import { atTime } from './analysis/say.ts'
 import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 
+/** A check that also judges a scenario that does not list it, or a target without its `needs`, if something happened. */
+export interface ReactiveCheck extends Check {
+  alsoIf(view: ScenarioView): boolean
+}
+
 export type NamedVerdict = Verdict & { check: string; scenario?: string }
 
 /**
@@ -16,7 +21,10 @@ export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: re
   const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
     name => checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
   )
-  const wanted = names ?? [...new Set([...selected, ...namesInSteps(view)])]
+  const called = checks.flatMap(check =>
+    isCalledFor(check, view) && !view.run?.plan?.without?.includes(check.name) ? check.name : [],
+  )
+  const wanted = names ?? [...new Set([...selected, ...called, ...namesInSteps(view)])]
   return wanted.map(name => ({
     ...(view.scenario === undefined ? {} : { scenario: view.scenario }),
     check: name,
@@ -33,8 +41,12 @@ export function outcomeOf(verdicts: readonly Verdict[]): Outcome {
   return worst(verdicts.map(({ verdict }) => verdict))
 }
 
+function isCalledFor(check: Check | ReactiveCheck, view: ScenarioView): boolean {
+  return 'alsoIf' in check && check.alsoIf(view)
+}
+
 function verdictOf(view: ScenarioView, name: string, check: Check | undefined): Verdict {
-  const lacking = check?.needs?.find(need => lacks(view, need))
+  const lacking = check && isCalledFor(check, view) ? undefined : check?.needs?.find(need => lacks(view, need))
   const own = check && lacking === undefined ? judgeInTime(view, check) : undefined
   const asserted = stepsVerdict(view, name)
   const verdicts = [own, asserted].filter(verdict => verdict !== undefined)

@@ -2,7 +2,8 @@
 import type { ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf } from './analysis/evidence.ts'
-import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
+import { ended, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
+import { faultsAndFencingsOf } from './analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import type { Interval, PrimaryCheck } from './analysis/intervals.ts'
@@ -58,7 +59,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
       const { held, limitMs, missing, tolerated = [] } = facts.holders(view)
       const allSpans = spansOf(held, limitMs)
       const spans = withoutWaking(allSpans, thawsOf(view))
-      const faults = faultsOf(view)
+      const faults = faultsAndFencingsOf(view)
       const takeovers = takeoversIn(spans)
       const graceMs = limitOf(view, 'convergenceMs')?.limit ?? settleMs
       const idle = facts.idle?.(view) ?? []

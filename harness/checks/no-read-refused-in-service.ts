@@ -13,6 +13,7 @@ import {
 } from './analysis/availability.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
+import { faultsAndFencingsOf } from './analysis/fencings.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { asFastAsBefore, latencyOf, slowerAfterFailover, warmingUp } from './analysis/latency.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
@@ -202,7 +203,7 @@ function isBeforeRejoining(view: ScenarioView, { surface: { door: endpoint }, af
   const healthy = evidenceOf(view).steps.filter(
     ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
   )
-  return faultsOf(view).some(fault => {
+  return faultsAndFencingsOf(view).some(fault => {
     if (fault.node !== endpoint.node || fault.effect === 'unharmed' || after < ended(fault)) return false
     return before <= (healthy.find(({ t }) => t > ended(fault))?.t ?? -Infinity)
   })
@@ -232,7 +233,9 @@ function interruptionsOf(
   surface: Surface,
   failed: Interruption[],
 ): { atTurns: Interruption[]; inFlaps: Interruption[] } {
-  const faults = faultsOf(view)
+  // A fencing is part of its fault's one outage, except at the fenced node's own endpoint.
+  const ofItsNode = faultsAndFencingsOf(view).filter(({ node }) => node === surface.door.node)
+  const faults = [...new Set([...faultsOf(view), ...ofItsNode])]
   // A heal is recorded when it has finished, so its interruption may begin earlier.
   const turns = faults.flatMap(fault => [fault.began, Math.max(fault.began + 1, ended(fault) - settlesMs)])
   const ends = new Map(surface.readings.map(({ t, end }) => [t, end]))

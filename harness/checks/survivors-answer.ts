@@ -39,11 +39,15 @@ export const survivorsAnswer: Check = {
     const snapshots = readings.flatMap(({ t, node, value }) =>
       value ? [{ ...value, t, node, at: 'during' as const }] : [],
     )
+    // The survivors are read just before the heal, even if the cluster has ended the fault by then.
     const losses = lossesOf(view).map(loss => ({
       loss,
       attempts: [
         ...Map.groupBy(
-          snapshots.filter(({ t }) => t > loss.began && t < ended(loss)),
+          snapshots.filter(
+            ({ t }) =>
+              t > loss.began && (loss.cutShort ? t < (loss.phases['proven-healed'] ?? Infinity) : t < ended(loss)),
+          ),
           idOf,
         ).values(),
       ],

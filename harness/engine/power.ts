@@ -4,9 +4,12 @@ import type Docker from 'dockerode'
 
 /** What the power driver needs from a container engine. */
 export interface Containers {
-  state(
-    name: string,
-  ): Promise<{ running: boolean; frozen: boolean; /** the host's PID of its first process */ pid: number }>
+  state(name: string): Promise<{
+    running: boolean
+    frozen: boolean
+    /** the host's PID of its first process */ pid: number
+    exitCode?: number
+  }>
   /** Whether the engine deletes it when it stops, as with `docker run --rm`. */
   fleeting(name: string): Promise<boolean>
   /** Runs a command in it as root. */
@@ -32,7 +35,7 @@ export function dockerContainers(socketPath: string): Containers {
   return {
     async state(name) {
       const { State } = await docker.getContainer(name).inspect()
-      return { running: State.Running, frozen: State.Paused, pid: State.Pid }
+      return { running: State.Running, frozen: State.Paused, pid: State.Pid, exitCode: State.ExitCode }
     },
     async fleeting(name) {
       const { HostConfig } = await docker.getContainer(name).inspect()

@@ -101,7 +101,7 @@ const onNode: LastingKind<Isolation> = {
     'carrier and the SSH session.',
   // Clients are not peers, so they still reach the node.
   effect: ({ peers }) => (peers ? 'cut-apart' : 'cut-off'),
-  drops: ({ direction, peers }) => ({ direction, ...(peers && { peers }) }),
+  drops: ({ direction, peers, from }) => ({ direction, ...(peers && { peers }), ...(from && { networks: from }) }),
   needs: ['firewall'],
 
   async prepare(parameters, node, context) {

@@ -66,7 +66,7 @@ export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proo
   }
 }
 
-async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
+export async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
   if (!access.target.power) return false
   const { status, freezer } = access.power(node)
   // A suspended machine keeps its memory, even if its driver reports it as off.

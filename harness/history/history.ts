@@ -27,6 +27,8 @@ export type RunEvent = {
     /** whether a client machine also probes the VIP */ client?: boolean
     /** capabilities that some checks need and this target lacks */
     lacks?: string[]
+    /** the guarantee `always-fences`: stepping down is not enough for a primary that no majority can reach */
+    alwaysFences?: boolean
     /** the driver that switches the nodes' power; `engine` means that they are containers */
     power?: string
     nodes: { name: string; addresses: Record<string, string>; role?: 'witness'; site?: string }[]
@@ -194,8 +196,29 @@ export type FaultEvent = WithMessages & {
   /** with `requested`, for a user-defined fault: what it does */
   description?: string
 }
+/**
+ * A node's power changed other than by one of Haywire's faults, as when the cluster fences it. That happened between
+ * `after` and `t`.
+ *
+ * - `off`: its power driver reports it as off
+ * - `on`: it has power again
+ * - `reboot`: it is in another boot, and was never seen off
+ * - `back`: it answers again; `after` is the time of the `on` or `reboot`
+ */
+export type PowerEvent = WithMessages & {
+  t: number
+  type: 'power'
+  node: string
+  action: 'off' | 'on' | 'reboot' | 'back'
+  after: number
+  detail: string
+  /** with `on`: Haywire did it, at the heal */
+  byHaywire?: boolean
+  /** the ids of the faults that ended when the node was powered on or rebooted */
+  endedFaults?: string[]
+}
 /** The traffic that a network fault drops at its node. An absent list means all. */
-export type Dropped = { direction: 'in' | 'out' | 'both'; peers?: string[]; ports?: string[] }
+export type Dropped = { direction: 'in' | 'out' | 'both'; peers?: string[]; ports?: string[]; networks?: string[] }
 /** One sample of a probe: a value or an error, never both. `t` is when it began, and `slipMs` how late that was. */
 export type SampleEvent = {
   t: number
@@ -286,6 +309,7 @@ export type HistoryEvent =
   | ScenarioEvent
   | StepEvent
   | FaultEvent
+  | PowerEvent
   | SampleEvent
   | OpEvent
   | VerdictEvent
@@ -337,6 +361,7 @@ function sentencesOf(event: NewEvent): (string | undefined)[] {
     case 'step':
       return [event.title, event.expected, event.observed, event.seenLast, event.unwatched]
     case 'fault':
+    case 'power':
       return [event.detail]
     case 'verdict':
       return [event.why, event.short, event.told]
@@ -360,7 +385,19 @@ export class HistoryError extends Error {
   override name = 'HistoryError'
 }
 
-const types = new Set(['run', 'scenario', 'step', 'fault', 'sample', 'op', 'verdict', 'pause', 'remark', 'end'])
+const types = new Set([
+  'run',
+  'scenario',
+  'step',
+  'fault',
+  'power',
+  'sample',
+  'op',
+  'verdict',
+  'pause',
+  'remark',
+  'end',
+])
 
 /** The file's current size in bytes. Writes are complete lines, so this is always the end of a line. */
 export function endOfHistory(path: string): number {

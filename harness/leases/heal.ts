@@ -6,13 +6,16 @@ import { sayMs, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
 import type { FaultPhase, HistoryWriter } from '../history/history.ts'
+import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
 import { putInForce } from './in-force.ts'
-import { openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
+import { noted, openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Writer } from '../workload/workload.ts'
+
+export { noted }
 
 /** Give up deleting test data after this many passes in a row that delete nothing. */
 const maxIdlePasses = 10
@@ -27,6 +30,8 @@ export interface Healing {
   by: Healer
   /** set if several test hosts share the cluster */
   ownership?: Ownership
+  /** set if the cluster may fence a node: powers it on again if that has happened */
+  revive?(node: string, signal: AbortSignal): Promise<void>
 }
 
 /** Everything needed to clean up after an entire run. */
@@ -80,7 +85,7 @@ export async function endOwners(journal: Journal): Promise<string[]> {
 
 /** Cleans up after a run: its faults, its processes on the nodes and the test host, and its test data. */
 export async function healRun(healing: RunHealing, signal?: AbortSignal): Promise<HealReport> {
-  const faults = await healOpenLeases(healing, { signal })
+  const faults = await healFaults(healing, signal)
   if ((await healing.ownership?.successor()) !== undefined) {
     const { healed, left } = await endProcesses(healing, { signal })
     return { healed: [...faults.healed, ...healed], left }
@@ -101,6 +106,24 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
     healed: [...faults.healed, ...processes.healed, ...made.healed, ...configuration.healed],
     left: [...faults.left, ...processes.left, ...made.left, ...configuration.left, ...unreadable],
   }
+}
+
+/** Powers fenced nodes on first, since a heal may need them, but waits for them last, since a fault may hide them. */
+async function healFaults(healing: Healing, signal: AbortSignal | undefined): Promise<HealReport> {
+  const fenced = await fencedNodesOf(healing, healing.kinds)
+  const switched = await Promise.allSettled(fenced.map(node => powerOn(node, healing, signal)))
+  const report = await healOpenLeases(healing, { signal })
+  for (const [index, node] of fenced.entries())
+    try {
+      const outcome = switched[index]
+      if (outcome?.status === 'rejected') throw outcome.reason
+      if (!outcome?.value) continue
+      await awaitBoot(node, healing.access, signal)
+      report.healed.push(`${node} was powered off during a fault: it is on again`)
+    } catch (error) {
+      report.left.push(sayNotBack(node, error))
+    }
+  return report
 }
 
 /** Runs the follow-up actions without leases, as the run is no longer being judged. */
@@ -213,7 +236,7 @@ export async function endProcesses(
 
 /** Undoes one fault, proves that it is gone, and records each phase. Rejects with `NotHealed`. */
 export async function healLease(
-  { journal, history, kinds, access, by, ownership }: Healing,
+  { journal, history, kinds, access, by, ownership, revive }: Healing,
   { id, fault }: { id: string; fault: Fault },
   signal?: AbortSignal,
 ): Promise<{ said: string; evidence: string }> {
@@ -247,7 +270,8 @@ export async function healLease(
   try {
     if (!kind) throw new Error(`this version of Haywire does not know the fault ${fault.kind}`)
     const { said, proof } = await retryWhileUnreachable(
-      context.signal,
+      // The connection to a node breaks if the node is fenced during the heal.
+      { signal: context.signal, alsoIfBroken: revive !== undefined && kind.effect(fault.parameters) !== 'off' },
       async (): Promise<{ said: string; proof: Proof }> => {
         // Check on every attempt: another test host may have taken over the cluster while the node was unreachable.
         const successor = await ownership?.successor()
@@ -256,6 +280,7 @@ export async function healLease(
           note('healed', evidence)
           return { said: '', proof: { proven: true, evidence } }
         }
+        await revive?.(fault.node, context.signal)
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
         note('healed', `after ${sayMs(performance.now() - started)}`)
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
@@ -272,28 +297,20 @@ export async function healLease(
 }
 
 /** Retries while the node is unreachable, as a watchdog or its peers may have rebooted it. */
-async function retryWhileUnreachable<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+async function retryWhileUnreachable<T>(
+  { signal, alsoIfBroken }: { signal: AbortSignal; alsoIfBroken: boolean },
+  work: () => Promise<T>,
+): Promise<T> {
+  const retried = ['unreachable', 'timeout', ...(alsoIfBroken ? ['broken'] : [])]
   for (;;)
     try {
       return await work()
     } catch (error) {
-      if (!(error instanceof AccessError) || !['unreachable', 'timeout'].includes(error.kind)) throw error
+      if (!(error instanceof AccessError) || !retried.includes(error.kind)) throw error
       await pause(1000, undefined, { signal }).catch(() => {
         throw error
       })
     }
-}
-
-/**
- * Ignores write errors, so that a full disk cannot prevent healing. A heal that is not recorded is repeated later,
- * which is harmless.
- */
-export function noted(write: () => unknown): void {
-  try {
-    write()
-  } catch {
-    // The checks report what is missing from the history.
-  }
 }
 
 async function endProcess(left: JournalProcess, access: Access, signal: AbortSignal | undefined): Promise<string> {

@@ -21,6 +21,9 @@ export type LeasePhase =
 
 export type ConfigurationPhase = 'noted' | 'changed' | 'as-before' | 'gone'
 
+/** `on`: the node has power. `fenced`: it went off during a fault, and must be powered on. `left`: it must not be. */
+export type PowerPhase = 'on' | 'fenced' | 'left'
+
 /** The writer of an entry: the run itself, its guardian, or `haywire heal`. */
 export type Healer = 'harness' | 'guardian' | 'heal'
 
@@ -56,6 +59,7 @@ export type NewJournalEntry =
    * to undo it), `as-before`, or `gone` together with its cluster
    */
   | { type: 'configuration'; phase: ConfigurationPhase; by: Healer; path: string; text?: string }
+  | { type: 'power'; node: string; phase: PowerPhase; by: Healer }
   /** any other action, as a message for the user */
   | { type: 'note'; by: Healer; text: string }
 
@@ -88,6 +92,9 @@ export interface JournalState {
   processes: JournalProcess[]
   /** the name prefixes of test data that must be deleted */
   made: string[]
+  /** the nodes that went off during a fault and are still off, and those that had power when they were last seen */
+  fenced: string[]
+  powered: string[]
   /** the latest configuration entry, if any */
   configuration?: { phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   /** malformed lines, left by a writer that was killed or by a full disk */
@@ -146,15 +153,29 @@ export function openLeases({ leases }: JournalState): JournalLease[] {
 export function leftOpen(state: JournalState): string[] {
   return [
     ...openLeases(state).map(({ fault }) => fault.title),
+    ...state.fenced.map(node => `${node} is fenced`),
     ...state.processes.filter(({ ended }) => !ended).map(({ what }) => what),
     ...state.made.map(prefix => `test records named ${prefix}…`),
   ]
+}
+
+/**
+ * Ignores write errors, so that a full disk cannot prevent healing. A heal that is not recorded is repeated later,
+ * which is harmless.
+ */
+export function noted(write: () => unknown): void {
+  try {
+    write()
+  } catch {
+    // The checks report what is missing from the history.
+  }
 }
 
 export function parseJournal(text: string): JournalState {
   const leases = new Map<string, JournalLease>()
   const processes = new Map<string, JournalProcess>()
   const made = new Set<string>()
+  const power = new Map<string, PowerPhase>()
   const unreadable: string[] = []
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
@@ -164,11 +185,15 @@ export function parseJournal(text: string): JournalState {
     else if (entry.type === 'process') takeProcess(entry)
     else if (entry.type === 'accounts') made[entry.phase === 'begun' ? 'add' : 'delete'](entry.prefix)
     else if (entry.type === 'configuration') configuration = entry
+    else if (entry.type === 'power') power.set(entry.node, entry.phase)
   }
+  const nodesThatAre = (wanted: PowerPhase): string[] => [...power.keys()].filter(node => power.get(node) === wanted)
   return {
     leases: [...leases.values()],
     processes: [...processes.values()],
     made: [...made],
+    fenced: nodesThatAre('fenced'),
+    powered: nodesThatAre('on'),
     ...(configuration ? { configuration } : {}),
     unreadable,
   }

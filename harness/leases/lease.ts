@@ -4,13 +4,15 @@ import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { milliseconds, sayMs, type Duration } from '../time/duration.ts'
-import { nodesBrokenBy, recordedName, type Fault, type FaultContext, type FaultKind } from '../fault.ts'
+import { nodesBrokenBy, recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
 import { healLease, noted, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.ts'
 import type { Journal } from './journal.ts'
 import { faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
+import type { PowerWatch, WatchedFault } from './power-watch.ts'
+import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
 
@@ -55,6 +57,8 @@ export interface LeaseOptions {
   ownership?: Ownership
   /** lets a presenter pause the scenario before each fault and each heal */
   pace?: LeasePace
+  /** set if the cluster may fence its nodes */
+  power?: PowerWatch
 }
 
 export interface LeasePace {
@@ -132,6 +136,12 @@ export class Leases {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.
       beforeHeal: id => this.#pause({ does: 'heal', id, fault }).catch(() => undefined),
+      afterHeal: async signal => {
+        // `healAll` does this itself.
+        if (this.#open.size > 0 || this.#healing > 0) return
+        const left = (await this.#options.power?.bringBack(signal)) ?? []
+        if (left.length > 0) throw new Error(left.join('\n'))
+      },
     })
     this.#open.add(lease)
     this.#all.push(fault)
@@ -182,6 +192,7 @@ export class Leases {
           else left.push(messageOf(error))
         }
       }
+      left.push(...((await this.#options.power?.bringBack(signal)) ?? []))
       return { left, lapsed }
     } finally {
       this.#healing -= 1
@@ -194,6 +205,7 @@ interface LeaseHooks {
   closed(): void
   /** called before a proven fault is healed */
   beforeHeal?(id: string): Promise<void>
+  afterHeal?(signal: AbortSignal | undefined): Promise<void>
 }
 
 class OpenLease implements Lease {
@@ -209,12 +221,35 @@ class OpenLease implements Lease {
   /** the earliest time at which the node's own timer may undo the fault */
   #nodeUndoesAtMs = Infinity
   #healed: Promise<void> | undefined
+  readonly #watched: WatchedFault
+  /** whether the fault was still active when its heal began */
+  #lastProof: Promise<Proof | undefined> | undefined
 
   constructor(fault: Fault, lengthMs: number, options: LeaseOptions, hooks: LeaseHooks) {
     this.fault = fault
     this.#lengthMs = lengthMs
     this.#options = options
     this.#hooks = hooks
+    const kind = options.kinds[fault.kind]
+    this.#watched = {
+      id: this.id,
+      node: fault.node,
+      effect: kind?.effect(fault.parameters) ?? 'unharmed',
+      requestedAt: this.#now,
+      ...(kind?.inForce && {
+        hasEnded: async () => (await (this.#lastProof ?? this.#stillActive()).catch(() => undefined))?.proven === false,
+      }),
+    }
+    options.power?.add(this.#watched)
+  }
+
+  get #now(): number {
+    return now(this.#options.history.clock)
+  }
+
+  #close(): void {
+    this.#watched.closedAt ??= this.#now
+    this.#hooks.closed()
   }
 
   /** The time left until the fault's deadline. */
@@ -256,7 +291,7 @@ class OpenLease implements Lease {
       await this.#options.ownership?.confirm()
     } catch (cause) {
       // The node is unchanged so far, so there is nothing to undo.
-      this.#hooks.closed()
+      this.#close()
       noted(() => journal.append({ type: 'lease', id, phase: 'cancelled', by: 'harness', detail: messageOf(cause) }))
       noted(() => {
         for (const phase of ['healed', 'proven-healed'] as const) this.#record(phase, 'it was never injected')
@@ -269,6 +304,7 @@ class OpenLease implements Lease {
       const proof = await kind.prove(this.fault.parameters, fault.node, context)
       if (!proof.proven) throw new Error(proof.why)
       this.#provenAtMs = performance.now()
+      this.#watched.provenAt = this.#now
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
       this.#record('proven', proof.evidence)
     } catch (cause) {
@@ -308,21 +344,29 @@ class OpenLease implements Lease {
 
   async #heal(signal: AbortSignal | undefined): Promise<void> {
     if (this.#provenAtMs > 0) await this.#hooks.beforeHeal?.(this.id)
-    const { journal } = this.#options
+    const { journal, power } = this.#options
     const startedMs = performance.now()
     const before = journal.read().leases.find(({ id }) => id === this.id)
     const undoneBy =
       before?.healer === 'guardian' ? 'the guardian' : startedMs > this.#nodeUndoesAtMs ? 'the node itself' : undefined
     const endedEarly = this.#provenAtMs > 0 && undoneBy === undefined ? await this.#endedEarly(signal) : undefined
-    const { said } = await healLease({ ...this.#options, by: 'harness' }, this, signal)
+    // The second look is for a node that was still booting at the first.
+    const wasFenced = async (): Promise<boolean> =>
+      endedEarly !== undefined && power !== undefined && power.explainsEndOf(this.#watched)
+    const isExplained = await wasFenced()
+    this.#watched.healingAt ??= this.#now
+    const revive = power && { revive: power.powerOn.bind(power) }
+    const { said } = await healLease({ ...this.#options, ...revive, by: 'harness' }, this, signal)
     this.saidAtHeal = said
-    this.#hooks.closed()
+    const hasLapsed = endedEarly !== undefined && !isExplained && !(await wasFenced())
+    this.#close()
+    await this.#hooks.afterHeal?.(signal)
     if (undoneBy)
       throw new NotProven(
         `${this.fault.title}: it reached its deadline of ${sayMs(this.#lengthMs)} and was undone by ${undoneBy}, ` +
           'so later observations prove nothing. Set a longer deadline: inject(…, { for: … })',
       )
-    if (endedEarly !== undefined)
+    if (hasLapsed)
       throw new NotProven(
         `${this.fault.title}: it may have ended before it was healed (${endedEarly}), so the result is inconclusive`,
       )
@@ -330,24 +374,25 @@ class OpenLease implements Lease {
 
   /** Why the fault may have ended before it was healed, or undefined if it is still active. */
   async #endedEarly(signal: AbortSignal | undefined): Promise<string | undefined> {
+    this.#lastProof = this.#stillActive(signal)
+    return this.#lastProof.then(proof => (proof?.proven === false ? proof.why : undefined), messageOf)
+  }
+
+  /** Undefined for a fault with no lasting state. */
+  async #stillActive(signal?: AbortSignal): Promise<Proof | undefined> {
     const { access, kinds } = this.#options
     const { id, fault } = this
     const kind = kinds[fault.kind]
     if (!kind?.inForce) return undefined
     const limitMs = inspectionTimeoutMs(access.target)
     using limit = limited(limitMs, signal)
-    try {
-      const proof = await kind.inForce(fault.parameters, fault.node, {
-        access,
-        lease: id,
-        deadlineMs: limitMs,
-        signal: limit.signal,
-        armed: () => undefined,
-      })
-      return proof.proven ? undefined : proof.why
-    } catch (error) {
-      return messageOf(error)
-    }
+    return await kind.inForce(fault.parameters, fault.node, {
+      access,
+      lease: id,
+      deadlineMs: limitMs,
+      signal: limit.signal,
+      armed: () => undefined,
+    })
   }
 
   #record(

@@ -105,6 +105,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   observers(parts: ObserverParts<T>): Observer[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */
   recoveryWatch(target: T): Limit
+  /** whether Haywire watches for nodes that the cluster powers off or reboots */
+  mayFence: boolean
   /** what a flight recorder samples on its nodes; absent if none can run there */
   record?: NodeRecord<T>
   /** what a run's history records about the target, in addition to the common fields */
@@ -153,6 +155,7 @@ const usual = {
     limit: Math.max(30_000, outageMs),
     source: 'most clusters notice a change and act on it within 30 s; a slower one within its `limits.outage`',
   }),
+  mayFence: false,
   noted: () => ({}),
   described: ({ nodes }: Target) => `${nodes.length} nodes`,
   words: {},

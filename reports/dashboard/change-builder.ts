@@ -133,6 +133,8 @@ export class ChangeBuilder {
         const { type: _, ...remark } = event
         return [{ of: 'remark', ...remark }]
       }
+      // The samples of the probe `power` show it.
+      case 'power':
       case 'end':
         return []
     }

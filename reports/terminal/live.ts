@@ -87,6 +87,8 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       if (event.phase === 'proven') return line(`${paint('cyan', 'injected:')} ${title}`)
       return event.phase === 'proven-healed' ? line(`${paint('cyan', 'healed:')} ${title}`) : []
     }
+    case 'power':
+      return line(`${paint('yellow', 'power:')} ${oneLine(event.detail)}`)
     case 'sample': {
       const back = takeSample(state, event, presentation.present)?.back
       return back ? line(`${oneLine(back.name)} responds again after ${sayWait(back.afterMs)}`) : []

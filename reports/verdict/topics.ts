@@ -5,6 +5,7 @@ const topics: [id: RegExp, topic: string][] = [
   [/^no-acknowledged-[a-z-]+-lost$/, 'data loss'],
   [/^(one-[a-z-]+-at-a-time|business-vms-run-once)$/, 'split brain'],
   [/^(minority-holds-nothing|no-write-without-quorum)$/, 'quorum'],
+  [/^(fenced-before-takeover|no-healthy-node-fenced|no-mutual-fencing)$/, 'fencing'],
   [/^(gives-up-before-takeover|service-is-held)$/, 'failover'],
   [/^no-automatic-failback$/, 'failback'],
   [/^outage-shorter-than-bound$/, 'outage'],

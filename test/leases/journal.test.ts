@@ -91,7 +91,14 @@ test('a line that was cut off is reported, and the next writer begins a new one'
 })
 
 test('a journal that was never written is empty', () => {
-  expect(runFiles().journal.read()).toEqual({ leases: [], processes: [], made: [], unreadable: [] })
+  expect(runFiles().journal.read()).toEqual({
+    leases: [],
+    processes: [],
+    made: [],
+    fenced: [],
+    powered: [],
+    unreadable: [],
+  })
 })
 
 test('a process that has exited, or whose PID was reused, is not killed', async () => {

@@ -10,6 +10,9 @@ import type { Driver } from './driver.ts'
 /** Killing a container's processes takes about 80 ms. After this long, one of them is unkillable. */
 const deathLimitMs = 10_000
 
+/** reboot(2) in a container ends its first process as if by SIGHUP; a power-off does so by SIGINT. */
+const rebootExitCode = 129
+
 /** Every twin's node provides this command. */
 const reinstallCommand = '/usr/lib/haywire/reinstall'
 
@@ -84,6 +87,13 @@ export function enginePower(containers: Containers, name: string): Power {
     await containers.start(name)
   }
 
+  async function finishReboot(): Promise<boolean> {
+    const { running, exitCode } = await containers.state(name)
+    if (!running && exitCode === rebootExitCode) await containers.start(name)
+    // The engine registers an exit a moment after the process has gone. Until then it may be a reboot.
+    return running || exitCode === rebootExitCode
+  }
+
   async function reinstall(signal: AbortSignal): Promise<void> {
     const { code, output } = await containers.execute(name, [reinstallCommand])
     if (code !== 0) throw new Error(`${name} could not be reinstalled: ${output.trim()}`)
@@ -106,7 +116,7 @@ export function enginePower(containers: Containers, name: string): Power {
     },
   }
 
-  return { status, requireReturn, off, on, reinstall, freezer, cards: engineCards(containers, name) }
+  return { status, requireReturn, off, on, finishReboot, reinstall, freezer, cards: engineCards(containers, name) }
 }
 
 async function untilGone(pid: number): Promise<void> {

@@ -1,6 +1,6 @@
 // Indexes a scenario's history by type and probe. Invalid lines are set aside and reported; they never throw.
 import type { ScenarioView } from '../../check.ts'
-import type { FaultEvent, OpEvent, RunEvent, SampleEvent, StepEvent } from '../../history/history.ts'
+import type { FaultEvent, OpEvent, PowerEvent, RunEvent, SampleEvent, StepEvent } from '../../history/history.ts'
 import { finding, type Finding } from './findings.ts'
 import { atTime } from './say.ts'
 
@@ -9,6 +9,7 @@ export interface SortedEvents {
   /** in order of time */
   ops: OpEvent[]
   faults: FaultEvent[]
+  powers: PowerEvent[]
   steps: StepEvent[]
   /** lines that lack a required field, or have an invalid one */
   odd: Finding[]
@@ -129,7 +130,12 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
 
 function sort(view: ScenarioView): SortedEvents {
   const samples = new Map<string, SampleEvent[]>()
-  const evidence = { ops: [] as OpEvent[], faults: [] as FaultEvent[], steps: [] as StepEvent[] }
+  const evidence = {
+    ops: [] as OpEvent[],
+    faults: [] as FaultEvent[],
+    powers: [] as PowerEvent[],
+    steps: [] as StepEvent[],
+  }
   const odd: Finding[] = []
   for (const event of view.events) {
     const problem = problemOf(event as unknown as Record<string, unknown>)
@@ -140,6 +146,7 @@ function sort(view: ScenarioView): SortedEvents {
       else samples.set(event.probe, [event])
     } else if (event.type === 'op') evidence.ops.push(event)
     else if (event.type === 'fault') evidence.faults.push(event)
+    else if (event.type === 'power') evidence.powers.push(event)
     else if (event.type === 'step') evidence.steps.push(event)
   }
   return { samples, ...evidence, odd: summed(odd), first: view.events[0]?.t ?? 0, last: view.events.at(-1)?.t ?? 0 }
@@ -159,6 +166,11 @@ const needed: Record<string, [field: string, kind: 'string' | 'number' | readonl
     ['fault', 'string'],
     ['node', 'string'],
     ['phase', ['requested', 'proven', 'healed', 'proven-healed']],
+  ],
+  power: [
+    ['node', 'string'],
+    ['action', ['off', 'on', 'reboot', 'back']],
+    ['after', 'number'],
   ],
   step: [
     ['step', 'string'],

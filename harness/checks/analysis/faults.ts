@@ -17,6 +17,8 @@ export interface FaultTimeline {
   began: number
   /** the time of the first event of each phase */
   phases: Partial<Record<FaultPhase, number>>
+  /** the cluster ended it by rebooting its node or powering it on; `phases.healed` is then the time of that */
+  cutShort?: true
 }
 
 /** The effects of faults in old histories, which do not record them. The default is `hurt`. */
@@ -40,8 +42,21 @@ export const faultsOf = memoized((view): FaultTimeline[] => {
     story.phases[phase] ??= t
     faults.set(id, story)
   }
-  return [...faults.values()].sort((a, b) => a.began - b.began)
+  const all = [...faults.values()].sort((a, b) => a.began - b.began)
+  for (const { t, action, after, endedFaults } of evidenceOf(view).powers) {
+    const on = action === 'back' ? after : t
+    for (const fault of all.filter(({ id }) => Array.isArray(endedFaults) && endedFaults.includes(id)))
+      if (on < ended(fault) && !isHeldByPeers(fault, all, on))
+        Object.assign(fault, { cutShort: true, phases: { ...fault.phases, healed: on } })
+  }
+  return all
 })
+
+/** A partition outlasts the reboot of its node if each peer drops that node's packets too. */
+function isHeldByPeers({ node, drops }: FaultTimeline, faults: FaultTimeline[], t: number): boolean {
+  const dropping = faults.filter(other => other.drops?.peers?.includes(node) && other.began <= t && t < ended(other))
+  return drops?.peers?.every(peer => dropping.some(other => other.node === peer)) ?? false
+}
 
 /** Whether the fault partitions a running node from its peers. */
 export function unheard({ effect }: FaultTimeline): boolean {

@@ -1,12 +1,13 @@
 // Finds when the faults left no quorum. A cluster that needs a majority is then right to serve no client.
 import { nodesOf, memoized } from './evidence.ts'
-import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { ended, unheard, type FaultTimeline } from './faults.ts'
+import { faultsAndFencingsOf } from './fencings.ts'
 import type { TimeWindow } from './watch.ts'
 
 /** The periods in which at most half of the nodes could reach each other, each with its faults. */
 export const withoutMajority = memoized((view): (TimeWindow & { faults: FaultTimeline[] })[] => {
   const nodes = nodesOf(view)
-  const faults = faultsOf(view).filter(
+  const faults = faultsAndFencingsOf(view).filter(
     fault => nodes.includes(fault.node) && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
   )
   const turns = [...new Set(faults.flatMap(fault => [fault.began, ended(fault)]))].sort((a, b) => a - b)

@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { nodesOf } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { faultsAndFencingsOf } from './fencings.ts'
 import { withoutMajority } from './majority.ts'
 import type { TimeWindow } from './watch.ts'
 
@@ -20,7 +21,7 @@ export interface Minority extends TimeWindow {
 export function minoritiesOf(view: ScenarioView): Minority[] {
   const nodes = nodesOf(view)
   const running = (node: string, { from, to }: TimeWindow): Minority['nodes'][number] => {
-    const halts = faultsOf(view).filter(
+    const halts = faultsAndFencingsOf(view).filter(
       fault =>
         fault.node === node && ['off', 'frozen'].includes(fault.effect) && fault.began < to && ended(fault) > from,
     )

@@ -5,6 +5,7 @@ import { bootLimitMs } from '../../leases/limits.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './evidence.ts'
 import { faultsOf, sinceFault, unheard, type FaultTimeline } from './faults.ts'
+import { fencingsOf } from './fencings.ts'
 import { finding, type Finding } from './findings.ts'
 import { fromTo } from './say.ts'
 
@@ -134,6 +135,12 @@ function silenced(
   readings: ProbeReading<unknown>[],
   by: (fault: FaultTimeline) => boolean,
 ): TimeWindow[] {
+  const fenced = fencingsOf(view)
+    .filter(fencing => fencing.node === node)
+    .map(({ after, by: down, on }) => {
+      const awake = readings.find(({ t, value }) => value !== undefined && t > down)?.t ?? Infinity
+      return { from: after, to: Math.min(awake, on + bootOn(view)) }
+    })
   return faultsOf(view)
     .filter(fault => fault.node === node && by(fault))
     .map(({ effect, began, phases }) => {
@@ -147,6 +154,7 @@ function silenced(
         to: awake === undefined ? healed : Math.min(awake, healed + (effect === 'frozen' ? thawMs : bootOn(view))),
       }
     })
+    .concat(fenced)
 }
 
 function bootOn(view: ScenarioView): number {

@@ -4,6 +4,7 @@ import { message } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
+import { faultsAndFencingsOf } from '../analysis/fencings.ts'
 import { minorityMayRefuse, nodeIsDown } from './outages.ts'
 import type { Surface } from '../analysis/surfaces.ts'
 import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
@@ -22,7 +23,7 @@ export interface ExclusionWindow extends TimeWindow {
 
 /** When an endpoint is down because its node is. */
 export function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface): ExclusionWindow[] {
-  return faultsOf(view)
+  return faultsAndFencingsOf(view)
     .filter(fault => fault.node === node && takesEndpointAway(fault))
     .map(fault => {
       const to = ended(fault)

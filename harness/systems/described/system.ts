@@ -42,6 +42,7 @@ export const described = systemWith<Described, DescribedTarget>({
   observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
   described: ({ nodes, doors: endpoints }) =>
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
+  mayFence: true,
   record: {
     script: join(import.meta.dirname, 'on-node/flight-look.py'),
     options: ({ nodes, services = {}, activeActive = false, onNodes: { holds = 'exit 125' } }) => ({

@@ -1,7 +1,6 @@
 // The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
 import type { Target } from '../../target.ts'
 import type { DescribedEndpoint, NetworkEndpoint } from './endpoint.ts'
-import type { FencingKeys } from './fencing/keys.ts'
 import type { InspectionKeys } from './inspections/keys.ts'
 import type { OperationKeys } from './operations/keys.ts'
 import type { QuorumKeys } from './quorum/keys.ts'
@@ -10,7 +9,6 @@ import type { ReplicationKeys } from './replication/keys.ts'
 import type { TopologyKeys } from './topology/keys.ts'
 
 export type DescribedTarget = BasicKeys &
-  FencingKeys &
   InspectionKeys &
   OperationKeys &
   QuorumKeys &
@@ -88,6 +86,8 @@ export const guaranteeNames = [
   'no-stale-reads',
   'reads-are-durable',
   'linearizable',
+  'fencing',
+  'always-fences',
 ] as const
 export type Guarantee = (typeof guaranteeNames)[number]
 

@@ -1,0 +1,105 @@
+// When a node was powered off or rebooted by something other than Haywire, and which fault explains that.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { evidenceOf, memoized, nodesOf } from './evidence.ts'
+import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { finding, type Finding } from './findings.ts'
+import type { Span } from './roles.ts'
+
+/** A cluster may decide to fence a node just before a heal, and its fence agent takes time. */
+export const lateFencingMs = 30_000
+
+export interface Fencing {
+  node: string
+  /** `reboot` if the node was never seen without power */
+  action: 'off' | 'reboot'
+  /** It went down after this time and by that one. */
+  after: number
+  by: number
+  /** when it had power again, and when it answered again; Infinity if it never did */
+  on: number
+  back: number
+  /** the fault that gave the cluster a reason; undefined if the node was healthy */
+  cause: FaultTimeline | undefined
+}
+
+export const fencingsOf = memoized((view): Fencing[] => {
+  const { powers } = evidenceOf(view)
+  return powers.flatMap(({ node, action, after, t: by }, index) => {
+    if (action !== 'off' && action !== 'reboot') return []
+    const next = (wanted: string): number =>
+      powers.slice(index).find(event => event.node === node && event.action === wanted)?.t ?? Infinity
+    const on = action === 'reboot' ? by : next('on')
+    return [{ node, action, after, by, on, back: next('back'), cause: causeOf(view, { node, after, by }) }]
+  })
+})
+
+/** Haywire's faults, and each fencing that one of them explains as a power loss of its own. */
+export const faultsAndFencingsOf = memoized((view): FaultTimeline[] =>
+  [...faultsOf(view), ...fencingsOf(view).flatMap(fencing => (fencing.cause ? asPowerLoss(fencing) : []))].sort(
+    (a, b) => a.began - b.began,
+  ),
+)
+
+export function sayFencing({ node, action, after, by }: Fencing): string {
+  return `${node} ${action === 'off' ? 'was powered off' : 'rebooted'} between ${sayMs(after)} and ${sayMs(by)}`
+}
+
+/** Why no node took over, if the partitioned primary won the race to fence and kept its role. */
+export function sayPeerFenced(view: ScenarioView, spans: Span[]): Finding[] {
+  return fencingsOf(view).flatMap(fencing => {
+    const { cause, node, back } = fencing
+    const primary = spans.find(span => span.node !== node && span.node === cause?.node && span.last.t > back)
+    return primary ? finding(`${primary.node} stayed primary, and ${sayFencing(fencing)}`, fencing.by) : []
+  })
+}
+
+/** The nodes that a network fault keeps from its own node; empty for other faults. */
+export function peersCutBy(view: ScenarioView, fault: FaultTimeline): string[] {
+  const isOnNetwork = fault.drops !== undefined || unheard(fault) || fault.effect === 'blips'
+  return isOnNetwork ? (fault.drops?.peers ?? nodesOf(view).filter(node => node !== fault.node)) : []
+}
+
+/** The faults that harmed a node when this one went down, or shortly before. */
+export function faultsBefore(view: ScenarioView, { after, by }: Pick<Fencing, 'after' | 'by'>): FaultTimeline[] {
+  return faultsOf(view).filter(
+    fault => fault.effect !== 'unharmed' && fault.began <= by && after <= ended(fault) + lateFencingMs,
+  )
+}
+
+/**
+ * A fault on the node itself; a partition in which its side is not a majority, since either side may then win; or the
+ * loss of so many others that it has no quorum, to which a watchdog may react.
+ */
+function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'>): FaultTimeline | undefined {
+  const count = nodesOf(view).length
+  const faults = faultsBefore(view, down)
+  const losses = faults.filter(fault => unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen')
+  return (
+    faults.findLast(({ node }) => node === down.node) ??
+    faults.findLast(fault => {
+      const side = peersCutBy(view, fault)
+      return side.includes(down.node) && side.length * 2 <= count
+    }) ??
+    losses.findLast(({ began }) => {
+      const lost = losses.filter(fault => fault.began <= began && began < ended(fault))
+      return new Set(lost.map(({ node }) => node)).size * 2 >= count
+    })
+  )
+}
+
+function asPowerLoss({ node, after, by, on, back }: Fencing): FaultTimeline {
+  return {
+    id: `fencing of ${node} by ${by}`,
+    fault: 'fencing',
+    node,
+    effect: 'off',
+    began: after,
+    phases: {
+      requested: after,
+      proven: by,
+      ...(on < Infinity && { healed: on }),
+      ...(back < Infinity && { 'proven-healed': back }),
+    },
+  }
+}

@@ -1,0 +1,64 @@
+// Powers on the nodes that were switched off during a fault, as the journal lists them.
+import type { Access } from '../access.ts'
+import type { FaultKind } from '../fault.ts'
+import { isOff } from '../faults/on-node.ts'
+import { powerOffKind } from '../faults/power-off.ts'
+import { messageOf } from '../text/error-text.ts'
+import { limited } from '../time/deadline.ts'
+import { noted, openLeases, type Healer, type Journal } from './journal.ts'
+import { faultLimitMs, inspectionTimeoutMs } from './limits.ts'
+import type { Ownership } from './ownership.ts'
+
+export interface FencedNodes {
+  journal: Journal
+  access: Access
+  by: Healer
+  ownership?: Ownership
+}
+
+/**
+ * The nodes to power on after a run has died. The guardian acts within seconds, so it adds those that went off since
+ * the run last looked. `haywire heal` may run days later, when someone may have switched a node off on purpose.
+ */
+export async function fencedNodesOf(
+  { journal, access, by }: FencedNodes,
+  kinds: Readonly<Record<string, FaultKind>>,
+): Promise<string[]> {
+  const state = journal.read()
+  const faults = openLeases(state).map(({ fault }) => fault)
+  const ours = faults.filter(({ kind, parameters }) => kinds[kind]?.effect(parameters) === 'off')
+  const unsure = by === 'guardian' && faults.length > 0 ? state.powered : []
+  using limit = limited(inspectionTimeoutMs(access.target))
+  const found = await Promise.all(
+    unsure
+      .filter(node => !ours.some(fault => fault.node === node))
+      .map(async node => ((await isOff(node, access, limit.signal).catch(() => false)) ? [node] : [])),
+  )
+  for (const node of found.flat()) noted(() => journal.append({ type: 'power', node, phase: 'fenced', by }))
+  return [...state.fenced, ...found.flat()]
+}
+
+/** Resolves with false, and leaves the node alone, if another test host has taken over the cluster. */
+export async function powerOn(
+  node: string,
+  { journal, access, by, ownership }: FencedNodes,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  const isOurs = (await ownership?.successor()) === undefined
+  using limit = limited(faultLimitMs(access.target), signal)
+  if (isOurs) await access.power(node).on(limit.signal)
+  noted(() => journal.append({ type: 'power', node, phase: isOurs ? 'on' : 'left', by }))
+  return isOurs
+}
+
+/** Rejects unless the node's SSH server answers within the time of a boot. */
+export async function awaitBoot(node: string, access: Access, signal?: AbortSignal): Promise<void> {
+  using limit = limited(faultLimitMs(access.target), signal)
+  const context = { access, lease: '', deadlineMs: 0, signal: limit.signal, armed: () => undefined }
+  const proof = await powerOffKind.proveHealed({}, node, context)
+  if (!proof.proven) throw new Error(proof.why)
+}
+
+export function sayNotBack(node: string, error: unknown): string {
+  return `${node} was powered off during a fault, and is not back: ${messageOf(error)}\n  by hand: switch ${node} on`
+}

@@ -1,0 +1,109 @@
+// A node takes over only after the old primary was fenced, lost power or stepped down.
+import type { Check, ScenarioView } from '../../../check.ts'
+import { evidenceOf, nodesOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { ended, faultsOf, named, unheard, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { fencingsOf, peersCutBy, sayFencing, sayPeerFenced } from '../../../checks/analysis/fencings.ts'
+import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
+import { clockSkew } from '../../../checks/analysis/node-state.ts'
+import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
+import { atTime } from '../../../checks/analysis/say.ts'
+import { samplingTolerances } from '../../../checks/analysis/watch.ts'
+import type { Tolerance } from '../../../tolerance.ts'
+import { primaries } from '../checks/readings.ts'
+import { unknownBoots } from './boots.ts'
+
+/** The flight recorder rests for at most a second between two samples, and the command takes time too. */
+const nextSampleMs = 2000
+
+const seenLate: Tolerance = {
+  name: 'fencing-seen-late',
+  allows:
+    'a partitioned primary that is found to be off or rebooted only after the takeover, ' +
+    'if its flight record and its answers over SSH had ended before it',
+  reason: 'A BMC is asked only every 5 s, and a reboot shows only when the node has booted.',
+}
+
+export const fencedBeforeTakeover: Check = {
+  name: 'fenced-before-takeover',
+  title: 'Old primary fenced first',
+  statement: 'Another node takes over only after the old primary was fenced, lost power or stepped down.',
+  bounds: [],
+  tolerances: [seenLate, ...samplingTolerances],
+  needs: ['fencing', 'holder', 'recorder'],
+  optIn: true,
+  applies: view => evidenceOf(view).samples.has('flight') && fencingsOf(view).length > 0,
+  judge(view) {
+    const { held, limitMs, missing, tolerated = [] } = primaries(view)
+    const spans = spansOf(held, limitMs)
+    const orders = takeoversIn(spans).map(takeover => orderOf(view, takeover, held.get(takeover.from.node) ?? []))
+    const seen = orders.length > 0 ? orders.flatMap(order => order.seen ?? []) : sayPeerFenced(view, spans)
+    return conclude({
+      broken: orders.flatMap(({ broken }) => broken ?? []),
+      missing: [
+        ...orders.flatMap(order => order.missing ?? []),
+        ...missing,
+        ...(orders.length + seen.length === 0 ? [finding('no node took over, so the order could not be checked')] : []),
+      ],
+      tolerated: [...tolerated, ...orders.map(order => order.tolerated)],
+      seen: () => finding(seen.map(({ why }) => why).join('; '), ...seen.flatMap(({ at }) => at)),
+    })
+  },
+}
+
+interface Order {
+  seen?: Finding
+  broken?: Finding
+  missing?: Finding[]
+  tolerated?: Tolerance
+}
+
+function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReading<boolean>[]): Order {
+  const { node, last } = from
+  const tookAt = to.first.end + clockSkew(view)
+  const took = `${to.node} took over ${atTime(to.first.t)}`
+  const faults = faultsOf(view).filter(
+    fault => fault.node === node && fault.effect !== 'unharmed' && fault.began <= tookAt && ended(fault) >= last.t,
+  )
+  const demanding = faults.find(fault => needsFencing(view, fault, to.first.t))
+  const passed = (what: string, t: number): Order => ({ seen: finding(`${what}, and ${took}`, t, to.first.t) })
+  const failed = (what: string): Order => ({
+    broken: violation(`${node} to be fenced${demanding ? '' : ' or to step down'} before ${took}`, what, to.first.t),
+  })
+
+  if (last.t > tookAt) return failed(`it was still primary ${atTime(last.t)}`)
+  const powerLoss = faults.find(({ effect }) => effect === 'off')
+  if (powerLoss) return passed(`${node} lost power ${atTime(powerLoss.began)}`, powerLoss.began)
+  const fencing = fencingsOf(view).find(one => one.node === node && one.by >= last.t)
+  if (fencing && fencing.by <= tookAt) return passed(sayFencing(fencing), fencing.by)
+  const beforeFencing = samples.filter(({ t }) => t >= last.t && t < (fencing?.by ?? Infinity))
+  const standby = beforeFencing.find(
+    ({ t, value }) => value === false && t <= Math.max(tookAt, last.end + nextSampleMs),
+  )
+  if (standby && !demanding) return passed(`${node} had stepped down ${atTime(standby.t)}`, standby.t)
+
+  const frozen = faults.find(({ effect }) => effect === 'frozen')
+  if (fencing) {
+    const runningAt = Math.max(fencing.after, beforeFencing.at(-1)?.t ?? -Infinity)
+    if (runningAt > tookAt) return failed(`it still had power ${atTime(runningAt)}; ${sayFencing(fencing)}`)
+    // A node that is frozen or broken may fall silent long before it is fenced.
+    if (faults.length > 0 && faults.every(unheard))
+      return { ...passed(`${sayFencing(fencing)}, last running ${atTime(runningAt)}`, runningAt), tolerated: seenLate }
+    return { missing: [finding(`${sayFencing(fencing)}, which may be before or after ${took}`, fencing.by)] }
+  }
+  const unfenced = frozen ?? (standby && demanding)
+  if (!unfenced)
+    return { missing: [finding(`the role of ${node} is unknown between its last sample as primary and when ${took}`)] }
+  const missing = unknownBoots(view, [node])
+  if (missing.length > 0) return { missing }
+  return failed(
+    `it was never powered off or rebooted after ${named(unfenced)}${standby ? ', and only stepped down' : ''}`,
+  )
+}
+
+/** With `always-fences`, the others cannot know that a node has stepped down if no majority can reach it. */
+function needsFencing(view: ScenarioView, fault: FaultTimeline, t: number): boolean {
+  if (view.run?.target?.alwaysFences !== true || ended(fault) < t) return false
+  const { effect, drops } = fault
+  const isTotal = unheard(fault) && drops !== undefined && !drops.ports && !drops.networks
+  return effect === 'frozen' || (isTotal && peersCutBy(view, fault).length * 2 >= nodesOf(view).length)
+}

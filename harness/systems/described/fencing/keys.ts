@@ -1,3 +1,0 @@
-// The keys of a target file for fencing.
-
-export interface FencingKeys {}

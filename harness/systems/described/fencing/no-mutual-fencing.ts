@@ -1,0 +1,52 @@
+// The two sides of a partition do not fence each other, neither at once (a fence race) nor in turn.
+import type { ScenarioView } from '../../../check.ts'
+import { nodesOf } from '../../../checks/analysis/evidence.ts'
+import { faultsOf, named } from '../../../checks/analysis/faults.ts'
+import { faultsBefore, fencingsOf, peersCutBy, sayFencing } from '../../../checks/analysis/fencings.ts'
+import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
+import type { ReactiveCheck } from '../../../checks/judge.ts'
+import { unknownBoots } from './boots.ts'
+
+const sawFencing = (view: ScenarioView): boolean =>
+  fencingsOf(view).length > 0 && faultsOf(view).some(fault => peersCutBy(view, fault).length > 0)
+
+export const noMutualFencing: ReactiveCheck = {
+  name: 'no-mutual-fencing',
+  title: 'No fence race',
+  statement: 'The two sides of a partition do not fence each other.',
+  bounds: [],
+  needs: ['fencing'],
+  optIn: true,
+  applies: sawFencing,
+  alsoIf: sawFencing,
+  judge: view =>
+    conclude({
+      broken: racesIn(view),
+      missing: unknownBoots(view),
+      seen: () => finding(fencingsOf(view).length > 0 ? 'only one side was fenced' : 'no node was fenced'),
+    }),
+}
+
+/** Who gave the order is not visible from outside, so a node that went down on each side counts. */
+function racesIn(view: ScenarioView): Finding[] {
+  const fencings = fencingsOf(view)
+  return fencings.flatMap((second, index) => {
+    const race = fencings.slice(0, index).flatMap(first => {
+      const faults = faultsBefore(view, first).filter(fault => faultsBefore(view, second).includes(fault))
+      const pair = [first.node, second.node]
+      // If a larger cluster falls apart, each partitioned node may rightly fence itself.
+      if (nodesOf(view).length > 2 && pair.every(node => faults.some(fault => fault.node === node))) return []
+      const between = faults.find(
+        fault => pair.includes(fault.node) && peersCutBy(view, fault).some(peer => pair.includes(peer)),
+      )
+      return between ? [{ first, between }] : []
+    })[0]
+    if (!race) return []
+    return violation(
+      `one side of the partition (${named(race.between)}) to keep running`,
+      `${sayFencing(race.first)}, and ${sayFencing(second)}`,
+      race.first.by,
+      second.by,
+    )
+  })
+}

@@ -1,0 +1,176 @@
+// A node that the cluster fences is noticed, its fault heals cleanly, and only a node that is owed power gets it.
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { AccessError, type Shell } from '../../harness/access.ts'
+import type { Fault, FaultKind } from '../../harness/fault.ts'
+import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
+import { readHistory } from '../../harness/history/history.ts'
+import { healRun } from '../../harness/leases/heal.ts'
+import { leftOpen } from '../../harness/leases/journal.ts'
+import { Leases } from '../../harness/leases/lease.ts'
+import { PowerWatch } from '../../harness/leases/power-watch.ts'
+import type { Target } from '../../harness/target.ts'
+import { MemoryCluster, memoryTarget } from '../memory-cluster.ts'
+import { runFiles } from '../run-files.ts'
+import { until } from '../until-end.ts'
+
+const [a, b] = ['primary-node', 'secondary-node']
+
+/** Nodes that boot at once, and lose their rules when they do. */
+class Machines extends MemoryCluster {
+  readonly rules = new Set<string>()
+  readonly #boots = new Map<string, number>()
+  statusCalls = 0
+
+  boot(node: string): void {
+    this.power_[node] = 'on'
+    this.rules.delete(node)
+    this.#boots.set(node, (this.#boots.get(node) ?? 0) + 1)
+  }
+
+  reach(node: string): void {
+    if (this.power_[node] === 'off') throw new AccessError('unreachable', `${node} cannot be reached`)
+  }
+
+  /** Resolves when the watch has looked at both nodes again. */
+  async lookedAt(): Promise<void> {
+    const calls = this.statusCalls
+    await until(() => this.statusCalls >= calls + 2)
+  }
+
+  override root(node: string): Shell {
+    const run = async () => {
+      this.reach(node)
+      const boots = this.#boots.get(node) ?? 0
+      return { code: 0, stdout: `boot ${'0'.repeat(36)} ${boots * 100} ${boots}.00\n`, stderr: '', tookMs: 1 }
+    }
+    return { ...this.console(node), run }
+  }
+
+  override power(node: string): ReturnType<MemoryCluster['power']> {
+    const power = super.power(node)
+    return {
+      ...power,
+      status: signal => {
+        this.statusCalls += 1
+        return power.status(signal)
+      },
+      on: async signal => {
+        if (this.power_[node] === 'on') return
+        await power.on(signal)
+        this.boot(node)
+      },
+    }
+  }
+}
+
+async function watched(target: Target = { ...memoryTarget, power: { driver: 'engine' } }) {
+  const access = new Machines({ target })
+  const files = runFiles()
+  const has = async (node: string, wanted: boolean) => {
+    access.reach(node)
+    return access.rules.has(node) === wanted
+      ? { proven: true as const, evidence: 'seen' }
+      : { proven: false as const, why: 'the rule is not as expected' }
+  }
+  const rule: FaultKind = {
+    name: 'rule',
+    what: 'A rule in memory.',
+    effect: () => 'cut-off',
+    needs: [],
+    inject: async (_, node) => void access.rules.add(node),
+    prove: (_, node) => has(node, true),
+    inForce: (_, node) => has(node, true),
+    heal: async (_, node) => void access.rules.delete(node),
+    proveHealed: (_, node) => has(node, false),
+    undo: () => 'delete it',
+  }
+  const parts = { access, ...files, kinds: { rule, 'power-off': powerOffKind as FaultKind } }
+  const power = new PowerWatch({ ...parts, silentMs: 0 })
+  onTestFinished(() => power[Symbol.dispose]())
+  await power.start()
+  const told = (): string[] =>
+    readHistory(join(files.folder, 'history.jsonl')).flatMap(event => (event.type === 'power' ? event.detail : []))
+  return { ...parts, parts, power, told, leases: new Leases({ ...parts, power }) }
+}
+
+const cut = (node: string): Fault => ({ kind: 'rule', node, parameters: {}, title: `cut ${node}` })
+
+test('every node that was powered off during a fault is powered on at its heal, and the fault has not lapsed', async () => {
+  const { access, leases, power, told, journal } = await watched()
+  const lease = await leases.inject(cut(a))
+  await access.lookedAt()
+  Object.assign(access.power_, { [a]: 'off', [b]: 'off' })
+  await lease.heal()
+  await power.stop()
+  expect(access.done).toEqual([`${a}: power on`, `${b}: power on`])
+  expect(told().filter(text => text.includes(a))).toEqual([
+    `${a} was powered off, not by Haywire`,
+    `Haywire powered ${a} on again`,
+    `${a} has booted`,
+  ])
+  expect(leftOpen(journal.read())).toEqual([])
+})
+
+test('a reboot is noticed without a power driver, and ends the fault on that node', async () => {
+  const { access, leases, told } = await watched({ ...memoryTarget, power: undefined })
+  await leases.inject(cut(a))
+  access.boot(a)
+  expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
+  expect(told()).toEqual([`${a} rebooted, not by Haywire`, `${a} has booted, which has ended the fault on it`])
+})
+
+test('a fault that ends without a reboot has still lapsed', async () => {
+  const { access, leases } = await watched()
+  await leases.inject(cut(a))
+  access.rules.clear()
+  access.boot(b)
+  expect((await leases.healAll()).lapsed).toHaveLength(1)
+})
+
+test('Haywire’s own power-off is no fencing, but a node that is powered on before the heal is recorded', async () => {
+  const { access, leases, power, told } = await watched()
+  await (await leases.inject(powerOff(a))).heal()
+  await leases.inject(powerOff(b))
+  access.boot(b)
+  expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
+  await power.stop()
+  expect(told()).toEqual([`${b} was powered on, not by Haywire, which has ended the fault`, `${b} has booted`])
+})
+
+test('a node that went off outside a fault stays off, whoever heals', async () => {
+  const { access, leases, told, parts } = await watched()
+  access.power_[b] = 'off'
+  await until(() => told().length > 0)
+  await leases.inject(cut(a))
+  await healRun({ ...parts, by: 'guardian' })
+  await leases.healAll()
+  expect(told()).toEqual([`${b} was powered off outside a fault, so Haywire leaves it off`])
+  expect(access.done).toEqual([])
+})
+
+test.each([
+  ['guardian', true, 'on'],
+  ['heal', true, 'on'],
+  ['guardian', false, 'on'],
+  ['heal', false, 'off'],
+] as const)('after the run has died, by %s, if the run saw the fencing: %s', async (by, wasSeen, expected) => {
+  const { access, leases, power, told, parts } = await watched()
+  await leases.inject(cut(a))
+  if (wasSeen) await access.lookedAt()
+  else power[Symbol.dispose]()
+  access.power_[b] = 'off'
+  if (wasSeen) await until(() => told().length > 0)
+  power[Symbol.dispose]()
+  expect((await healRun({ ...parts, by })).left).toEqual([])
+  expect(access.power_[b]).toBe(expected)
+})
+
+test('the power driver is not asked about a node that answers', async () => {
+  const { parts, access } = await watched({ ...memoryTarget, power: undefined })
+  const machines = new Machines()
+  using power = new PowerWatch({ ...parts, access: machines })
+  await power.start()
+  await power.stop()
+  expect(machines.statusCalls + access.statusCalls).toBe(0)
+})
