@@ -1,6 +1,5 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
 import { customChecksIn, type ScenarioView } from '../../harness/check.ts'
-import { acceptedLoss } from '../../harness/checks/tolerances/accepted-loss.ts'
 import type { Outcome, StepEvent } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
@@ -54,7 +53,9 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
   )
     .filter(([number]) => number > 0)
     .map(([number, state], index) => `${index === 0 ? count(number, 'check') : number} ${state}`)
-  const lost = scope.tolerances.some(({ name }) => name === acceptedLoss.name) ? ['data was lost within the limit'] : []
+  const lost = scope.tolerances.some(({ name }) => name === 'accepted-data-loss')
+    ? ['data was lost within the limit']
+    : []
   return [counts.join(', ') || 'nothing was checked', ...lost, ...sayGaps(scope)].join('; ')
 }
 
