@@ -7,6 +7,8 @@ export interface Figure {
   /** what is measured, from start to end */
   name: string
   samplesMs: number[]
+  /** the unit of all its numbers, if they are not times */
+  unit?: 'MB'
   /** the quantile shown, for the basic tool too: 0.5 for the median, 1 for the maximum */
   shown: number
   primitive: { name: string; samplesMs: number[] }
@@ -20,13 +22,14 @@ export interface Measured {
   samples: number
   shown: number
   ms: number
+  unit?: 'MB'
   primitive: { name: string; ms: number }
   ratio: number
   mostRatio?: number
   met?: boolean
 }
 
-export function measured({ name, samplesMs, shown, primitive, mostRatio }: Figure): Measured {
+export function measured({ name, samplesMs, unit, shown, primitive, mostRatio }: Figure): Measured {
   const [ms, primitiveMs] = [samplesMs, primitive.samplesMs].map(samples =>
     quantile(
       samples.toSorted((a, b) => a - b),
@@ -39,6 +42,7 @@ export function measured({ name, samplesMs, shown, primitive, mostRatio }: Figur
     samples: samplesMs.length,
     shown,
     ms,
+    ...(unit && { unit }),
     primitive: { name: primitive.name, ms: primitiveMs },
     ratio,
     ...(mostRatio === undefined ? {} : { mostRatio, met: ratio <= mostRatio }),
@@ -48,10 +52,10 @@ export function measured({ name, samplesMs, shown, primitive, mostRatio }: Figur
 export function figureTable(figures: Measured[]): string {
   return textTable([
     ['figure', 'value', 'primitive', 'ratio', 'at most'],
-    ...figures.map(({ name, samples, shown, ms, primitive, ratio, mostRatio, met }) => [
+    ...figures.map(({ name, samples, shown, ms, unit, primitive, ratio, mostRatio, met }) => [
       `${name}${samples === 1 ? '' : ` (${sayShown(shown)} of ${samples})`}`,
-      say(ms),
-      `${primitive.name} ${say(primitive.ms)}`,
+      say(ms, unit),
+      `${primitive.name} ${say(primitive.ms, unit)}`,
       ratio.toFixed(ratio < 10 ? 2 : 0),
       mostRatio === undefined ? '' : `${mostRatio}${met ? '' : ', missed'}`,
     ]),
@@ -64,7 +68,7 @@ function sayShown(shown: number): string {
 }
 
 /** Rounds to three digits, which is already more than a second run would reproduce. */
-function say(ms: number): string {
-  const [value, unit] = ms < 1000 ? [ms, 'ms'] : [ms / 1000, 's']
+function say(ms: number, otherUnit: string | undefined): string {
+  const [value, unit] = otherUnit !== undefined || ms < 1000 ? [ms, otherUnit ?? 'ms'] : [ms / 1000, 's']
   return `${Number(value.toPrecision(3))} ${unit}`
 }

@@ -8,10 +8,12 @@ import { accessTo } from '../harness/systems/index.ts'
 import type { Bench } from './bench.ts'
 import { cut } from './cut.ts'
 import { failover } from './failover.ts'
-import { figureTable, measured, type Figure } from './figure.ts'
+import { figureTable, measured, type Figure, type Measured } from './figure.ts'
 import { requireFping } from './fping.ts'
 import { knownOutages } from './known-outages.ts'
 import { lateness } from './lateness.ts'
+import { millionOperations } from './million-operations.ts'
+import { moduleRate } from './module-rate.ts'
 import { ownTime } from './own-time.ts'
 import { powerOff } from './power-off.ts'
 import { start } from './start.ts'
@@ -24,11 +26,21 @@ const say = (line: string): void => void process.stderr.write(`${line}\n`)
 const interrupts = listenForInterrupts()
 const signal = interrupts.interrupted
 
+/** `npm run bench -- checker` measures only that part. */
+const parts: Record<string, () => Promise<Figure[]>> = {
+  async faults() {
+    await requireFping(say)
+    // This goes first, because it creates the cached images that the next twin starts from.
+    const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
+    return [...(await onOneTwin()), ...own]
+  },
+  workload: async () => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
+  checker: () => saying('a million operations', say, () => millionOperations(signal)),
+}
+
 try {
-  await requireFping(say)
-  // This goes first, because it creates the cached images that the next twin starts from.
-  const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
-  const figures = [...(await onOneTwin()), ...own].map(measured)
+  const figures: Measured[] = []
+  for (const measure of chosenParts()) figures.push(...(await measure()).map(measured))
   process.stdout.write(
     process.argv.includes('--json') ? `${JSON.stringify(figures, null, 2)}\n` : `\n${figureTable(figures)}\n`,
   )
@@ -41,6 +53,15 @@ try {
   } else throw error
 } finally {
   interrupts.stop()
+}
+
+function chosenParts(): (() => Promise<Figure[]>)[] {
+  const names = process.argv.slice(2).filter(word => !word.startsWith('-'))
+  const known = Object.keys(parts)
+  const stranger = names.find(name => !known.includes(name))
+  if (stranger !== undefined)
+    throw new ExitError(exitCodes.usage, `the benchmark has no part ${stranger}; it has: ${known.join(', ')}`)
+  return Object.entries(parts).flatMap(([name, measure]) => (names.length === 0 || names.includes(name) ? measure : []))
 }
 
 async function onOneTwin(): Promise<Figure[]> {

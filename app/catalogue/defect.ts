@@ -1,8 +1,11 @@
-// Loads a planted defect: a folder with defect.json and apply.sh.
+// Loads a planted defect: a folder with defect.json, and with apply.sh or a replacement for the workload module.
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { z } from 'zod'
+import { clients } from '../../containers/described/networks.ts'
+import { hasClientCommands } from '../../containers/described/twin.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
+import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import type { Target } from '../../harness/target.ts'
 import { catalogue } from './catalogue.ts'
 import { defectAliases } from '../aliases.ts'
@@ -43,7 +46,7 @@ export function readDefect(folder: string): Defect {
   const dir = [resolve(folder), join(projectRoot, folder)].find(dir => existsSync(join(dir, 'defect.json')))
   if (dir === undefined)
     throw new ExitError(exitCodes.usage, `${folder} is not a planted defect: it has no defect.json`)
-  if (!existsSync(join(dir, 'apply.sh')))
+  if (!hasScript({ dir }) && moduleOf({ dir }) === undefined)
     throw new ExitError(exitCodes.usage, `${folder} is not a planted defect: it has no apply.sh`)
   const descriptor = join(dir, 'defect.json')
   const read = readAs(parseSource(readLimited(descriptor), descriptor), {
@@ -53,6 +56,24 @@ export function readDefect(folder: string): Defect {
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${descriptor}:\n${read.mistakes}`)
   return { ...read.value, dir }
+}
+
+/** Whether it changes the twin's machines. Otherwise it only replaces the workload module. */
+export function hasScript({ dir }: Pick<Defect, 'dir'>): boolean {
+  return existsSync(join(dir, 'apply.sh'))
+}
+
+/** The target with the workload module of the last defect that has one. */
+export function withDefectiveClients(target: Target, defects: Defect[]): Target {
+  const module = defects.flatMap(defect => moduleOf(defect) ?? []).at(-1)
+  if (module === undefined || !target.workload) return target
+  const workload = { ...target.workload, module }
+  return { ...target, workload }
+}
+
+function moduleOf({ dir }: Pick<Defect, 'dir'>): string | undefined {
+  const path = join(dir, 'client.ts')
+  return existsSync(path) ? path : undefined
 }
 
 /** The defects that come with a twin. */
@@ -65,14 +86,22 @@ export function plantedDefects(system: string): Defect[] {
 }
 
 /** Refuses a defect for another system, or for nodes that the twin does not have. */
-export function checkDefects(defects: Defect[], { system, nodes }: Pick<Target, 'system' | 'nodes'>): void {
-  const names = nodes.map(({ name }) => name)
+export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 'nodes'>): void {
+  const { system, nodes } = target
+  const generic = 'onThisHost' in target ? (target as DescribedTarget) : undefined
+  const names = [...nodes.map(({ name }) => name), ...(generic && hasClientCommands(generic) ? [clients] : [])]
   for (const defect of defects) {
     if (defect.system !== system)
       throw new ExitError(
         exitCodes.usage,
         `${basename(defect.dir)} is a defect for ${defect.system}, but the target's system is ${system}`,
       )
+    if (moduleOf(defect) !== undefined && generic?.workload?.module === undefined)
+      throw new ExitError(
+        exitCodes.usage,
+        `${basename(defect.dir)} replaces the workload module, but the target has no \`workload.module\``,
+      )
+    if (!hasScript(defect)) continue
     const stranger = defect.nodes === 'all' ? undefined : defect.nodes.find(node => !names.includes(node))
     if (stranger)
       throw new ExitError(

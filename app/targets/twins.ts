@@ -15,7 +15,7 @@ import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 import { registeredRuns, unregisterRun } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import type { Target } from '../../harness/target.ts'
-import type { Defect } from '../catalogue/defect.ts'
+import { hasScript, withDefectiveClients, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { clusterIn } from './cluster-folder.ts'
 import { exampleClusters } from './example-clusters.ts'
@@ -157,7 +157,7 @@ async function up(
     name,
     dir: labDir(name),
     image,
-    defects,
+    defects: defects.filter(hasScript),
     demonstration: variantOf(twin, demonstration),
     wanted: new Set(wanted),
     ...(keep ? {} : { owner: identityOf(process.pid) }),
@@ -169,7 +169,7 @@ async function up(
     const target = await upTwin(engine, twin, options)
     const took = ((performance.now() - started) / 1000).toFixed(1)
     say(`the test cluster ${name} is up after ${took} s`)
-    return { target, down: () => down(engine, options) }
+    return { target: withDefectiveClients(target, defects), down: () => down(engine, options) }
   } catch (error) {
     if (error instanceof DidNotForm) throw new ExitError(exitCodes.unfit, error.message, { cause: error })
     if (await isGone(engine, error)) {

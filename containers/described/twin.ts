@@ -132,7 +132,8 @@ function placed(target: DescribedTarget, folder: string, lab: Lab): DescribedTar
   }
 }
 
-function hasClientCommands(target: DescribedTarget): boolean {
+/** Whether the lab has a client machine. */
+export function hasClientCommands(target: DescribedTarget): boolean {
   return (
     Object.keys(commandsOf(target)).length > 0 ||
     inspectsFromClient(target) ||
@@ -141,9 +142,9 @@ function hasClientCommands(target: DescribedTarget): boolean {
 }
 
 function commandsOf({ onThisHost }: DescribedTarget): Record<string, string> {
-  const { once, write, read, readContent, remove, logIn, useLogin, logOut } = onThisHost
+  const { once, write, read, readContent, remove, logIn, useLogin, logOut, set, get } = onThisHost
   return Object.fromEntries(
-    Object.entries({ once, write, read, readContent, remove, logIn, useLogin, logOut }).filter(
+    Object.entries({ once, write, read, readContent, remove, logIn, useLogin, logOut, set, get }).filter(
       (entry): entry is [string, string] => entry[1] !== undefined,
     ),
   )

@@ -97,6 +97,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
     for (const [key, needed] of dependentKeys)
       if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
         wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
+    if (workload?.module !== undefined) return
     if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
       wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
     if (workload && write === undefined)
