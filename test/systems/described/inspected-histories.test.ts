@@ -29,6 +29,13 @@ test.each([
   ['a service is killed', trio(fault('n1', 'hurt')), [['n2', 'n3'], ['n1'], [], true]],
   ['a node is partitioned', trio(fault('n1', 'cut-apart'), fault('n2', 'unharmed')), [['n2', 'n3'], [], ['n1'], true]],
   ['a node is unreachable', trio(fault('n1', 'cut-off')), [['n2', 'n3'], [], [], true]],
+  [
+    'a partitioned node is fenced',
+    trio(fault('n1', 'cut-apart'), [
+      { t: 15_000, type: 'power', node: 'n1', action: 'off', after: 14_000, detail: '' },
+    ]),
+    [['n2', 'n3'], [], [], true],
+  ],
   ['two nodes are off', trio(fault('n1', 'off'), fault('n2', 'off')), [[], [], ['n3'], false]],
   ['a pair without quorum loses a node', viewOf(['majority'], fault('n1', 'off')), [['n2'], [], [], true]],
 ])('the nodes to ask if %s', (_, view, expected) => {

@@ -84,7 +84,7 @@ export async function lookAtCheck(
   }
 }
 
-/** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` is the output without secrets. */
+/** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` has no secrets. */
 export function problemIn(
   { expect = [], absent = [], primary: pattern }: NamedCheck,
   { text: printed, errors = '', failure }: Output,

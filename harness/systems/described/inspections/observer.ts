@@ -75,7 +75,7 @@ export class Inspector implements Observer {
       closedEverywhere(target, [...intact, ...impaired]),
       this.#sources.primaryAmong([intact, impaired], signal).catch(() => undefined),
     ])
-    const needsPrimary = target.onNodes.holds !== undefined
+    const needsPrimary = target.onNodes.holds !== undefined && !target.activeActive
     return intact.length + impaired.length > 0 && closed.length === 0 && (primary !== undefined || !needsPrimary)
   }
 
@@ -102,7 +102,7 @@ export class Inspector implements Observer {
 
   async #expectCheck([name, check]: [string, NamedCheck], moment: Moment, reach: Reach): Promise<void> {
     const sources = this.#sources
-    // A fault may have taken away every node that the check is for. If the nodes cannot be asked, the assertion says so.
+    // A fault may have taken away every node of the check. If the nodes cannot be asked, the assertion says so.
     const places = await placesFor(check, reach, sources, this.#parts.story.signal).catch(() => undefined)
     if (places?.length === 0) return
     this.#asserted.add(`${moment} ${name}`)

@@ -74,7 +74,8 @@ export const checksSchema = byName<NamedCheck>(
 )
 
 /** The mistakes that depend on other keys of the file. */
-export function targetMistakes({ inSync = {}, checks = {}, nodes, onNodes, promises }: DescribedTarget): Mistake[] {
+export function targetMistakes(target: DescribedTarget): Mistake[] {
+  const { inSync = {}, checks = {}, nodes, onNodes, services, activeActive, promises } = target
   const entries = Object.entries({ inSync, checks }).flatMap(([key, all]) =>
     Object.entries<NamedCheck>(all).map(([name, entry]) => ({ path: [key, name], entry })),
   )
@@ -83,7 +84,12 @@ export function targetMistakes({ inSync = {}, checks = {}, nodes, onNodes, promi
       .filter(name => !nodes.some(node => node.name === name))
       .map((name): Mistake => [[...path, 'on'], `there is no node ${name}`]),
     ...mistakeIf(
-      refersToPrimary(entry) && onNodes.holds === undefined,
+      refersToPrimary(entry) && activeActive,
+      path,
+      'refers to the primary, but the cluster is active-active',
+    ),
+    ...mistakeIf(
+      refersToPrimary(entry) && (onNodes.holds ?? services ?? activeActive) === undefined,
       path,
       'refers to the primary, so it needs `onNodes.isPrimary`',
     ),

@@ -9,7 +9,8 @@ import {
   targetNodes,
   type ProbeReading,
 } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
+import { ended } from '../../../checks/analysis/faults.ts'
+import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import { missingFrom, without, type TimeWindow } from '../../../checks/analysis/watch.ts'
@@ -23,6 +24,7 @@ import type { SlowProbe } from '../../system.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { answerers, wordsOf } from '../checks/readings.ts'
 import type { DescribedTarget } from '../target.ts'
+import { firstServiceView } from '../topology/each-service.ts'
 import type { NamedCheck } from './keys.ts'
 import { readLimitS } from './output.ts'
 import { momentsOf, usesPrimary } from './placeholders.ts'
@@ -130,7 +132,7 @@ function viewsOfChecks(view: ScenarioView): View[] {
 }
 
 const viewsOfNetwork = memoized((view): View[] => {
-  const answers = answerers(view).map(({ t, end, who }): ProbeReading<string> => ({
+  const answers = answerers(firstServiceView(view)).map(({ t, end, who }): ProbeReading<string> => ({
     t,
     end,
     node: undefined,
@@ -156,7 +158,7 @@ const viewsOfNetwork = memoized((view): View[] => {
 
 /** When a node can know the primary: no fault affects it, and it has a quorum. */
 function informed(view: ScenarioView, node: string | undefined): TimeWindow[] {
-  const faulted = faultsOf(view)
+  const faulted = faultsAndFencingsOf(view)
     .filter(fault => fault.node === node && fault.effect !== 'unharmed' && fault.effect !== 'upgraded')
     .map(fault => ({ from: fault.began, to: fault.phases['proven-healed'] ?? ended(fault) }))
   const minorities = (byMajority(view) ? minoritiesOf(view) : []).filter(

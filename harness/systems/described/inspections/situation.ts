@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
+import { fencingsOf } from '../../../checks/analysis/fencings.ts'
 import { isDown } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import type { Effect } from '../../../history/history.ts'
@@ -31,9 +32,13 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
   if (active.length === 0) return undefined
   const effectsOn = (node: string): Effect[] =>
     active.flatMap(fault => (fault.node === node && fault.effect !== 'unharmed' ? fault.effect : []))
+  // A fenced node may have booted without its cluster services.
+  const fenced = fencingsOf(view).flatMap(({ node, by }) => (active.some(({ began }) => began < by) ? node : []))
   const minorities = byMajority(view) ? minoritiesOf(view).filter(({ to }) => to === Infinity) : []
   const inMinority = new Set(minorities.flatMap(({ nodes }) => nodes.map(({ node }) => node)))
-  const reachable = nodesOf(view).filter(node => !effectsOn(node).some(one => isDown(one) || one === 'cut-off'))
+  const reachable = nodesOf(view).filter(
+    node => !fenced.includes(node) && !effectsOn(node).some(one => isDown(one) || one === 'cut-off'),
+  )
   const inMajority = reachable.filter(node => !inMinority.has(node))
   const { faults, steps } = evidenceOf(view)
   const changed = faults.at(-1)?.t ?? t

@@ -31,6 +31,11 @@ export function forEachService(check: Check, { faultedAlike = false } = {}): Che
   return { ...check, judge, brokenIn } as PrimaryCheck
 }
 
+/** The history with only the endpoints of the first service, whose primary `onNodes.isPrimary` names. */
+export function firstServiceView(view: ScenarioView): ScenarioView {
+  return serviceViews(view)[0]?.view ?? view
+}
+
 const serviceViews = memoized((view): ServiceView[] => {
   const { run } = view
   const services: unknown = run?.target?.services
