@@ -17,6 +17,7 @@ import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode, thoseThatRun } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
+import { askSurvivors } from './fencing/ask-survivors.ts'
 import { askNodes, holdsService, withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
@@ -180,7 +181,7 @@ export class Described implements ClusterDriver, ServiceFaults {
         within: this.timeouts.held,
         every: '500ms',
         look: async signal => {
-          const { holding, explained } = await this.holding(by, signal)
+          const { holding, explained } = await this.holding(by, signal, this.#service, askSurvivors)
           return {
             value: holding,
             satisfied: holding.length === 1,
@@ -211,8 +212,9 @@ export class Described implements ClusterDriver, ServiceFaults {
     asked: readonly ClusterNode[],
     signal: AbortSignal,
     service = this.#service,
+    ask: typeof askSurvivors = askNodes,
   ): Promise<{ holding: ClusterNode[]; explained: (observed: string) => string }> {
-    const words = await askNodes(this.cluster.access, signal, asked)
+    const words = await ask(this.cluster.access, signal, asked)
     const silent = words.find(([, word]) => holdsService(word, service) === null)
     if (silent) throw new Error(withFailures(`\`isPrimary\` gave no answer on ${silent[0]}`, [silent]))
     const holding = words.flatMap(([name, word]) => (holdsService(word, service) ? [this.cluster.node(name)] : []))
@@ -228,7 +230,7 @@ export class Described implements ClusterDriver, ServiceFaults {
       within: this.timeouts.held,
       every: '500ms',
       look: async signal => {
-        const { holding, explained } = await this.holding(by, signal, service)
+        const { holding, explained } = await this.holding(by, signal, service, askSurvivors)
         const elsewhere = await Promise.allSettled(
           holding.length > 0 ? [] : others.map(node => this.holding([node], signal, service)),
         )

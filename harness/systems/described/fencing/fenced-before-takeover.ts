@@ -29,7 +29,7 @@ export const fencedBeforeTakeover: Check = {
   statement: 'Another node takes over only after the old primary was fenced, lost power or stepped down.',
   bounds: [],
   tolerances: [seenLate, ...samplingTolerances],
-  needs: ['fencing', 'holder', 'recorder'],
+  needs: ['fencing', 'recorder'],
   optIn: true,
   applies: view => evidenceOf(view).samples.has('flight') && fencingsOf(view).length > 0,
   judge(view) {

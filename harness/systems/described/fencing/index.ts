@@ -5,6 +5,7 @@ import type { SampleEvent } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import type { Lane } from '../../../presentation.ts'
 import { powerProbe, readBoot, type PowerSample } from '../../../probes/boot.ts'
+import { ofThePrimary } from '../checks/needing.ts'
 import type { Feature } from '../feature.ts'
 import type { DescribedTarget } from '../target.ts'
 import { fencedBeforeTakeover } from './fenced-before-takeover.ts'
@@ -18,7 +19,7 @@ export const fencing: Feature = {
   noted: ({ promises: guarantees }) => (guarantees.includes('always-fences') ? { alwaysFences: true } : {}),
   trials: target => (fences(target) ? [{ key: 'guarantees.fencing', see: tryNoticing }] : []),
   presenters: { [powerProbe]: present },
-  checks: [fencedBeforeTakeover, noHealthyNodeFenced, noMutualFencing],
+  checks: [ofThePrimary(fencedBeforeTakeover, { faultedAlike: true }), noHealthyNodeFenced, noMutualFencing],
   rules: {
     [fencedBeforeTakeover.name]: losesThePrimary,
     [noHealthyNodeFenced.name]: () => true,
