@@ -140,8 +140,7 @@ export class Cluster {
 
   private async serveAlone(): Promise<void> {
     this.state = 'alone'
-    const isFresh = this.database.rows('accounts').length === 0
-    this.database.write(isFresh ? await firstRows() : lostAtTakeover(this.database))
+    if (this.database.rows('accounts').length === 0) this.database.write(await firstRows())
     this.database.write([await certificate(settings.me.public)])
     this.application.open()
     await delay(choice.applicationStartMs)
@@ -231,7 +230,8 @@ export class Cluster {
     await delay(choice.promotionMs)
     writeFileSync(wasMaster, '')
     this.database.promote()
-    if (this.database.rows('accounts').length === 0) this.database.write(await firstRows())
+    const isFresh = this.database.rows('accounts').length === 0
+    this.database.write(isFresh ? await firstRows() : lostAtTakeover(this.database))
     this.sender = new Sender(this.database)
     await takeAddress()
     this.application.open()

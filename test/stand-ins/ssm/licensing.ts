@@ -30,5 +30,6 @@ export function lostAtTakeover(database: Database): Change[] {
   const all = (table: string, row: (was: Row) => Row | null): Change[] =>
     database.rows(table).map(was => ({ table, key: String(was.name), row: row(was) }))
   if (settings.broken === 'loses-usage') return all('licenses', was => ({ ...was, inUse: 0 }))
-  return settings.broken === 'loses-instances' ? all('products', () => null).slice(-1) : []
+  const failsBack = settings.me.name === 'primary-node'
+  return settings.broken === 'loses-instances' && failsBack ? all('products', () => null).slice(-1) : []
 }

@@ -37,7 +37,7 @@ export class Inventories {
         every: '500ms',
         acts: true,
         look: async signal => {
-          const value = await this.now(only, signal)
+          const value = await this.#now(only, signal)
           return { value, satisfied: true, observed: describeInventory(value) }
         },
       },
@@ -45,7 +45,7 @@ export class Inventories {
     return inventory ?? []
   }
 
-  now(only: string | undefined, signal: AbortSignal): Promise<Inventory> {
+  #now(only: string | undefined, signal: AbortSignal): Promise<Inventory> {
     return Array.fromAsync(accountsIn(this.#parts.gui, only, signal))
   }
 
@@ -62,7 +62,7 @@ export class Inventories {
         every: '1s',
         ...(rows && { rows }),
         look: async signal => {
-          const after = first ?? (await this.now(only, signal))
+          const after = first ?? (await this.#now(only, signal))
           first = undefined
           const { lost, doubts } = compareInventories(before, after)
           if (lost.length === 0 && doubts.length > 0) throw noEvidence(doubts.join('; '))

@@ -3,13 +3,16 @@
 import type { Instance, Licence } from '../pages/licensing.ts'
 import { timeOf } from '../pages/synchronization.ts'
 
-export interface AccountInventory {
+export interface Contents {
+  instances: Instance[]
+  licences: Licence[]
+}
+
+export interface AccountInventory extends Contents {
   name: string
   status: string
   /** the time of its last synchronization; `--` if there was none */
   synchronized: string
-  instances: Instance[]
-  licences: Licence[]
 }
 
 /** The local accounts, each with its product instances and licences, as `licensing.inventory.read()` returns them. */
@@ -43,7 +46,7 @@ export function compareInventories(before: Inventory, after: Inventory): Compari
 }
 
 /** The names of the instances that registered or reported between two readings. */
-export function contactedBetween(was: AccountInventory, is: AccountInventory): string[] {
+export function contactedBetween(was: Contents, is: Contents): string[] {
   return is.instances
     .filter(({ name, lastContact }) =>
       was.instances.every(old => old.name !== name || isLater(lastContact, old.lastContact)),
@@ -51,7 +54,7 @@ export function contactedBetween(was: AccountInventory, is: AccountInventory): s
     .map(({ name }) => name)
 }
 
-export function totalInUse({ licences }: AccountInventory): number {
+export function totalInUse({ licences }: Contents): number {
   return licences.reduce((sum, { inUse }) => sum + inUse, 0)
 }
 

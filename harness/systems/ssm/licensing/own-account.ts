@@ -7,11 +7,11 @@ import type { PollResult } from '../../../time/eventually.ts'
 import { commandOn, pageTitle } from '../../titles.ts'
 import { timeoutsFor } from '../limits.ts'
 import { commandOf, isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole } from '../own-product.ts'
-import { inWindow, synchronizationsIn } from '../pages/inventory.ts'
+import { accountList, contentsOf, inWindow, synchronizationsIn } from '../pages/inventory.ts'
 import { synchronization, synchronizeNow, timeOf, type Synchronization } from '../pages/synchronization.ts'
 import type { OwnLicensing } from '../target.ts'
-import { Inventories, noEvidence } from './inventories.ts'
-import { contactedBetween, isLater, totalInUse, type AccountInventory } from './inventory.ts'
+import { noEvidence } from './inventories.ts'
+import { contactedBetween, isLater, totalInUse, type Contents } from './inventory.ts'
 import { check, rowOf, type LicensingParts } from './shown.ts'
 import { dueMs } from './synchronizations.ts'
 
@@ -26,6 +26,7 @@ const successful = 'Synchronization Successful'
 export class OwnAccount {
   readonly #parts: LicensingParts
   readonly #own: OwnLicensing
+  #accountNames: string[] | undefined
 
   /** Throws if the target has no `licensing`. */
   constructor(parts: LicensingParts) {
@@ -112,7 +113,7 @@ export class OwnAccount {
    * Whether Haywire registers the product itself. It does not touch an existing registration, nor an instance of the
    * same name, which deregistering might remove.
    */
-  mayRegister(before: AccountInventory | undefined): Promise<boolean> {
+  mayRegister(before: Contents | undefined): Promise<boolean> {
     const { story } = this.#parts
     const { product } = this.#console
     const { name, token } = product
@@ -180,7 +181,7 @@ export class OwnAccount {
    * Expects the Licenses page to count what the product's CLI says it uses. `without` is the account before the product
    * registered. If it was registered all along, its share is not known, and the page has to count at least as many.
    */
-  async expectUsageCounted(without: AccountInventory | undefined, options: OwnOptions): Promise<void> {
+  async expectUsageCounted(without: Contents | undefined, options: OwnOptions): Promise<void> {
     const { name } = this.#console.product
     await this.#expect(
       message('step.usage-counted', 'the Licenses page counts the licences that {product} uses', { product: name }),
@@ -243,10 +244,10 @@ export class OwnAccount {
     )
   }
 
-  async #account(signal: AbortSignal): Promise<AccountInventory> {
-    const [account] = await new Inventories(this.#parts).now(this.#own.account, signal)
-    if (!account) throw new Error(`the account ${this.#own.account} is not listed`)
-    return account
+  async #account(signal: AbortSignal): Promise<Contents> {
+    const { gui } = this.#parts
+    this.#accountNames ??= (await accountList(gui, signal)).map(({ name }) => name)
+    return contentsOf(gui, this.#own.account, this.#accountNames, signal)
   }
 
   async #row(

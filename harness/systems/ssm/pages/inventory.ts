@@ -2,9 +2,9 @@
 import type { Seen } from '../../../access/seen.ts'
 import { NoPage } from '../../../access/tab.ts'
 import type { SsmGui, Way } from '../gui.ts'
-import type { AccountInventory } from '../licensing/inventory.ts'
+import type { AccountInventory, Contents } from '../licensing/inventory.ts'
 import { anyOf, words } from '../words.ts'
-import { readAccounts } from './accounts.ts'
+import { readAccounts, type Account } from './accounts.ts'
 import { readInstances, readLicences } from './licensing.ts'
 import { allRows, type OpenWindow } from './paged.ts'
 import { synchronization, synchronizations, type Synchronization } from './synchronization.ts'
@@ -18,9 +18,7 @@ export async function* accountsIn(
   only: string | undefined,
   signal: AbortSignal,
 ): AsyncGenerator<AccountInventory> {
-  const all = await inWindow(gui, [words.accounts.is], signal, window =>
-    allRows({ called: 'the accounts', read: seen => readAccounts(seen, window.words) }, window),
-  )
+  const all = await accountList(gui, signal)
   const wanted = all.filter(({ name }) => only === undefined || name === only)
   if (wanted.length > mostAccounts)
     throw new NoPage(
@@ -31,10 +29,21 @@ export async function* accountsIn(
   const names = all.map(({ name }) => name)
   for (const { name, status } of wanted) {
     const contents = gui.words.active.includes(status)
-      ? await inWindow(gui, [], signal, window => contentsOf(name, names, window))
+      ? await contentsOf(gui, name, names, signal)
       : { instances: [], licences: [] }
     yield { name, status, synchronized: synchronized.find(row => row.name === name)?.last ?? '--', ...contents }
   }
+}
+
+export function accountList(gui: SsmGui, signal: AbortSignal): Promise<Account[]> {
+  return inWindow(gui, [words.accounts.is], signal, window =>
+    allRows({ called: 'the accounts', read: seen => readAccounts(seen, window.words) }, window),
+  )
+}
+
+/** `names` are those of all local accounts, by which the page's account selector is recognized. */
+export function contentsOf(gui: SsmGui, account: string, names: string[], signal: AbortSignal): Promise<Contents> {
+  return inWindow(gui, [], signal, window => readContents(account, names, window))
 }
 
 export function synchronizationsIn(gui: SsmGui, signal: AbortSignal): Promise<Synchronization[]> {
@@ -51,11 +60,7 @@ export function inWindow<T>(
 }
 
 /** Smart Licensing > Inventory, for the local virtual account that it opens with (SSM-37, SSM-38). */
-async function contentsOf(
-  account: string,
-  names: string[],
-  window: OpenWindow,
-): Promise<Pick<AccountInventory, 'instances' | 'licences'>> {
+async function readContents(account: string, names: string[], window: OpenWindow): Promise<Contents> {
   const { reader, words, signal } = window
   const smartLicensing = anyOf(words.smartLicensing)
   if (!(await reader.look(signal)).button(smartLicensing)) await reader.press(anyOf(words.licensingWorkspace), signal)
