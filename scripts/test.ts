@@ -1,5 +1,5 @@
-// `npm test`: runs the code checks, unit tests and contract tests, then the smoke tests on each twin and on a generic
-// cluster.
+// `npm test`: runs the code checks, unit tests and contract tests, then the smoke tests on each twin and on two
+// generic clusters.
 import { script } from './stages.ts'
 import { gravest, type ExitCode } from '../app/exit.ts'
 import { twins } from '../app/targets/twins.ts'
@@ -22,6 +22,8 @@ import { countScenarios, sum, type Counts } from './summary.ts'
 const products = Object.keys(twins)
 /** A generic cluster, for which Haywire has no product code. */
 const example = { target: 'keepalived', asked: 'any/losses-in-a-row' }
+/** It fences a node that is slow to answer, so nothing runs beside it. */
+const fencing = { target: 'pacemaker', asked: 'any/cut-from-the-others' }
 
 /** Chromium drops its requests when a container starts, so these contracts run with nothing beside them. */
 const withBrowser = ['expressway']
@@ -44,6 +46,7 @@ await script(async () => {
   await Promise.allSettled(together)
   let counts = sum(checked, ...(await Promise.all(together)))
   counts = sum(counts, await checkLabs(name => withBrowser.includes(name)), await checkFleet())
+  counts = sum(counts, await runOn(fencing.target, fencing.asked))
   for (const twin of products) counts = sum(counts, await runOn(twin, '--short'))
   // Use the scenarios' most severe exit code. Any other failure exits 1.
   return { code: gravest(codes) || Math.min(counts.failed, 1), counts }
@@ -55,7 +58,10 @@ async function installAll(): Promise<number> {
 }
 
 async function buildAll(machine: Promise<number>): Promise<number> {
-  return (await machine) || buildImages(...new Set([...Object.values(contractLabs), ...products, example.target]))
+  return (
+    (await machine) ||
+    buildImages(...new Set([...Object.values(contractLabs), ...products, example.target, fencing.target]))
+  )
 }
 
 /** Installs the test programs first, so that no unit test is skipped for a package that is still being installed. */
