@@ -10,7 +10,6 @@ export default ssmScenario(
   'ssm/failovers-while-products-report',
   {
     title: 'Planned and unplanned failover within a minute, as products report and register: each licence counted once',
-    smoke: true,
     covers: [],
     checks: [
       ...underLoad,

@@ -18,7 +18,6 @@ export default ssmScenario(
   'ssm/isolation-of-the-active',
   {
     title: 'Active server isolated from all networks: it steps down before the standby takes over, then rejoins',
-    smoke: true,
     covers: ['SSM-55'],
     checks: [
       ...underLoad,
