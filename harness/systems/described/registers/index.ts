@@ -32,6 +32,7 @@ export const registers: Feature = {
       key: 'clientCommands.set',
       after: 'clientCommands.get',
       asks: 'Client command that stores $HAYWIRE_VALUE under $HAYWIRE_NAME, replacing any earlier value (not run now)',
+      usual: () => '',
     },
   ],
   trials,
