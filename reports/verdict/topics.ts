@@ -3,7 +3,7 @@
 /** By a pattern for the check's id, the most important first. */
 const topics: [id: RegExp, topic: string][] = [
   [/^no-acknowledged-[a-z-]+-lost$/, 'data loss'],
-  [/^(one-[a-z-]+-at-a-time|business-vms-run-once)$/, 'split brain'],
+  [/^(one-[a-z-]+-at-a-time|business-vms-run-once|one-side-serves)$/, 'split brain'],
   [/^(minority-holds-nothing|no-write-without-quorum)$/, 'quorum'],
   [/^(fenced-before-takeover|no-healthy-node-fenced|no-mutual-fencing)$/, 'fencing'],
   [/^(gives-up-before-takeover|service-is-held)$/, 'failover'],

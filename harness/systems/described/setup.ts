@@ -33,7 +33,7 @@ const asks: SetupQuestion<DescribedTarget>[] = [
   },
   {
     key: 'activeActive',
-    asks: 'Active-active: `true` if all nodes serve at once; the next command then tells if a node accepts writes (optional)',
+    asks: 'Active-active: `true` if all nodes serve at once; a node that accepts writes counts as primary (optional)',
     unless: ['services'],
     usual: nothing,
   },

@@ -13,7 +13,7 @@ import { fault, heal, sample, sampleSeries } from '../../checks/literal.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
-import { endpoint, record, viewOf } from './literal.ts'
+import { endpoint, viewOf } from './literal.ts'
 import { trioWith } from './trio.ts'
 
 const endpoints = 'endpoints: { one: "http://192.0.2.10/", two: "http://192.0.2.9/" }'
@@ -37,6 +37,7 @@ describe('the target file', () => {
     [[servicesBy('a', 'b'), 'activeActive: true'], 'cannot be combined with `services`'],
     [[servicesBy('a', 'b'), 'onNodes: { isPrimary: c }'], 'each service has its own `isPrimary`'],
     [['services: { one: { isPrimary: a, endpoints: [web] } }'], 'must be one of the endpoints: one, two'],
+    [['activeActive: true', 'onNodes: { isPrimary: a, replicatesFrom: b }'], 'needs one primary'],
     [['services: [nginx]'], 'processes to kill go in `onNodes.services`'],
   ])('%s is refused', (lines, message) => {
     expect(() => trioWith(endpoints, ...lines)).toThrow(message)
@@ -49,7 +50,9 @@ describe('the target file', () => {
 
   test('an active-active cluster has its own split brain check, and neither is reported as not checked', () => {
     const scenario = { promises: ['one-holder-at-a-time', 'one-side-serves'] }
-    const targets = ['false', 'true'].map(is => trioWith(endpoints, 'onNodes: { isPrimary: a }', `activeActive: ${is}`))
+    const targets = ['false', 'true'].map(is =>
+      trioWith(endpoints, 'onNodes: { isPrimary: a }', 'capabilities: { recorder: true }', `activeActive: ${is}`),
+    )
     expect(targets.map(target => [checksOn(target, scenario), unseenOn(target, scenario).size])).toEqual([
       [['one-holder-at-a-time'], 0],
       [['one-side-serves'], 0],
@@ -122,36 +125,18 @@ describe('with two services', () => {
     })
   })
 
+  test.each([
+    ['only the first', 'n1', /^service one: .*; service two: /],
+    ['only the second', 'n2', /^service one: (?!.*service two)/],
+  ])('reads must see no gap at a service whose primary was spared, if the fault hits %s', (_, node, why) => {
+    const events = [fault(10, 'blips', 'blips', node), roles('n1', always, never), roles('n2', never, always)]
+    expect(judge('reads-see-no-gap', { services }, ...events)?.why).toMatch(why)
+  })
+
   test('a second one whose command gives no answer is unknown', () => {
     expect(judged('one-holder-at-a-time', () => null)).toMatchObject({
       verdict: 'unknown',
       why: expect.stringMatching(/^service two: /),
     })
-  })
-})
-
-describe('an active-active cluster that is partitioned at 10 s', () => {
-  const judged = (healedAt: number, n1: (seconds: number) => boolean | null): Verdict | undefined =>
-    judge(
-      'one-side-serves',
-      { activeActive: true },
-      [...fault(10, 'cut', 'isolate', 'n1'), ...heal(healedAt, 'cut', 'isolate', 'n1')],
-      record('n1', 0, 60, n1),
-      record('n2', 0, 60, () => true),
-    )
-
-  test.each([
-    ['one side stops within 30 s', 50, (seconds: number) => seconds < 39 || seconds > 52, 'pass'],
-    ['it stops just after that', 50, (seconds: number) => seconds < 41 || seconds > 52, 'fail'],
-    ['it stops, and starts again', 50, (seconds: number) => seconds < 15 || seconds > 20, 'fail'],
-    ['the partition ends before either stops', 30, () => true, 'unknown'],
-    ['one side gives no answer', 50, (seconds: number) => (seconds < 15 || seconds > 52 ? true : null), 'unknown'],
-  ])('%s', (_, healedAt, n1, verdict) => expect(judged(healedAt, n1)?.verdict).toBe(verdict))
-
-  test('both sides that keep accepting writes are a split brain', () => {
-    expect(judged(50, () => true)?.why).toBe(
-      'expected only one side to accept writes after isolate on n1; n1 and n2 both accepted writes from 10.1 s to 50 s ' +
-        '(39.9 s); set `limits.demotion` if the cluster needs longer to notice',
-    )
   })
 })

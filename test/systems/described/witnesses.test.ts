@@ -16,7 +16,8 @@ const web = 'endpoints: { web: "http://NODE/" }'
 
 test('only the nodes that serve have endpoints of their own, and `nodes` limits them further', () => {
   const target = trioWith(
-    'endpoints: { web: "http://NODE/", admin: { url: "tcp://NODE:81", nodes: [n2] }, cli: { command: ask $HAYWIRE_NODE } }',
+    'endpoints: { web: "http://NODE/", admin: { url: "tcp://NODE:81", nodes: [n2] }, ' +
+      'cli: { command: ask $HAYWIRE_NODE } }',
   )
   expect(notedEndpoints(target).map(({ name, node }) => `${name} ${node}`)).toEqual([
     'web n1',

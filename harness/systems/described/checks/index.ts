@@ -65,7 +65,7 @@ export const describedChecks: Check[] = [
       writes: records,
       mayBeDeposed: true,
     }),
-    { faultedAlike: true },
+    { except: 'spared' },
   ),
   needing(
     'holder',
@@ -129,7 +129,7 @@ export const describedChecks: Check[] = [
     writes: records,
   }),
   recoveryInterruptsNobody({ door: endpoint, doors: endpoints, writes: records }),
-  forEachService(readsSeeNoGap({ door: 'the endpoints', doors: endpoints }), { faultedAlike: true }),
+  forEachService(readsSeeNoGap({ door: 'the endpoints', doors: endpoints }), { except: 'hit' }),
   writesStallShorterThanLimit({
     statement: 'Writes never stall for longer than the limit.',
     writes: records,

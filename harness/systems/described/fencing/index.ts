@@ -19,7 +19,7 @@ export const fencing: Feature = {
   noted: ({ promises: guarantees }) => (guarantees.includes('always-fences') ? { alwaysFences: true } : {}),
   trials: target => (fences(target) ? [{ key: 'guarantees.fencing', see: tryNoticing }] : []),
   presenters: { [powerProbe]: present },
-  checks: [ofThePrimary(fencedBeforeTakeover, { faultedAlike: true }), noHealthyNodeFenced, noMutualFencing],
+  checks: [ofThePrimary(fencedBeforeTakeover, { except: 'spared' }), noHealthyNodeFenced, noMutualFencing],
   rules: {
     [fencedBeforeTakeover.name]: losesThePrimary,
     [noHealthyNodeFenced.name]: () => true,

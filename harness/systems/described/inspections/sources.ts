@@ -38,12 +38,15 @@ export class Sources {
     return output.text.length > mostCharacters ? { text: '', failure: tooMuch } : output
   }
 
-  /** The one node among these that is primary. Each group is asked only if the earlier ones have no primary. */
+  /**
+   * The one node among these that is primary; in an active-active cluster, the first that accepts writes. Each group is
+   * asked only if the earlier ones have no primary.
+   */
   async primaryAmong(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
     for (const group of groups) {
       const words = await unnoted(() => askNodes(this.#access, signal, dataNodesOf(group)), signal)
       const [primary, other] = group.filter(({ name }) => words.some(([node, { holds }]) => node === name && holds))
-      if (primary) return other ? undefined : primary
+      if (primary) return other && !this.target.activeActive ? undefined : primary
     }
     return undefined
   }

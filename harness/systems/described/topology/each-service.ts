@@ -11,15 +11,17 @@ interface ServiceView {
   view: ScenarioView
 }
 
-/**
- * A scenario aims its faults at the first service. With `faultedAlike`, another service is judged only if the faults
- * hit its primary too, or spared both.
- */
-export function forEachService(check: Check, { faultedAlike = false } = {}): Check {
+/** A scenario aims its faults at the first service, and its checks assume that. They may treat another differently. */
+export interface ServiceOptions {
+  /** leaves out a service whose primary was hit while that of the first was spared, or the reverse */
+  except?: 'hit' | 'spared'
+}
+
+export function forEachService(check: Check, { except }: ServiceOptions = {}): Check {
   const judge = (view: ScenarioView): Verdict => {
     const [first, ...others] = serviceViews(view)
     if (!first) return check.judge(view)
-    const judged = others.filter(other => !faultedAlike || wasFaulted(other.view) === wasFaulted(first.view))
+    const judged = others.filter(({ view: other }) => fateOf(other) !== except || fateOf(first.view) === except)
     return combined([first, ...judged].map(service => named(service.name, check.judge(service.view))))
   }
   if (!isPrimaryCheck(check)) return { ...check, judge }
@@ -70,12 +72,13 @@ function intervalOf(service: string, { previous, next, to, views }: Interval): I
 }
 
 /** Whether a fault began on a node while it was the primary. */
-function wasFaulted(view: ScenarioView): boolean {
+function fateOf(view: ScenarioView): ServiceOptions['except'] {
   const { held } = primaries(view)
-  return faultsOf(view).some(
+  const isHit = faultsOf(view).some(
     ({ node, effect, began }) =>
       effect !== 'unharmed' && held.get(node)?.findLast(({ end, value }) => end <= began && value !== undefined)?.value,
   )
+  return isHit ? 'hit' : 'spared'
 }
 
 function named<Reason extends Pick<Verdict, 'why' | 'short' | 'told'>>(service: string, reason: Reason): Reason {

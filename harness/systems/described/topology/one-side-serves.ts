@@ -15,7 +15,7 @@ import { primaries } from '../checks/readings.ts'
 const usualNoticeMs = 30_000
 
 const timeToNotice: Tolerance = {
-  name: 'time-to-notice',
+  name: 'time-to-notice-a-partition',
   allows: 'both sides of a partition that accept writes for `limits.demotion`; without that limit, for 30 s',
   reason: 'Every node accepts writes before the partition, and learns of it only by a timeout.',
 }
@@ -26,8 +26,8 @@ export const oneSideServes: Check = {
   statement: 'In an active-active cluster, at most one side of a partition keeps accepting writes.',
   bounds: ['giveUpMs'],
   tolerances: [timeToNotice, ...samplingTolerances],
-  needs: ['active-active', 'primary'],
-  optIn: true,
+  needs: ['primary', 'recorder'],
+  unless: 'standby',
   applies: () => false,
   judge(view) {
     const { held, limitMs, missing, tolerated = [] } = primaries(view)

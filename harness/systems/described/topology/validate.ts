@@ -9,6 +9,7 @@ export function validate(target: DescribedTarget, wrong: Wrong): void {
   validateNodes(target, wrong)
   validateEndpoints(target, wrong)
   validateServices(target, wrong)
+  validateActiveActive(target, wrong)
 }
 
 function validateNodes({ nodes, onWitnesses }: DescribedTarget, wrong: Wrong): void {
@@ -26,6 +27,11 @@ function validateEndpoints({ nodes, doors: endpoints }: DescribedTarget, wrong: 
     for (const [index, node] of endpoint.nodes.entries())
       if (!names.includes(node)) wrong([...path, index], `must be one of the nodes that serve: ${names.join(', ')}`)
   }
+}
+
+function validateActiveActive({ activeActive, onNodes }: DescribedTarget, wrong: Wrong): void {
+  if (activeActive && onNodes.replicatesFrom !== undefined)
+    wrong(['onNodes', 'replicatesFrom'], 'needs one primary, so it cannot be combined with `activeActive`')
 }
 
 function validateServices({ services, activeActive, onNodes, doors }: DescribedTarget, wrong: Wrong): void {
