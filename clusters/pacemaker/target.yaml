@@ -42,7 +42,8 @@ checks:
     expect: partition with quorum
     primary: 'Promoted: \[ (\S+) \]'
   quorum-loss: { command: crm_mon -1, expect: partition WITHOUT quorum, when: no-quorum }
-guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
+guarantees:
+  [always-fences, minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
 limits: { convergence: 2min }
