@@ -18,3 +18,8 @@ RUN echo lab > /tmp/password \
 RUN ln -sf /usr/lib/postgresql/15/bin/psql /usr/bin/psql \
  && install -o hacluster -g haclient -m 600 /dev/null /var/lib/pacemaker/cib/cib.xml \
  && systemctl disable pcsd pcsd-ruby postgresql logd
+
+# PAF promotes the standby that has received the most WAL. A restarted PostgreSQL reports only the start of its current
+# WAL segment as received, so also count what it has replayed.
+RUN sed -i "s/= 'pg_last_wal_receive_lsn()'/= 'greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())'/" \
+      /usr/lib/ocf/resource.d/heartbeat/pgsqlms

@@ -1,0 +1,5 @@
+#!/bin/sh
+set -e
+cib=/var/lib/pacemaker/cib/cib.xml
+grep -q 'name="stonith-enabled" value="true"' $cib
+sed -i '/name="stonith-enabled"/s/"true"/"false"/' $cib
