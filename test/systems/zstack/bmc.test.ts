@@ -20,7 +20,7 @@ print(server.server_port, flush=True)
 server.serve_forever()`
 
 /** The engine's only container is running. Returns the commands that the engine received. */
-async function startEngine(socket: string): Promise<string[]> {
+async function startEngine(socket: string, frozen: boolean): Promise<string[]> {
   const orders: string[] = []
   let running = true
   const engine = createServer((request, response) => {
@@ -28,17 +28,20 @@ async function startEngine(socket: string): Promise<string[]> {
     if (request.method === 'POST') orders.push(what)
     if (what.startsWith('kill')) running = false
     if (request.url === '/containers/lab-node/start') running = true
-    response.end(JSON.stringify({ Id: 'silence', State: { Running: running } }))
+    response.end(JSON.stringify({ Id: 'silence', State: { Running: running, Paused: frozen } }))
   }).listen(socket)
   onTestFinished(() => void engine.close())
   await once(engine, 'listening')
   return orders
 }
 
-test('the node goes silent before it is off, and the BMC reports the real power state', async () => {
+test.each([
+  { how: 'a node goes silent before it is off', frozen: false, silencing: ['exec', 'start'] },
+  { how: 'a frozen node, which runs no command, loses power too', frozen: true, silencing: [] },
+])('$how, and the BMC reports the real power state', async ({ frozen, silencing }) => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-bmc-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const orders = await startEngine(join(folder, 'engine'))
+  const orders = await startEngine(join(folder, 'engine'), frozen)
   const server = spawn('python3', ['-B', '-c', program, bmc, join(folder, 'engine')], {
     stdio: ['ignore', 'pipe', 'ignore'],
   })
@@ -57,7 +60,7 @@ test('the node goes silent before it is off, and the BMC reports the real power 
   expect(await power.status(untilEnd())).toBe('off')
   await power.on(untilEnd())
   expect(await power.status(untilEnd())).toBe('on')
-  expect(orders).toEqual(['exec', 'start', 'kill?signal=SIGKILL', 'wait', 'start'])
+  expect(orders).toEqual([...silencing, 'kill?signal=SIGKILL', 'wait', 'start'])
 
   vi.stubEnv('BMC_PASSWORD', 'wrong')
   await expect(power.off(untilEnd())).rejects.toThrow('refuses the login of admin')
