@@ -6,7 +6,7 @@ import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overl
 import { atTime } from './analysis/say.ts'
 import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 
-/** A check that also judges a scenario that does not list it, or a target without its `needs`, if something happened. */
+/** If `alsoIf` is true, it also judges a scenario that does not list it, and a target without its `needs`. */
 export interface ReactiveCheck extends Check {
   alsoIf(view: ScenarioView): boolean
 }
