@@ -3,6 +3,7 @@ import { AccessError, type Access } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import { NotObserved } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
+import { isOff } from '../leases/fenced-nodes.ts'
 
 /** A command that takes longer than this counts as hung, in ms. */
 const commandLimitMs = 20_000
@@ -64,11 +65,4 @@ export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proo
     if (error instanceof NotObserved) return { proven: false, why: error.message }
     throw error
   }
-}
-
-export async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
-  if (!access.target.power) return false
-  const { status, freezer } = access.power(node)
-  // A suspended machine keeps its memory, even if its driver reports it as off.
-  return (await status(signal)) === 'off' && !(await freezer?.frozen(signal).catch(() => false))
 }

@@ -1,12 +1,11 @@
 // Powers on the nodes that were switched off during a fault, as the journal lists them.
-import type { Access } from '../access.ts'
+import type { Access, Knock } from '../access.ts'
 import type { FaultKind } from '../fault.ts'
-import { isOff } from '../faults/on-node.ts'
-import { powerOffKind } from '../faults/power-off.ts'
 import { messageOf } from '../text/error-text.ts'
 import { limited } from '../time/deadline.ts'
+import { eventually, type PollResult } from '../time/eventually.ts'
 import { noted, openLeases, type Healer, type Journal } from './journal.ts'
-import { faultLimitMs, inspectionTimeoutMs } from './limits.ts'
+import { bootLimitMs, faultLimitMs, inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 
 export interface FencedNodes {
@@ -54,9 +53,24 @@ export async function powerOn(
 /** Rejects unless the node's SSH server answers within the time of a boot. */
 export async function awaitBoot(node: string, access: Access, signal?: AbortSignal): Promise<void> {
   using limit = limited(faultLimitMs(access.target), signal)
-  const context = { access, lease: '', deadlineMs: 0, signal: limit.signal, armed: () => undefined }
-  const proof = await powerOffKind.proveHealed({}, node, context)
-  if (!proof.proven) throw new Error(proof.why)
+  const observe = async (until: AbortSignal): Promise<PollResult<Knock>> => {
+    const knock = await access.knock(node, { withinMs: 500, signal: until })
+    // A fence action that was still under way has switched it off again.
+    if (knock === 'silent' && (await isOff(node, access, until))) await access.power(node).on(until)
+    return { value: knock, satisfied: knock === 'accepts', observed: 'its SSH port accepts no connections' }
+  }
+  await eventually(`${node} has booted`, observe, {
+    within: `${bootLimitMs(access.target)}ms`,
+    every: `${powerEveryMs(access.target)}ms`,
+    signal: limit.signal,
+  })
+}
+
+export async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
+  if (!access.target.power) return false
+  const { status, freezer } = access.power(node)
+  // A suspended machine keeps its memory, even if its driver reports it as off.
+  return (await status(signal)) === 'off' && !(await freezer?.frozen(signal).catch(() => false))
 }
 
 export function sayNotBack(node: string, error: unknown): string {

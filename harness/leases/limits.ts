@@ -41,3 +41,8 @@ export function usualLength(effect: Effect, { power }: Pick<Target, 'power'>): D
   if (effect === 'unharmed') return '180min'
   return power?.driver === 'engine' ? '5min' : '30min'
 }
+
+/** How often to ask whether a silent node has power. A BMC is slow, and the cluster's fence agent needs it too. */
+export function powerEveryMs({ power }: Pick<Target, 'power'>): number {
+  return power?.driver === 'engine' ? 250 : 5000
+}

@@ -3,20 +3,17 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Effect, HistoryWriter, PowerEvent } from '../history/history.ts'
 import { message } from '../message.ts'
-import { bootProbe, powerProbe, readBoot, type Boot, type PowerSample } from '../probes/boot.ts'
-import { rounded } from '../probes/samples.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
+import { bootProbe, powerProbe, readBoot, type Boot, type PowerSample } from './boot.ts'
 import { awaitBoot, powerOn, sayNotBack, type FencedNodes } from './fenced-nodes.ts'
 import { noted, type PowerPhase } from './journal.ts'
-import { inspectionTimeoutMs } from './limits.ts'
+import { inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 
 const bootEveryMs = 1000
 /** A node that answers has power, so its power driver is asked only after this much silence. */
 const usualSilentMs = 1500
-/** A BMC is slow, and the cluster's fence agent needs it at the same time. */
-const powerEveryMs = { engine: 250, other: 5000 }
 /** A node that is found off this soon after the last heal may have gone off before it: two polls of a BMC. */
 const noticedWithinMs = 10_000
 
@@ -87,8 +84,7 @@ export class PowerWatch implements Disposable {
         if (power) this.#journal(node, lastSeen(node) > -Infinity ? 'on' : 'left')
         void this.#repeat(bootEveryMs, () => this.#lookAtBoot(node))
         void this.#repeat(bootEveryMs, async () => node.state !== 'up' && this.#draw(node, node.state))
-        if (power)
-          void this.#repeat(powerEveryMs[power.driver === 'engine' ? 'engine' : 'other'], () => this.#lookAtPower(node))
+        if (power) void this.#repeat(powerEveryMs({ power }), () => this.#lookAtPower(node))
       }),
     )
   }
@@ -302,7 +298,7 @@ export class PowerWatch implements Disposable {
   }
 
   #record({ name }: WatchedNode, { after, ...event }: Omit<PowerEvent, 'type' | 'node'>): void {
-    noted(() => this.#parts.history.append({ type: 'power', node: name, after: rounded(after), ...event }))
+    noted(() => this.#parts.history.append({ type: 'power', node: name, after: Number(after.toFixed(3)), ...event }))
   }
 
   #draw({ name }: WatchedNode, state: PowerSample['state'], t = this.#now): void {

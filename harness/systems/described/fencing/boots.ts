@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../../check.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
-import { bootProbe } from '../../../probes/boot.ts'
+import { bootProbe } from '../../../leases/boot.ts'
 
 /** One finding for each node whose boot is not known at both ends of the scenario, unless it was left off. */
 export function unknownBoots(view: ScenarioView, nodes = nodesOf(view)): Finding[] {
