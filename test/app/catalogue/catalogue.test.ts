@@ -19,7 +19,7 @@ import type { TargetNode } from '../../../harness/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../systems/described/pair.ts'
-import { faults } from './target-for.ts'
+import { complete } from './target-for.ts'
 
 const all = await catalogue()
 const checksOf = (system: string): string[] => systems[system]!.checks.map(({ name }) => name)
@@ -30,6 +30,7 @@ const able = {
   nodes: Array.from({ length: 6 }, (_, index) => ({
     ...(memoryTarget.nodes[0] as TargetNode),
     name: `node-${index}`,
+    site: `site-${index}`,
     ...byKey,
     addresses: { public: '10.0.0.1', management: '10.0.1.1', storage: '10.0.2.1', data: '10.0.3.1' },
   })),
@@ -41,9 +42,10 @@ const able = {
   businessVms: 'all',
   web: { domain: 'apolo.local' },
   sip: {},
-  onNodes: pair.onNodes,
+  onNodes: complete.onNodes,
+  promises: complete.promises,
   onThisHost: pair.onThisHost,
-  faults,
+  faults: complete.faults,
   alone: true,
   ownMemory: true,
   small: true,

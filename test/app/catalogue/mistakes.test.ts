@@ -10,7 +10,7 @@ import { twinOf } from '../../../app/targets/twins.ts'
 import type { Target } from '../../../harness/target.ts'
 import { pair } from '../../systems/described/pair.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
-import { faults } from './target-for.ts'
+import { complete } from './target-for.ts'
 
 const served = 'await t.expectServed(t.cluster.nodes)'
 const injecting = (fault: string): string => `await using _ = await t.cluster.inject(${fault}); ${served}`
@@ -155,8 +155,7 @@ test.each(['described', 'ssm', 'zstack', 'expressway'])(
     const loaded = await Promise.all(readdirSync(folder).map(name => ownScenario(join(folder, name))))
     const scenarios = loaded.flatMap(each => each ?? []).filter(scenario => scenario.system === system)
     expect(scenarios).not.toEqual([])
-    const onNodes = { ...pair.onNodes, services: ['nginx'], stop: 'true', start: 'true' }
-    const target = system === 'described' ? { ...pair, onNodes, faults } : twinOf(system).described()
+    const target = system === 'described' ? complete : twinOf(system).described()
     // Without its needs, no scenario is skipped.
     const unskipped = scenarios.map(each =>
       system === 'described' && !each.needs.includes('upgrade') ? { ...each, needs: [] } : each,

@@ -1,4 +1,5 @@
 // Which checks and limits each disruption gets on each system. A change to the snapshot changes verdicts.
+import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { isForAny, perSystem } from '../../../app/catalogue/per-system.ts'
@@ -43,7 +44,16 @@ test.each(Object.keys(systems))('%s judges each value of `befalls` as the releas
 
 test('each shipped scenario for any cluster is judged as one of those values', () => {
   const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [system, checks, limits]
-  for (const shipped of shippedForAny) expect(released.map(judged)).toContainEqual(judged(shipped))
+  const others = shippedForAny.filter(
+    shipped => !released.some(each => isDeepStrictEqual(judged(each), judged(shipped))),
+  )
+  // `befalls` has no value for these.
+  expect(others.map(({ id }) => id).toSorted()).toEqual([
+    'any/boot-while-partitioned',
+    'any/site-loss',
+    'any/site-partition',
+    'any/two-node-failure',
+  ])
 })
 
 test('no disruption goes without the checks for data loss, recovery and proven faults', () => {

@@ -2,14 +2,22 @@
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { variantFor } from '../../../app/targets/variant.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
+import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 import type { Target } from '../../../harness/target.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { clusterOf, pair } from '../../systems/described/pair.ts'
 
-export const faults = { switchover: { do: ':' }, own: { do: ':', prove: ':', undo: ':' } }
+const faults = { switchover: { do: ':' }, own: { do: ':', prove: ':', undo: ':' } }
+
+/** A generic cluster that has everything that the shipped scenarios need. */
+export const complete = {
+  ...clusterOf('a', 'a', 'b'),
+  onNodes: { ...pair.onNodes, wipe: ':', isEmpty: ':' },
+  faults,
+} as DescribedTarget
 
 /** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */
 export function targetFor(scenario: CatalogueEntry): Target {
-  if (scenario.system === pair.system) return { ...pair, faults } as Target
+  if (scenario.system === pair.system) return complete
   const twin = twinOf(scenario.system)
   return twin.described(variantFor(twin, [scenario]))
 }
