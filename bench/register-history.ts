@@ -29,12 +29,9 @@ export function writeRegisterHistory(path: string, operations: number): void {
     const value = values.get(key) ?? null
     const f = isWrite ? registerOps.set : isFinal ? registerOps.finalGet : registerOps.get
     const operation = { type: 'op', id, client: 'registers', f, key, node: `node-${(id % nodes) + 1}` } as const
-    const [from, to] = [-1, 1].map(side => clients + id + (side * Math.random() * clients) / 2)
+    const [before = 0, after = 0] = [Math.random(), Math.random()].map(part => Math.round(part * clients * 500))
     const phase = isWrite && Math.random() < 0.001 ? 'info' : 'ok'
-    batch.push(
-      { t: from, ...operation, phase: 'invoke', ...(isWrite && { value }) },
-      { t: to, ...operation, phase, ...(!isWrite && { value }) },
-    )
+    batch.push({ t: clients + id - before / 1000, ...operation, phase, value, tookMs: (before + after) / 1000 })
     if (id % operationsPerWrite === 0) history.append(...batch.splice(0))
   }
   history.append(...batch, { t: operations + 2 * clients, ...scenario, phase: 'end' })

@@ -242,8 +242,10 @@ export type OpEvent = {
   id: number
   client: string
   f: string
-  /** the register that it writes or reads; absent for any other operation */
+  /** The register that it writes or reads. Such an operation has only its result event, and `t` is when it began. */
   key?: string
+  /** with `key`: how long it took */
+  tookMs?: number
   value?: unknown
   phase: 'invoke' | 'ok' | 'fail' | 'info'
   node?: string

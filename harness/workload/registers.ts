@@ -146,12 +146,11 @@ export class Registers {
   async #set(register: number, place: Place): Promise<boolean> {
     const { history, store } = this.#parts
     const value = `v${this.#writes.size + 1}`
-    const operation = this.#operation(registerOps.set, register, place)
-    const [sentT = 0] = history.append({ ...operation, phase: 'invoke', value })
+    const sentT = now(history.clock)
     const times = { sentT, acknowledgedT: Infinity }
     this.#writes.set(value, times)
     const answer = await store.set(this.#prefix + register, value, place)
-    history.append({ ...operation, ...answer })
+    this.#record({ t: sentT, f: registerOps.set, value, ...answer }, register, place)
     if (answer.phase === 'ok') times.acknowledgedT = now(history.clock)
     return answer.phase === 'ok'
   }
@@ -159,10 +158,9 @@ export class Registers {
   /** Returns undefined if the read failed. */
   async #get(f: string, register: number, place: Place): Promise<string | null | undefined> {
     const { history, store } = this.#parts
-    const operation = this.#operation(f, register, place)
-    history.append({ ...operation, phase: 'invoke' })
+    const t = now(history.clock)
     const answer = await store.get(this.#prefix + register, place)
-    history.append({ ...operation, ...answer })
+    this.#record({ t, f, ...answer }, register, place)
     if (answer.phase !== 'ok') return undefined
     const sentT = this.#writes.get(answer.value ?? '')?.sentT ?? -Infinity
     this.#newestRead.set(register, Math.max(sentT, this.#newestRead.get(register) ?? sentT))
@@ -174,9 +172,13 @@ export class Registers {
     return storedBy < (this.#newestRead.get(register) ?? -Infinity)
   }
 
-  #operation(f: string, register: number, place: Place): Omit<OpEvent, 't' | 'phase'> {
+  /** One event for each operation, not two, halves the time and memory that a long history takes. */
+  #record(result: Pick<OpEvent, 't' | 'f' | 'phase' | 'value' | 'error'>, register: number, place: Place): void {
+    const { history } = this.#parts
+    // Rounding up keeps the real end inside the recorded interval.
+    const tookMs = Math.ceil((now(history.clock) - result.t) * 1000) / 1000
     const id = (this.#operations += 1)
-    return { type: 'op', id, client: 'registers', f, key: String(register), ...(place && { node: place.name }) }
+    history.append({ type: 'op', id, client: 'registers', key: String(register), node: place?.name, ...result, tookMs })
   }
 }
 

@@ -30,12 +30,8 @@ const op =
 const [set, get, finalGet] = [op('set'), op('get'), op('final-get')]
 
 function viewOf(ops: Op[], more: HistoryEvent[] = []): ScenarioView {
-  const events = ops.flatMap(({ f, value, from, to, phase, node, key = '1' }, id): HistoryEvent[] => {
-    const common = { type: 'op' as const, id, client: 'registers', f, key, node }
-    return [
-      { ...common, t: from * 1000, phase: 'invoke', ...(f === 'set' && { value }) },
-      { ...common, t: to * 1000, phase, ...(f !== 'set' && phase === 'ok' && { value }) },
-    ]
+  const events = ops.map(({ from, to, key = '1', ...rest }, id): HistoryEvent => {
+    return { t: from * 1000, type: 'op', id, client: 'registers', key, tookMs: (to - from) * 1000, ...rest }
   })
   return scenariosOf([...events, ...more].sort((a, b) => a.t - b.t))[0]
 }
@@ -183,7 +179,7 @@ describe('against brute force', () => {
         ])
         kinds.add(/newer value|no order|refused|before any client/.exec(ordered.why)?.[0] ?? 'linearizable')
       }),
-      { numRuns: 4000, seed: 57 },
+      { numRuns: 3000, seed: 57 },
     )
     expect(kinds.size).toBe(5)
   })

@@ -27,7 +27,9 @@ export function floodsIn(
   const volumes = logs.flatMap(({ log, from, to, lines = 0, dropped, usualPerSecond }) => {
     if (usualPerSecond === undefined) return []
     const seconds = (to - from) / 1000
-    const operations = evidenceOf(view).ops.filter(({ t, phase }) => phase === 'invoke' && t >= from && t <= to)
+    const operations = evidenceOf(view).ops.filter(
+      ({ t, phase, key }) => (phase === 'invoke' || key !== undefined) && t >= from && t <= to,
+    )
     const usual = usualPerSecond * seconds
     const most = usual * allowed.timesUsual + seconds * allowed.morePerSecond + operations.length * allowed.perOperation
     const count = lines + dropped

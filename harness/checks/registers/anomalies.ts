@@ -20,14 +20,11 @@ export function staleReads(versions: Version[]): Anomaly[] {
     write => write.completed,
     write => write.invoked,
   )
-  return versions.flatMap(version => {
+  return versions.flatMap((version): Anomaly[] => {
     const stored = storedBy(version)
-    return version.reads.flatMap((read): Anomaly[] => {
-      const newer = newestBefore(read.invoked)
-      return newer && stored < newer.invoked
-        ? [{ kind: 'stale', last: read, proof: [originOf(version), newer, read] }]
-        : []
-    })
+    return version.reads
+      .filter(read => stored < (newestBefore(read.invoked)?.invoked ?? -Infinity))
+      .map(read => ({ kind: 'stale', last: read, proof: [originOf(version), newestBefore(read.invoked), read] }))
   })
 }
 
@@ -59,13 +56,13 @@ export function lostReads(versions: Version[]): Anomaly[] {
 
 /** Reads of a value that was never written, that was refused, or that was written only afterwards. */
 export function impossibleReads(versions: Version[]): Anomaly[] {
-  return versions.flatMap(({ write, value, reads }) =>
-    reads.flatMap((read): Anomaly[] => {
-      if (!write) return value === null ? [] : [{ kind: 'invented', last: read, proof: [read] }]
-      if (write.outcome === 'fail') return [{ kind: 'refused', last: read, proof: [write, read] }]
-      return read.completed < write.invoked ? [{ kind: 'early', last: read, proof: [read, write] }] : []
-    }),
-  )
+  return versions.flatMap(({ write, value, reads }): Anomaly[] => {
+    if (!write) return value === null ? [] : reads.map(read => ({ kind: 'invented', last: read, proof: [read] }))
+    const kind = write.outcome === 'fail' ? 'refused' : 'early'
+    return reads
+      .filter(read => kind === 'refused' || read.completed < write.invoked)
+      .map(read => ({ kind, last: read, proof: [write, read] }))
+  })
 }
 
 /**

@@ -33,7 +33,10 @@ export const linearizable: Check = {
   statement: 'Each read and write of a register appears to take effect at one instant between its request and answer.',
   judge: view =>
     judge(view, 'a linearizable history', versions => {
-      const plain = [...impossibleReads(versions), ...staleReads(versions)]
+      // An operation is recorded when it ends, so a run that was killed may lack the write of a value.
+      const isKilled = view.begin !== undefined && view.end === undefined
+      const impossible = impossibleReads(versions).filter(({ kind }) => !isKilled || kind !== 'invented')
+      const plain = [...impossible, ...staleReads(versions)]
       // A stale read is also a pair of unordered versions, but is easier to follow.
       return plain.length > 0 ? plain : unorderedVersions(versions)
     }),

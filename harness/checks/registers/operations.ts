@@ -38,7 +38,7 @@ export interface RegisterHistory {
 
 export const registersOf = memoized((view): RegisterHistory => {
   const odd: Finding[] = []
-  const operations = paired(evidenceOf(view).ops, odd)
+  const operations = operationsIn(evidenceOf(view).ops, odd)
   const registers = [...Map.groupBy(operations, ({ key }) => key).values()].map(all => versionsOf(all, odd))
   return { operations, registers, odd }
 })
@@ -59,41 +59,20 @@ export function storedBy(version: Version): number {
   return version.value === null ? -Infinity : (firstProof(version)?.completed ?? Infinity)
 }
 
-function paired(events: readonly OpEvent[], odd: Finding[]): RegisterOperation[] {
+function operationsIn(events: readonly OpEvent[], odd: Finding[]): RegisterOperation[] {
   const operations: RegisterOperation[] = []
-  const open = new Map<number, RegisterOperation>()
-  for (const { t, id, f, key, node, phase, value } of events) {
-    if (key === undefined) continue
-    const operation = open.get(id)
-    if (phase === 'invoke') {
-      // A line that is in the file twice is one event.
-      if (operation) continue
-      const written = typeof value === 'string' ? value : null
-      const begun: RegisterOperation = {
-        f,
-        key,
-        node,
-        invoked: t,
-        completed: Infinity,
-        outcome: 'info',
-        value: written,
-      }
-      if (isWrite(begun) && written === null) odd.push(finding(`the write of ${key} ${atTime(t)} has no value`, t))
-      else {
-        open.set(id, begun)
-        operations.push(begun)
-      }
-    } else if (operation) {
-      open.delete(id)
-      if (phase === 'ok' && !isWrite(operation)) {
-        if (typeof value !== 'string' && value !== null) {
-          odd.push(finding(`the read of ${key} ${atTime(t)} has no valid result`, t))
-          continue
-        }
-        operation.value = value
-      }
-      operation.outcome = phase
-      if (phase === 'ok') operation.completed = t
+  let previous: OpEvent | undefined
+  for (const event of events) {
+    const { t, id, f, key, node, phase, tookMs = NaN, value = null } = event
+    // A line that is in the file twice is one event.
+    if (key === undefined || (previous?.id === id && previous.t === t)) continue
+    previous = event
+    const hasValue = typeof value === 'string' || (value === null && !isWrite(event))
+    if (!hasValue || phase === 'invoke' || !(tookMs >= 0))
+      odd.push(finding(`the ${f} of register ${key} ${atTime(t)} has no valid result`, t))
+    else {
+      const completed = phase === 'ok' ? t + tookMs : Infinity
+      operations.push({ f, key, node, invoked: t, completed, outcome: phase, value })
     }
   }
   return operations
@@ -110,7 +89,7 @@ function versionsOf(operations: RegisterOperation[], odd: Finding[]): Version[] 
     if (!isWrite(operation)) version.reads.push(operation)
     else if (!version.write) version.write = operation
     else {
-      odd.push(finding(`${key} was set to the same value again ${atTime(invoked)}`, invoked))
+      odd.push(finding(`register ${key} was set to the same value again ${atTime(invoked)}`, invoked))
       return []
     }
   }

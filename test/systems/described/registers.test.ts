@@ -74,7 +74,7 @@ async function exercise({ folder, target, writer }: ReturnType<typeof withModule
   const store = (await writer.registers?.()) ?? expect.unreachable()
   const registers = new Registers({ target, run: 'r', history: new HistoryWriter(path, startClock()), journal, store })
   await registers.start(signal)
-  await vi.waitUntil(() => readdirSync(folder).includes('history.jsonl') && readHistory(path).length > 300, 60_000)
+  await vi.waitUntil(() => readdirSync(folder).includes('history.jsonl') && readHistory(path).length > 150, 60_000)
   await registers.stop()
   return { registers, view: () => scenariosOf(readHistory(path))[0], journal }
 }
