@@ -53,7 +53,9 @@ async function rateOfModule(patroni: DescribedTarget, signal: AbortSignal): Prom
     const history = new HistoryWriter(path, startClock())
     const load = new Workload({ target, run: 'bench', history, journal: new Journal(join(folder, 'journal')), writer })
     await load.start(signal)
-    await pause(seconds * 1000, undefined, { signal }).finally(() => load.stop(signal))
+    // After an abort, `stop` rejects.
+    await pause(seconds * 1000, undefined, { signal }).catch(() => undefined)
+    await load.stop(signal)
     const times = readHistory(path).flatMap(event => (event.type === 'op' && event.phase === 'ok' ? event.t : []))
     if (times.length < 2) throw new Error('the workload module wrote nothing')
     return (1000 * times.length) / ((times.at(-1) ?? 0) - (times[0] ?? 0))

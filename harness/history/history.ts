@@ -4,7 +4,7 @@ import type { NotedEndpoint } from '../endpoints/endpoint.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import type { LogLists } from '../logs.ts'
 import { messageBehind, type Message } from '../message.ts'
-import { linesOf } from './lines.ts'
+import { lastLineOf, linesOf } from './lines.ts'
 
 /** The limits that a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`, `loadPerSecond`. */
 export type LimitValues = Record<string, number>
@@ -417,8 +417,7 @@ export function readHistory(path: string, { after = 0 } = {}): HistoryEvent[] {
 
 /** Whether the file ends in the middle of a line, which `readHistory` leaves out. */
 export function hasTornLastLine(path: string): boolean {
-  let last = ''
-  for (const line of linesOf(path, 0)) last = line
+  const last = lastLineOf(path)
   return last.trim() !== '' && readLine(last).problem !== undefined
 }
 

@@ -14,6 +14,15 @@ export function* linesOf(path: string, after: number): Generator<string> {
   yield* linesFrom(file, after)
 }
 
+/** The text after the last line break. */
+export function lastLineOf(path: string): string {
+  using file = open(path)
+  let begin = 0
+  for (let offset = 0, piece; (piece = file.at(offset)).length > 0; offset += piece.length)
+    if (piece.includes('\n')) begin = offset + piece.lastIndexOf('\n') + 1
+  return linesFrom(file, begin).next().value ?? ''
+}
+
 interface Pieces extends Disposable {
   /** The bytes at this offset; empty at the end. */
   at(offset: number): Buffer

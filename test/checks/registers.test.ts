@@ -97,6 +97,11 @@ test('a failure shows the operations that prove it', () => {
   ])
 })
 
+test('a run that was killed may lack the write of a value that was read', () => {
+  const begin: HistoryEvent = { t: 0, type: 'scenario', scenario: 'any/one', phase: 'begin' }
+  expect(linearizable.judge(viewOf([...background, get('x', 1, 2)], [begin])).verdict).not.toBe('fail')
+})
+
 test('a pass says where no read succeeded', () => {
   const refused = (node: string) => get(null, 4, 5, { node, phase: 'fail' })
   const ops = [...background, get(null, 1, 2, { node: 'n1' }), refused('n1'), refused('n2')]

@@ -33,8 +33,10 @@ export function staleReads(versions: Version[]): Anomaly[] {
  * then, an old value may be replication lag.
  */
 export function lostReads(versions: Version[]): Anomaly[] {
+  const isFinal = ({ f }: RegisterOperation): boolean => f === registerOps.finalGet
   const finals = versions
-    .flatMap(version => version.reads.filter(({ f }) => f === registerOps.finalGet).map(read => ({ version, read })))
+    .filter(({ reads }) => reads.some(isFinal))
+    .flatMap(version => version.reads.filter(isFinal).map(read => ({ version, read })))
     .sort((a, b) => a.read.invoked - b.read.invoked)
   const lastAtNode = new Map(finals.map(final => [final.read.node, final]))
   const seen = versions.flatMap(({ write, reads }) => {

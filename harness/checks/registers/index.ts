@@ -1,6 +1,7 @@
 // The checks of what clients read from registers: values that they overwrite, each time with a new one.
 import type { Check, ScenarioView, Verdict } from '../../check.ts'
 import { registerChecks, registerOps } from '../../workload/register-ops.ts'
+import { memoized } from '../analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
 import { impossibleReads, lostReads, staleReads, unorderedVersions, type Anomaly } from './anomalies.ts'
 import { coverageOf } from './coverage.ts'
@@ -15,7 +16,7 @@ export const noStaleReads: Check = {
   name: registerChecks.stale,
   title: 'No stale reads',
   statement: 'No read returns a value that an acknowledged write had already replaced.',
-  judge: view => judge(view, 'no stale read', staleReads, invented(view)),
+  judge: view => judge(view, 'no stale read', staleIn(view), invented(view)),
 }
 
 export const readsAreDurable: Check = {
@@ -23,7 +24,11 @@ export const readsAreDurable: Check = {
   name: registerChecks.durable,
   title: 'Reads are durable',
   statement: 'A value that a client has read is still there after recovery, unless a later write replaced it.',
-  judge: view => judge(view, 'no loss of a value that was read', lostReads, [...invented(view), ...unread(view)]),
+  judge: view =>
+    judge(view, 'no loss of a value that was read', inEachRegister(view, lostReads), [
+      ...invented(view),
+      ...unread(view),
+    ]),
 }
 
 export const linearizable: Check = {
@@ -31,26 +36,26 @@ export const linearizable: Check = {
   name: registerChecks.linearizable,
   title: 'Linearizable registers',
   statement: 'Each read and write of a register appears to take effect at one instant between its request and answer.',
-  judge: view =>
-    judge(view, 'a linearizable history', versions => {
-      // An operation is recorded when it ends, so a run that was killed may lack the write of a value.
-      const isKilled = view.begin !== undefined && view.end === undefined
-      const impossible = impossibleReads(versions).filter(({ kind }) => !isKilled || kind !== 'invented')
-      const plain = [...impossible, ...staleReads(versions)]
-      // A stale read is also a pair of unordered versions, but is easier to follow.
-      return plain.length > 0 ? plain : unorderedVersions(versions)
-    }),
+  judge(view) {
+    // An operation is recorded when it ends, so a run that was killed may lack the write of a value.
+    const isKilled = view.begin !== undefined && view.end === undefined
+    const plain = [...impossibleIn(view).filter(({ kind }) => !isKilled || kind !== 'invented'), ...staleIn(view)]
+    // A stale read is also a pair of unordered versions, but is easier to follow.
+    return judge(view, 'a linearizable history', plain.length > 0 ? plain : inEachRegister(view, unorderedVersions))
+  },
 }
 
-function judge(
-  view: ScenarioView,
-  expected: string,
-  anomaliesIn: (versions: Version[]) => Anomaly[],
-  gaps: Finding[] = [],
-): Verdict {
+const staleIn = memoized(view => inEachRegister(view, staleReads))
+const impossibleIn = memoized(view => inEachRegister(view, impossibleReads))
+
+function inEachRegister(view: ScenarioView, find: (versions: Version[]) => Anomaly[]): Anomaly[] {
+  return registersOf(view).registers.flatMap(versions => find(versions))
+}
+
+function judge(view: ScenarioView, expected: string, anomalies: Anomaly[], gaps: Finding[] = []): Verdict {
   const { missing, observed } = coverageOf(view)
   return conclude({
-    broken: explained(view, expected, registersOf(view).registers.flatMap(anomaliesIn)),
+    broken: explained(view, expected, anomalies),
     missing: [...missing, ...gaps],
     seen: () => finding(`${expected} in ${observed}`),
   })
@@ -58,12 +63,8 @@ function judge(
 
 /** A value that no client wrote has no age, so it is neither stale nor current. */
 function invented(view: ScenarioView): Finding[] {
-  const reads = registersOf(view).registers.flatMap(impossibleReads)
-  return explained(
-    view,
-    'only values that clients wrote',
-    reads.filter(({ kind }) => kind === 'invented'),
-  )
+  const reads = impossibleIn(view).filter(({ kind }) => kind === 'invented')
+  return explained(view, 'only values that clients wrote', reads)
 }
 
 function unread(view: ScenarioView): Finding[] {
