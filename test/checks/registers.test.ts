@@ -110,7 +110,7 @@ test('a pass says where no read succeeded', () => {
     verdict: 'pass',
     why:
       'no stale read in 11 reads and 1 acknowledged writes of 2 registers; no read ever succeeded at n2; ' +
-      'during isolate on n1, no read succeeded at n1',
+      'no read succeeded at n1 during isolate on n1; no write was acknowledged during isolate on n1',
   })
 })
 

@@ -2,15 +2,13 @@
 import type { ScenarioView } from '../../check.ts'
 import { registerOps } from '../../workload/register-ops.ts'
 import { memoized } from '../analysis/evidence.ts'
-import { ended, faultsOf, named } from '../analysis/faults.ts'
+import { ended, faultsOf, named, type FaultTimeline } from '../analysis/faults.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { listed } from '../analysis/say.ts'
-import { isWrite, registersOf } from './operations.ts'
+import { isWrite, registersOf, type RegisterOperation } from './operations.ts'
 
 /** Fewer successful reads than this say too little about a cluster. */
 const fewestReads = 10
-/** A pass names this many faults during which a node gave no answer, and counts the rest. */
-const shownFaults = 2
 
 export const coverageOf = memoized((view): { missing: Finding[]; observed: string } => {
   const { operations, registers, odd } = registersOf(view)
@@ -35,21 +33,27 @@ export function placeOf(node: string | undefined): string {
 
 /** A node that refuses reads breaks no guarantee, but nothing is known about what it would have returned. */
 function silences(view: ScenarioView): string[] {
-  const reads = registersOf(view).operations.filter(({ f }) => f === registerOps.get)
+  const { operations } = registersOf(view)
+  const writes = operations.filter(isWrite)
+  const reads = operations.filter(({ f }) => f === registerOps.get)
   const byPlace = [...Map.groupBy(reads, ({ node }) => placeOf(node))].sort(([a], [b]) => a.localeCompare(b))
   const never = byPlace.filter(([, all]) => all.every(({ outcome }) => outcome !== 'ok')).map(([place]) => place)
-  const during = faultsOf(view).flatMap(fault => {
+  const gaps = faultsOf(view).flatMap(fault => {
     const [from, to] = [fault.phases.proven ?? fault.began, ended(fault)]
-    const silent = byPlace
-      .filter(([place]) => !never.includes(place))
-      .filter(([, all]) => !all.some(({ invoked, completed }) => invoked >= from && completed < to))
-    return silent.length > 0 ? `during ${named(fault)}, no read succeeded at ${listed(silent.map(([at]) => at))}` : []
+    const succeeded = ({ invoked, completed }: RegisterOperation): boolean => invoked >= from && completed < to
+    const silent = byPlace.filter(([place, all]) => !never.includes(place) && !all.some(succeeded))
+    return [
+      ...(silent.length > 0 ? [{ fault, gap: `no read succeeded at ${listed(silent.map(([place]) => place))}` }] : []),
+      ...(writes.some(succeeded) ? [] : [{ fault, gap: 'no write was acknowledged' }]),
+    ]
   })
-  const distinct = [...new Set(during)]
-  const more = distinct.length - shownFaults
   return [
     ...(never.length > 0 ? [`no read ever succeeded at ${listed(never)}`] : []),
-    ...distinct.slice(0, shownFaults),
-    ...(more > 0 ? [`a node or endpoint also answered no read during ${more} more faults`] : []),
+    ...[...Map.groupBy(gaps, ({ gap }) => gap)].map(([gap, all]) => `${gap} during ${sayFaults(all)}`),
   ]
+}
+
+function sayFaults([first, ...more]: { fault: FaultTimeline }[]): string {
+  const others = more.length === 0 ? '' : ` and ${more.length} other ${more.length === 1 ? 'fault' : 'faults'}`
+  return `${first ? named(first.fault) : ''}${others}`
 }
