@@ -91,8 +91,7 @@ async function paged(name, heads, row, more = '') {
   const place = h('div')
   async function show(page) {
     const list = await ask(`list/${name}?page=${page}${more}`)
-    const go = (text, to) =>
-      to >= 1 && to <= list.pages && h('a', `${text} `, { href: location.hash || '#', onclick: () => show(to) })
+    const go = (text, to) => to >= 1 && to <= list.pages && h('a', `${text} `, { onclick: () => show(to) })
     const foot =
       list.pages === 1
         ? `Showing All ${list.total} Records`

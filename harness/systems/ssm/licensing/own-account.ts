@@ -68,7 +68,7 @@ export class OwnAccount {
         look: () =>
           Promise.reject(
             noEvidence(
-              'not checked: SSM asks for a Cisco login, and nobody entered one. Run with --pause, or put a ' +
+              'SSM asks for a Cisco login, and nobody entered one. Run with --pause, or put a ' +
                 'username and a password in `licensing.ciscoLogin`',
             ),
           ),
