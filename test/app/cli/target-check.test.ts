@@ -216,6 +216,7 @@ const refusing = {
       browser: () => ({ isConnected: () => true }),
       newPage: async () => ({
         isClosed: () => false,
+        addInitScript: async () => undefined,
         on: () => undefined,
         goto: () => Promise.reject(new Error('page.goto: net::ERR_CONNECTION_REFUSED')),
       }),
