@@ -101,7 +101,7 @@ export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 
         exitCodes.usage,
         `${basename(defect.dir)} replaces the workload module, but the target has no \`workload.module\``,
       )
-    if (!hasScript(defect)) continue
+    if (moduleOf(defect) !== undefined && !hasScript(defect)) continue
     const stranger = defect.nodes === 'all' ? undefined : defect.nodes.find(node => !names.includes(node))
     if (stranger)
       throw new ExitError(

@@ -112,7 +112,7 @@ test('a cut is undone where it is made: on the node, or at its ports', async () 
       network: { driver: 'commands', status: 'a', cut: 'b', mend: 'c' },
     }),
   ).toBe(
-    'undo: here, with HAYWIRE_NODE=primary-node and HAYWIRE_NETWORK=each that was cut: the command `reconnect` that the target file has under `network`',
+    'undo: on the test host, with HAYWIRE_NODE=primary-node and HAYWIRE_NETWORK=NETWORK: the command `reconnect` that the target file has under `network`',
   )
 })
 
