@@ -71,6 +71,12 @@ const ownFiles = `if [ "$(stat -f -c %T /)" = overlayfs ]; then
 fi`
 
 /**
+ * Prints the units that may be enabled, as each has a link. Asking systemd about all units takes it a second of CPU
+ * time, and many seconds on a busy node.
+ */
+const linkedUnits = `find /etc/systemd/system -type l -printf '%f\\n%l\\n' 2>/dev/null | sed 's|.*/||' | sort -u`
+
+/**
  * The script that reads a node's state. Each section starts with its name, and ends with `ok` if its command worked.
  */
 const survey = (
@@ -84,7 +90,7 @@ section nft; command -v nft >/dev/null && { nft -s list ruleset 2>/dev/null && e
 section addresses; ip -o addr show scope global && echo ok
 section routes; ip route show table all && { ip -6 route show table all 2>/dev/null; echo ok; }
 section room; ${room(target)}
-section units; if command -v systemctl >/dev/null; then units=$(systemctl list-unit-files --plain --no-legend --state=enabled 2>/dev/null) && { echo "$units" | cut -d' ' -f1; echo ok; }; else echo none; fi
+section units; if command -v systemctl >/dev/null; then units=$(systemctl list-unit-files --plain --no-legend --state=enabled -- $(${linkedUnits}) 2>/dev/null) && { echo "$units" | cut -d' ' -f1; echo ok; }; else echo none; fi
 section files; failed=; for folder in ${paths.join(' ')}; do if [ -d $folder ]; then find $folder -mindepth 1 -maxdepth 1 || failed=yes; else echo "$folder ${notThere}"; fi; done; [ -n "$failed" ] || echo ok
 ${Object.entries(own)
   .map(([name, command]) => `section ${name}; { ${command}; } && echo ok\n`)
