@@ -1,4 +1,5 @@
 // Gives the nodes of a cluster folder the BMCs that its `fenceDevices` asks for, so that the cluster can fence them.
+import { weights } from '../../harness/engine/share.ts'
 import { bmcOf, bmcPasswordFile, bmcUsername, whyBmcFails } from '../bmc/bmc.ts'
 import { DidNotForm, type Forming, type Lab, type LabFile, type SmallMachine } from '../twin.ts'
 
@@ -20,6 +21,8 @@ export function fenceParts(devices: readonly FenceDevice[]) {
   const [first] = devices
   return {
     certified: (): string[] | undefined => first && ['bmc'],
+    // A node that is starved of CPU misses its cluster's timeouts, and is fenced for it.
+    nodeNeeds: first ? { cpuWeight: weights.harness } : {},
     nodeFiles: first ? [passwordFile] : [],
     machines: (lab: Lab): SmallMachine[] => devices.map(device => bmcOf(lab, device)),
     /** A cluster forms even if it could never fence, so try a device first. */

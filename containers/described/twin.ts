@@ -58,7 +58,7 @@ export function clusterTwin(
     node: (lab, node) => ({
       name: node,
       networks: Object.keys(networks).filter(network => networks[network]?.hosts[node] !== undefined),
-      needs: nodeNeeds,
+      needs: { ...nodeNeeds, ...fence.nodeNeeds },
       files: [...files(node, lab), ...fence.nodeFiles],
     }),
     around: lab => [
