@@ -25,7 +25,7 @@ const listRefusedInPartition: Tolerance = {
 
 export const listsAreCurrent: Check = {
   name: 'lists-are-current',
-  title: 'No stale reads',
+  title: 'No stale lists',
   statement: 'While a node is lost, clients can list their records, and the list is not stale.',
   bounds: [],
   tolerances: [replicaLag, listRefusedInPartition],
@@ -76,7 +76,7 @@ function agesOfAbsent(view: ScenarioView, { t, value = [] }: ProbeReading<unknow
     done.flatMap(({ f, value: names }): unknown[] => (f === 'read' && Array.isArray(names) ? names : [])),
   )
   const absent = new Set(value.filter(name => kept.has(name)))
-  return done.filter(op => op.f === 'create' && absent.has(op.value)).map(op => t - op.t)
+  return done.filter(op => op.f === 'write' && absent.has(op.value)).map(op => t - op.t)
 }
 
 function stale(view: ScenarioView, t: number, agesMs: number[]): Finding[] {

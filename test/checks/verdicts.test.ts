@@ -561,7 +561,7 @@ test('an assertion that failed is never lost, whichever checks the scenario list
     ack(1, 17),
     readAll(2, [17]),
     step(3, 'nobody serves the VIP', 'nothing-stale-promoted', 'fail', 'answered'),
-    step(4, 'licences are kept', 'licences-survive', 'fail', '3 of 4'),
+    step(4, 'licences are kept', 'licences-are-kept', 'fail', '3 of 4'),
   )
   expect(judgeScenario(view)).toMatchInlineSnapshot(`
     [
@@ -585,7 +585,7 @@ test('an assertion that failed is never lost, whichever checks the scenario list
         "at": [
           4000,
         ],
-        "check": "licences-survive",
+        "check": "licences-are-kept",
         "verdict": "fail",
         "why": "licences are kept: expected the document; observed 3 of 4 (at 4 s)",
       },

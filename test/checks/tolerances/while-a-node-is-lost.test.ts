@@ -9,6 +9,7 @@ import { serviceClockIsRight } from '../../../harness/checks/service-clock-is-ri
 import { survivorsAnswer } from '../../../harness/checks/survivors-answer.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
+import { records } from '../../../harness/systems/described/writes.ts'
 import { notDescribed } from '../../../scripts/described.ts'
 import { ack, fault, heal, sample, sampleSeries, read, viewOf } from '../literal.ts'
 import { primary, secondary } from '../story.ts'
@@ -60,7 +61,9 @@ describe('survivors-answer', () => {
 describe('lists-are-current', () => {
   const list = (...missing: string[]) => sample(45, 'unlisted', { acknowledged: 3, missing })
   const refused: HistoryEvent = { t: 45_000, type: 'sample', probe: 'unlisted', error: 'no leader' }
-  const written = [ack(20, 'lost'), ack(39.9, 'older'), ack(40.1, 'newer'), read(60, ['older', 'newer'])].flat()
+  // Only generic clusters have this check, and their clients name the operation differently from SSM's.
+  const acknowledged = [ack(20, 'lost'), ack(39.9, 'older'), ack(40.1, 'newer')].flat()
+  const written = [...acknowledged.map(op => ({ ...op, f: records.create })), read(60, ['older', 'newer'])].flat()
 
   test.each([
     ['a complete list', 'power-off', [list()], ['pass']],
