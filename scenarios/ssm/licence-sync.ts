@@ -33,7 +33,7 @@ export default ssmScenario(
       await ssm.createAccount({ name: account, virtualAccount: 'Default' })
       await licensing.setHostCommonName(cluster.vip)
       await licensing.synchronize(account)
-      await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
+      await licensing.untilSynchronized(account)
       await licensing.deregister(product)
       await licensing.register(product, await licensing.newToken(account, `products of ${ssm.unique}`))
     }

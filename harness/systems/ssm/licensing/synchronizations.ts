@@ -2,8 +2,10 @@
 import { quote } from '../../../access.ts'
 import { say, shows, unlike, type Partially } from '../../../steps/matching.ts'
 import { message } from '../../../message.ts'
+import { eventually } from '../../../time/eventually.ts'
 import type { ExpectOptions } from '../../expectations.ts'
 import { pageTitle } from '../../titles.ts'
+import { timeoutsFor } from '../limits.ts'
 import {
   readSchedules,
   readSynchronizations,
@@ -44,6 +46,23 @@ export class Synchronizations extends Certificates {
           this.parts.story.signal,
         ),
     )
+  }
+
+  /** Waits for an account's first synchronization, as a preparation. It asserts nothing. */
+  async untilSynchronized(account: string): Promise<void> {
+    const { story, gui, target } = this.parts
+    const title = message('step.until-synchronized', 'wait until {account} is synchronized', { account })
+    await story.step(title, async () => {
+      if (story.dryRun) return
+      await eventually(
+        title,
+        async signal =>
+          showsRow(await gui.read(synchronization, readSynchronizations, signal), account, {
+            alert: 'Synchronization Successful',
+          }),
+        { within: timeoutsFor(target).page, every: '500ms', signal: story.signal },
+      )
+    })
   }
 
   async schedule(account: string, everyDays: number, next: Date): Promise<void> {
