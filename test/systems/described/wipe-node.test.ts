@@ -18,7 +18,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const isFirst = 'test $HAYWIRE_NODE = primary-node'
 
-function open(commands: DescribedTarget['onNodes'] = {}): Subject {
+function open(commands: DescribedTarget['onNodes'] = {}, more: Partial<DescribedTarget> = {}): Subject {
   writeFileSync(data, '')
   const onNodes = {
     holds: isFirst,
@@ -29,7 +29,7 @@ function open(commands: DescribedTarget['onNodes'] = {}): Subject {
     isEmpty: `test ! -e ${data}`,
     ...commands,
   }
-  const target = { ...memoryTarget, onNodes }
+  const target = { ...memoryTarget, ...more, onNodes }
   return {
     access: new MemoryCluster({ root: localShell, target }),
     fault: wipeNode('secondary-node', target),
@@ -51,5 +51,13 @@ test.each([
 ])('the data stays and the node runs, case %#', async (commands, why) => {
   const { access, fault } = open(commands)
   await expect(new Leases({ access, ...runFiles(), kinds: faultKinds }).inject(fault)).rejects.toThrow(why)
+  expect([existsSync(data), existsSync(stopped)]).toEqual([true, false])
+})
+
+test('the standby of one service keeps its data if it is the primary of another', async () => {
+  const services = { db: { isPrimary: isFirst, endpoints: [] }, files: { isPrimary: `! ${isFirst}`, endpoints: [] } }
+  const { access, fault } = open({}, { services })
+  const injected = new Leases({ access, ...runFiles(), kinds: faultKinds }).inject(fault)
+  await expect(injected).rejects.toThrow('it is the primary of files')
   expect([existsSync(data), existsSync(stopped)]).toEqual([true, false])
 })

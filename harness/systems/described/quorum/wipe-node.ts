@@ -7,7 +7,7 @@ import { message } from '../../../message.ts'
 import { runFor } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target.ts'
 import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
-import { askNodes, withFailures } from '../on-nodes.ts'
+import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { DescribedTarget } from '../target.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
@@ -72,17 +72,21 @@ export async function isEmptyNode(node: string, command: string, context: OnClus
 
 /** Throws unless the cluster can do without the node's data. Health checks may fail once the node is stopped. */
 async function requireSpare(node: string, { access, signal }: OnCluster, state: 'running' | 'stopped'): Promise<void> {
-  const { nodes } = access.target
+  const { nodes, services } = access.target as DescribedTarget
   const asked = state === 'running' ? nodes : nodes.filter(({ name }) => name !== node)
   const words = await askNodes(access as Access<DescribedTarget>, signal, asked)
-  const primaries = words.flatMap(([name, { holds }]) => (holds ? name : []))
-  const unhealthy = words.flatMap(([name, { holds, whole }]) =>
-    holds === null || whole === null || whole === false ? name : [],
+  const wrongRoles = (services ? Object.keys(services) : [undefined]).flatMap(service => {
+    const primaries = words.flatMap(([name, word]) => (holdsService(word, service) ? name : []))
+    const of = service === undefined ? '' : ` of ${service}`
+    if (primaries.includes(node)) return `it is the primary${of}`
+    return primaries.length === 1 ? [] : `${primaries.length} other nodes are primary${of}`
+  })
+  const unhealthy = words.flatMap(([name, { holds, whole, services: roles = {} }]) =>
+    whole === false || [holds, whole, ...Object.values(roles)].includes(null) ? name : [],
   )
   const [why] = [
     !dataNodesOf(nodes).some(({ name }) => name === node) && 'it is a witness',
-    primaries.includes(node) && 'it is the primary',
-    primaries.length !== 1 && `${primaries.length} other nodes are primary`,
+    ...wrongRoles,
     state === 'running' && unhealthy.length > 0 && `the cluster is not healthy on ${unhealthy.join(' and ')}`,
   ].filter(reason => reason !== false)
   if (why !== undefined) throw new Error(withFailures(`${node} was not wiped, because ${why}`, words))
