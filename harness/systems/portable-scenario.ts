@@ -22,6 +22,12 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
     needs,
     facts: withDefaults(disruption),
     checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
-    body: driver => definition.body(withReleasedNames(contextOf(driver))),
+    body: driver =>
+      definition.body(withReleasedNames({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) })),
   }
+}
+
+/** Only a scenario that needs `wipe` requires `--destroy` on a real cluster. */
+function refuseWipe(): never {
+  throw new Error("t.wipeNode() deletes data, so the scenario has to declare it: add `needs: ['wipe']`")
 }

@@ -3,7 +3,10 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { dryRun } from '../../../app/catalogue/dry-run.ts'
+import { perSystem } from '../../../app/catalogue/per-system.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
+import { scenario } from '../../../harness/systems/any-cluster.ts'
 import { wipeNode, wipeNodeKind } from '../../../harness/systems/described/quorum/wipe-node.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
@@ -11,6 +14,7 @@ import { faultContract, type Subject } from '../../faults/contract.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
+import { pair } from './pair.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-wipe-'))
 const [data, stopped] = [join(folder, 'data'), join(folder, 'stopped')]
@@ -60,4 +64,18 @@ test('the standby of one service keeps its data if it is the primary of another'
   const injected = new Leases({ access, ...runFiles(), kinds: faultKinds }).inject(fault)
   await expect(injected).rejects.toThrow('it is the primary of files')
   expect([existsSync(data), existsSync(stopped)]).toEqual([true, false])
+})
+
+test('a scenario cannot wipe unless it needs `wipe`, which requires --destroy', async () => {
+  const target = { ...pair, onNodes: { ...pair.onNodes, wipe: 'wipe', isEmpty: 'empty' } }
+  const planned = async (needs: 'wipe'[]): Promise<unknown> => {
+    const definition = scenario({ title: 'wipe', needs, systems: ['described'] }, async t => {
+      await using _ = await t.cluster.inject(t.wipeNode(t.cluster.node('n2')))
+    })
+    const [wiping] = perSystem(definition, 'wipe')
+    if (wiping) await dryRun(target, wiping)
+    return wiping?.destroys
+  }
+  await expect(planned([])).rejects.toThrow("add `needs: ['wipe']`")
+  await expect(planned(['wipe'])).resolves.toBe('for a while')
 })
