@@ -3,7 +3,8 @@ import type { TextKind } from '../input/misreadings.ts'
 
 const commandKeys = new Set(
   `holds whole stop start once write read remove status on off freeze thaw cut mend entry set unset show command back
-  isPrimary healthCheck here get readContent logIn useLogin logOut clientCommand`.split(/\s+/),
+  isPrimary healthCheck here get readContent logIn useLogin logOut clientCommand wipe isEmpty replicatesFrom
+  register deregister renew`.split(/\s+/),
 )
 
 /** Names that the schema does not restrict. */
@@ -20,6 +21,8 @@ export function textKindOf(path: readonly string[], constrained: boolean): TextK
   // A request may contain any character, including escapes.
   if (endpointKey === 'send' || endpointKey === 'body') return 'prose'
   if (endpointKey === 'expect' || endpointKey === 'headers') return 'pattern'
+  // Also `faults.NAME`, which is short for `faults.NAME.do`.
+  if (part === 'faults' && !constrained) return 'command'
   if (constrained || nameKeys.has(key) || path.at(-2) === 'domains') return 'name'
   return commandKeys.has(key) || path.join('.') === 'upgrade.version' ? 'command' : 'pattern'
 }

@@ -103,6 +103,9 @@ describe('a target file', () => {
     ['blastRadius: all', 'blastRadius: must be "single-node" or "full-outage"'],
     ['labels: { a: b }', 'labels.a: described has no such label; valid labels: none'],
     ['onNodes: { isPrimary: ! grep -q x f }', `onNodes.isPrimary: YAML takes "!" for a tag and drops it; ${quote}`],
+    ['onNodes: { wipe: rm –r x }', 'onNodes.wipe: –r has a typographic dash; retype it with - or --'],
+    ['faults: { switchover: move –f }', 'faults.switchover: –f has a typographic dash; retype it with - or --'],
+    ['faults: { drain: { undo: fill –f } }', 'faults.drain.undo: –f has a typographic dash; retype it with - or --'],
     ['clientCommands: { setup: psql –c x }', 'clientCommands.setup: –c has a typographic dash; retype it with - or --'],
     [
       String.raw`onNodes: { logs: { units: [u], failOn: "\bPANIC" } }`,
