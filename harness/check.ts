@@ -46,8 +46,8 @@ export interface Check {
   tolerances?: readonly Tolerance[]
   /** the capabilities that it requires; on a target without them, it is reported as not checked */
   needs?: Need[]
-  /** It concerns only some clusters: a target that lacks its `needs` leaves it out, and does not report it. */
-  optIn?: true
+  /** It concerns only some clusters: a target that lacks this capability leaves it out, and does not report it. */
+  optIn?: Need
   /** It makes no sense on a target that has this capability, which leaves it out and does not report it. */
   unless?: Need
   /** Whether the history has anything for this check to judge. Called only if the history does not list its checks. */

@@ -172,8 +172,8 @@ export function checksOn(target: Target, scenario: Parameters<typeof unseenOn>[1
 /** Leaves out the `optIn` checks that the target has not opted in to, and those that it rules out. */
 function concerning(target: Target, checkNames: string[]): string[] {
   const left = systemOf(target).checks.filter(
-    ({ optIn, needs = [], unless }) =>
-      (optIn && lackingFor(target, { needs })) || (unless && !lackingFor(target, { needs: [unless] })),
+    ({ optIn, unless }) =>
+      (optIn && lackingFor(target, { needs: [optIn] })) || (unless && !lackingFor(target, { needs: [unless] })),
   )
   return checkNames.filter(check => !left.some(({ name }) => name === check))
 }

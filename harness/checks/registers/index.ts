@@ -1,5 +1,6 @@
 // The checks of what clients read from registers: values that they overwrite, each time with a new one.
 import type { Check, ScenarioView, Verdict } from '../../check.ts'
+import type { Need } from '../../needs.ts'
 import { registerChecks, registerOps } from '../../workload/register-ops.ts'
 import { memoized } from '../analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
@@ -9,19 +10,19 @@ import { explained } from './explain.ts'
 import { registersOf, type Version } from './operations.ts'
 
 /** Only a stated guarantee selects them: many correct clusters serve stale reads. */
-const byGuarantee = { bounds: [], optIn: true, applies: () => false } satisfies Partial<Check>
+function byGuarantee(name: Need): Pick<Check, 'name' | 'bounds' | 'needs' | 'optIn' | 'applies'> {
+  return { name, bounds: [], needs: [name, 'workload'], optIn: name, applies: () => false }
+}
 
 export const noStaleReads: Check = {
-  ...byGuarantee,
-  name: registerChecks.stale,
+  ...byGuarantee(registerChecks.stale),
   title: 'No stale reads',
   statement: 'No read returns a value that an acknowledged write had already replaced.',
   judge: view => judge(view, 'no stale read', staleIn(view), invented(view)),
 }
 
 export const readsAreDurable: Check = {
-  ...byGuarantee,
-  name: registerChecks.durable,
+  ...byGuarantee(registerChecks.durable),
   title: 'Reads are durable',
   statement: 'A value that a client has read is still there after recovery, unless a later write replaced it.',
   judge: view =>
@@ -32,8 +33,7 @@ export const readsAreDurable: Check = {
 }
 
 export const linearizable: Check = {
-  ...byGuarantee,
-  name: registerChecks.linearizable,
+  ...byGuarantee(registerChecks.linearizable),
   title: 'Linearizable registers',
   statement: 'Each read and write of a register appears to take effect at one instant between its request and answer.',
   judge(view) {

@@ -130,3 +130,11 @@ test('no command of an upgrade is typed into a console that is no shell', () => 
   expect(lacking({ ...rootless, upgrade: { command: here, version: here, forGood: true } })).toBe(true)
   expect(lacking({ ...rootless, nodes: pair.nodes })).toBe(true)
 })
+
+test('a check that the target has asked for is reported if something else is missing, and is otherwise left out', () => {
+  const scenario = { promises: ['fenced-before-takeover'] }
+  const withoutRecorder = { ...pair, capabilities: { ...pair.capabilities, recorder: false } }
+  const fencing = { ...withoutRecorder, promises: ['fencing'] }
+  expect([...unseenOn(withoutRecorder, scenario)]).toEqual([])
+  expect(unseenOn(fencing, scenario).get('fenced-before-takeover')).toContain('recorder')
+})

@@ -30,7 +30,7 @@ export const fencedBeforeTakeover: Check = {
   bounds: [],
   tolerances: [seenLate, ...samplingTolerances],
   needs: ['fencing', 'recorder'],
-  optIn: true,
+  optIn: 'fencing',
   applies: view => evidenceOf(view).samples.has('flight') && fencingsOf(view).length > 0,
   judge(view) {
     const { held, limitMs, missing, tolerated = [] } = primaries(view)

@@ -23,7 +23,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
   bounds: [],
   tolerances: [lateFencing],
   needs: ['fencing'],
-  optIn: true,
+  optIn: 'fencing',
   applies: sawFencing,
   alsoIf: sawFencing,
   judge(view) {

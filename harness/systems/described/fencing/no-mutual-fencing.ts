@@ -16,7 +16,7 @@ export const noMutualFencing: ReactiveCheck = {
   statement: 'The two sides of a partition do not fence each other.',
   bounds: [],
   needs: ['fencing'],
-  optIn: true,
+  optIn: 'fencing',
   applies: sawFencing,
   alsoIf: sawFencing,
   judge: view =>

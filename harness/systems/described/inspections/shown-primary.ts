@@ -112,7 +112,7 @@ export const statusNamesThePrimary: Check = {
     },
   }),
   needs: ['named-checks-primary'],
-  optIn: true,
+  optIn: 'named-checks-primary',
 }
 
 const shownIn = memoized(view => {

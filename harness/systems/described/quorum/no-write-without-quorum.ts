@@ -35,7 +35,7 @@ export const noWriteWithoutQuorum: Check = {
   bounds: ['giveUpMs'],
   tolerances: [timeToNotice, duringTheHeal],
   needs: ['workload', 'majority'],
-  optIn: true,
+  optIn: 'majority',
   applies: () => false,
   unwatched(view) {
     if (faultsOf(view).length === 0) return undefined

@@ -4,7 +4,6 @@ import { registerChecks } from '../../../workload/register-ops.ts'
 import type { Capability } from '../../capability.ts'
 import { always, ruleFor } from '../../standard-checks.ts'
 import { capabilities } from '../capabilities.ts'
-import { needing } from '../checks/needing.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
 import type { DescribedTarget, Guarantee } from '../target.ts'
@@ -36,11 +35,7 @@ export const registers: Feature = {
     },
   ],
   trials,
-  checks: [
-    needing(registerChecks.stale, noStaleReads, 'workload'),
-    needing(registerChecks.durable, readsAreDurable, 'workload'),
-    needing(registerChecks.linearizable, linearizable, 'workload'),
-  ],
+  checks: [noStaleReads, readsAreDurable, linearizable],
   rules: ruleFor(guarantees, always),
 }
 

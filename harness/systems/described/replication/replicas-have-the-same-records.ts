@@ -17,7 +17,7 @@ export const replicasHaveTheSameRecords: Check = {
     'including those that were written after the node returned.',
   bounds: [],
   needs: ['workload', 'read-back', 'replica-records'],
-  optIn: true,
+  optIn: 'replica-records',
   applies: () => false,
   judge(view) {
     const ledger = ledgerOf(view, records)

@@ -41,7 +41,7 @@ export const standbysFollowThePrimary: Check = {
     'and the primary from nobody.',
   bounds: ['convergenceMs'],
   needs: ['upstream'],
-  optIn: true,
+  optIn: 'upstream',
   tolerances: [cascadingStandby],
   applies: () => false,
   judge(view) {
