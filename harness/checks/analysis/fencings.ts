@@ -1,7 +1,7 @@
 // When a node was powered off or rebooted by something other than Haywire, and which fault explains that.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
-import { evidenceOf, memoized, nodesOf } from './evidence.ts'
+import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Span } from './roles.ts'
@@ -69,12 +69,14 @@ export function faultsBefore(view: ScenarioView, { after, by }: Pick<Fencing, 'a
 
 /**
  * A fault on the node itself; a partition in which its side is not a majority, since either side may then win; or the
- * loss of so many others that it has no quorum, to which a watchdog may react.
+ * loss of so many others that it has no quorum, to which a watchdog may react. One node of a pair needs no quorum,
+ * unless the target guarantees that.
  */
 function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'>): FaultTimeline | undefined {
   const count = nodesOf(view).length
   const faults = faultsBefore(view, down)
-  const losses = faults.filter(fault => unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen')
+  const needsQuorum = count > 2 || !lacks(view, 'majority')
+  const losses = faults.filter(fault => needsQuorum && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'))
   return (
     faults.findLast(({ node }) => node === down.node) ??
     faults.findLast(fault => {

@@ -236,3 +236,10 @@ test('a fenced node is missing from the majority while it is off, but a healthy 
   expect(windows(killed, poweredOff('n1', 6, 8))).toEqual([[6000, 39_600]])
   expect(windows(poweredOff('n1', 6, 8))).toEqual([])
 })
+
+test('the loss of its peer is no reason to fence the survivor of a pair, unless it needs a majority', () => {
+  const events = [fault('power-off', 'n1', { effect: 'off' }), rebooted('n2', 44, 46), boots]
+  const verdictOf = (lacks: string[]): string | undefined =>
+    judgeScenario(cluster({ size: 2, lacks }, ...events), ['no-healthy-node-fenced'])[0]?.verdict
+  expect([verdictOf(['majority']), verdictOf([])]).toEqual(['fail', 'pass'])
+})
