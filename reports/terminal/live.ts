@@ -124,7 +124,7 @@ function heldSoFar(state: LiveState, paint: Paint): string[] {
 
 function takeStep(
   state: LiveState,
-  { t, phase, title, stage = '', outcome, observed }: StepEvent,
+  { t, phase, title, stage = '', outcome, observed, seenLast, within }: StepEvent,
   line: (text: string) => string[],
   paint: Paint,
 ): string[] {
@@ -136,7 +136,9 @@ function takeStep(
   if (outcome === undefined) return []
   if (outcome !== 'pass') {
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
-    return line(`${mark} ${oneLine(title)}: ${plain(observed ?? 'nothing observed').split('\n')[0]}`)
+    // After a wait, the first line of `observed` only repeats the title.
+    const seen = seenLast === undefined ? observed : `${within ? `not within ${within}; ` : ''}last observed: ${seenLast}`
+    return line(`${mark} ${oneLine(title)}: ${plain(seen ?? 'nothing observed').split('\n')[0]}`)
   }
   if (state.held?.stage === stage) {
     state.held.more += 1

@@ -37,6 +37,12 @@ test('one line for each notable step, whatever a node prints', () => {
   `)
 })
 
+test('an assertion that timed out shows its last observation', () => {
+  const step = { t: 1000, type: 'step', step: 's', phase: 'end', title: 'b serves', outcome: 'fail' } as const
+  const waited = { within: '30s', observed: 'not within 30s: b serves\n  a serves', seenLast: '\u001B[2Ja serves' }
+  expect(told([{ ...step, ...waited }])).toEqual(['    1.0 s  ✗ b serves: not within 30s; last observed: a serves'])
+})
+
 test('passed assertions share a line for each stage, and an endpoint that responds again gets a line', () => {
   const step = (t: number, stage: string, title: string): HistoryEvent => ({
     t,
