@@ -53,7 +53,12 @@ export const eachNode = /^(\w+:\/\/)NODE(?=[:/]|$)/
 
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
 export function isOnEachNode(endpoint: DescribedEndpoint): boolean {
-  return 'url' in endpoint ? eachNode.test(endpoint.url) : /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(endpoint.command)
+  return 'url' in endpoint ? eachNode.test(endpoint.url) : namesItsNode(endpoint.command)
+}
+
+/** Whether a command or URL refers to a node, and so is used once for each. */
+export function namesItsNode(text: string): boolean {
+  return /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(text)
 }
 
 /** The nodes that have an endpoint of which each node has its own. */

@@ -1,6 +1,6 @@
 // The node and the primary that a command, a URL or an expected text may refer to.
 import { addressOf, type TargetNode } from '../../../target.ts'
-import { eachNode } from '../endpoint.ts'
+import { eachNode, namesItsNode } from '../endpoint.ts'
 import { inUrl } from '../probed-endpoints.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 
@@ -35,7 +35,7 @@ export function urlAt(url: string, place: Place): string {
 
 export function isOnEachNode({ command, clientCommand, url, page }: Source): boolean {
   const where = clientCommand ?? url ?? page ?? ''
-  return command !== undefined || eachNode.test(where) || /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(where)
+  return command !== undefined || eachNode.test(where) || namesItsNode(where)
 }
 
 /** Whether it has a placeholder for the primary. */

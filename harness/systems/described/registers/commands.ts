@@ -3,6 +3,7 @@ import { runHere, sayEnded, type CommandExit } from '../../../host/commands.ts'
 import { introduction } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target.ts'
 import { answerWith, type Place, type RegisterStore } from '../../../workload/register-store.ts'
+import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
 import type { DescribedTarget } from '../target.ts'
 
@@ -11,7 +12,7 @@ export function commandRegisters({ nodes, onThisHost }: DescribedTarget): Regist
   const { set, get, refused, folder } = onThisHost
   if (set === undefined || get === undefined) return undefined
   const placesOf = (command: string): Place[] =>
-    /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(command) ? dataNodesOf(nodes) : [undefined]
+    namesItsNode(command) ? dataNodesOf(nodes) : [undefined]
   const run = (command: string, place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
     runHere(command, { env: { ...env, ...(place && introduction(place)) }, folder, limitMs: writeMs })
   return {
