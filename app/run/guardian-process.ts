@@ -2,7 +2,7 @@
 // PID STARTTIME`, with a pipe on its standard input.
 import { accessTo } from '../../harness/systems/index.ts'
 import { guard } from '../../harness/leases/guardian.ts'
-import { noted } from '../../harness/leases/heal.ts'
+import { noted } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { healingOf } from './healing.ts'
 

@@ -15,8 +15,6 @@ import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Writer } from '../workload/workload.ts'
 
-export { noted }
-
 /** Give up deleting test data after this many passes in a row that delete nothing. */
 const maxIdlePasses = 10
 /** The timeout for killing one leftover process. */
