@@ -90,9 +90,11 @@ class Reader {
     const options = unionMembers(schemas)
     if (node.tag !== undefined && !node.tag.startsWith('tag:yaml.org,2002:'))
       this.#doubt(node, path, `YAML takes "${node.tag}" for a tag and drops it; ${quotingAdvice}`)
-    if (isScalar(node)) return this.#scalar(node, path, options)
-    if (isMap(node)) return this.#map(node, path, options)
     const items = options.flatMap(option => schemasIn(option.items))
+    // One value may be short for a list of one.
+    const isList = options.every(({ type }) => type === 'array')
+    if (isScalar(node)) return this.#scalar(node, path, isList ? unionMembers(items) : options)
+    if (isMap(node)) return this.#map(node, path, options)
     return (isSeq(node) ? node.items : []).map((item, index) => {
       this.#noteLine(item, [...path, String(index)])
       return this.#read(item, [...path, String(index)], items)

@@ -96,7 +96,7 @@ describe('a target file', () => {
     ['onNodes: { isPrimray: a }', 'onNodes.isPrimray: unknown key; did you mean isPrimary?'],
     [
       'onNodes: { zzz: a }',
-      'onNodes.zzz: unknown key; valid keys: healthCheck, isPrimary, logs, readContent, services, start, stop',
+      'onNodes.zzz: unknown key; valid keys: healthCheck, isEmpty, isPrimary, logs, read, readContent, replicatesFrom, services, start, stop, wipe',
     ],
     ['onNodes: { logs: { units: [u] } }', 'onNodes.logs.failOn: is missing; it must be text'],
     ['onThisHost: { setup: "" }', 'onThisHost.setup: must be a command'],
@@ -106,6 +106,10 @@ describe('a target file', () => {
     ['onNodes: { wipe: rm –r x }', 'onNodes.wipe: –r has a typographic dash; retype it with - or --'],
     ['faults: { switchover: move –f }', 'faults.switchover: –f has a typographic dash; retype it with - or --'],
     ['faults: { drain: { undo: fill –f } }', 'faults.drain.undo: –f has a typographic dash; retype it with - or --'],
+    [
+      String.raw`checks: { a: { command: a, absent: "\bdown" } }`,
+      String.raw`checks.a.absent: in double quotes YAML turns \b into another character; use single quotes`,
+    ],
     ['clientCommands: { setup: psql –c x }', 'clientCommands.setup: –c has a typographic dash; retype it with - or --'],
     [
       String.raw`onNodes: { logs: { units: [u], failOn: "\bPANIC" } }`,
@@ -115,6 +119,11 @@ describe('a target file', () => {
     expect(() => read(head + web + line)).toThrow(
       expect.objectContaining({ message: `lab.yaml is not a valid target file:\n  line 6: ${mistake}` }),
     )
+  })
+
+  test('keeps the text of a check as typed, because `absent` would otherwise never match', () => {
+    const checks = { a: { absent: ['can’t connect'] } }
+    expect(read(`${head}${web}checks: { a: { command: a, absent: can’t connect } }`)).toMatchObject({ checks })
   })
 })
 

@@ -9,7 +9,8 @@ import { isOnEachNode, placeholderNames, refersToPrimary, usesPrimary } from './
 /** All entries are read at the same time, on every node. */
 const mostEntries = 20
 
-const text = z.string({ error: 'must be text; put a number in quotes' }).regex(/\S/, 'must not be empty')
+/** Not `regex`: text with a pattern is read as a name, whose typographic characters are replaced. */
+const text = z.string({ error: 'must be text' }).refine(written => written.trim() !== '', 'must not be empty')
 const url = z.string().regex(/^https?:\/\/[^\s/@]+(?:[/?#]\S*)?$/, 'must be an http or https URL without a login')
 const nodeNames = z.array(z.string()).min(1, 'needs at least one node')
 
