@@ -23,7 +23,9 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
     facts: withDefaults(disruption),
     checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
     body: driver =>
-      definition.body(withReleasedNames({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) })),
+      definition.body(
+        withReleasedNames({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }),
+      ),
   }
 }
 

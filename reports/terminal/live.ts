@@ -137,7 +137,8 @@ function takeStep(
   if (outcome !== 'pass') {
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
     // After a wait, the first line of `observed` only repeats the title.
-    const seen = seenLast === undefined ? observed : `${within ? `not within ${within}; ` : ''}last observed: ${seenLast}`
+    const seen =
+      seenLast === undefined ? observed : `${within ? `not within ${within}; ` : ''}last observed: ${seenLast}`
     return line(`${mark} ${oneLine(title)}: ${plain(seen ?? 'nothing observed').split('\n')[0]}`)
   }
   if (state.held?.stage === stage) {

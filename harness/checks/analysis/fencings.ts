@@ -76,7 +76,9 @@ function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'
   const count = nodesOf(view).length
   const faults = faultsBefore(view, down)
   const needsQuorum = count > 2 || !lacks(view, 'majority')
-  const losses = faults.filter(fault => needsQuorum && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'))
+  const losses = faults.filter(
+    fault => needsQuorum && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
+  )
   return (
     faults.findLast(({ node }) => node === down.node) ??
     faults.findLast(fault => {

@@ -21,7 +21,9 @@ const required = {
 export const faultsSchema = z
   .record(
     z.string().toLowerCase(),
-    z.union([fault, command.transform((written): z.output<typeof fault> => ({ do: written }))], { error: `must be a command, or have \`do\` and optionally an \`effect\`: ${Object.keys(faultEffects).join(', ')}` }),
+    z.union([fault, command.transform((written): z.output<typeof fault> => ({ do: written }))], {
+      error: `must be a command, or have \`do\` and optionally an \`effect\`: ${Object.keys(faultEffects).join(', ')}`,
+    }),
   )
   .superRefine((faults, context) => {
     for (const [name, commands] of Object.entries(faults)) {

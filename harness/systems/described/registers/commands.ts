@@ -11,8 +11,7 @@ import type { DescribedTarget } from '../target.ts'
 export function commandRegisters({ nodes, onThisHost }: DescribedTarget): RegisterStore | undefined {
   const { set, get, refused, folder } = onThisHost
   if (set === undefined || get === undefined) return undefined
-  const placesOf = (command: string): Place[] =>
-    namesItsNode(command) ? dataNodesOf(nodes) : [undefined]
+  const placesOf = (command: string): Place[] => (namesItsNode(command) ? dataNodesOf(nodes) : [undefined])
   const run = (command: string, place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
     runHere(command, { env: { ...env, ...(place && introduction(place)) }, folder, limitMs: writeMs })
   return {

@@ -6,7 +6,8 @@ import type { Feature } from '../feature.ts'
 import type { DescribedTarget } from '../target.ts'
 
 export const workloadSchema = workload.extend({
-  perSecond: perSecond.max(100_000),
+  // The usual maximum tells the reader of the file that 2.125 does not mean 2125.
+  perSecond: perSecond.max(100_000).meta({ maximum: mostPerSecond }),
   module: z
     .string()
     .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')
