@@ -101,6 +101,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     willMake: prefix => leftovers.willMake(prefix),
     willDestroy: node => leftovers.willDestroy(node),
     destroyed: node => leftovers.destroyed(node),
+    returnedEarly: () => power?.returnedEarly ?? [],
     ...(pace ? { askOperator: task => pace.ask(task) } : {}),
   })
   await using _closed = {

@@ -104,6 +104,13 @@ export class PowerWatch implements Disposable {
     this.#faults.push(fault)
   }
 
+  /** The nodes whose fault the cluster has ended by a reboot, and that the scenario still takes for lost. */
+  get returnedEarly(): string[] {
+    return this.#faults.flatMap(({ node, cutShortAt, healingAt }) =>
+      cutShortAt !== undefined && healingAt === undefined ? node : [],
+    )
+  }
+
   /** Looks at the fault's node now. True if the node was powered off or on, or rebooted, during the fault. */
   async explainsEndOf(fault: WatchedFault): Promise<boolean> {
     const node = this.#nodes.find(({ name }) => name === fault.node)

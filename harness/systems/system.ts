@@ -81,6 +81,8 @@ export interface Parts<T extends Target = Target> {
   willDestroy(node: string): void
   /** Records that the node has been removed. */
   destroyed(node: string): void
+  /** the nodes that the cluster has rebooted or powered on, which has ended their fault before its heal */
+  returnedEarly?: () => string[]
   /** Pauses until the operator has done this task, and resolves with false if nobody answers. Only with `--pause`. */
   askOperator?: (task: string) => Promise<boolean>
 }

@@ -36,6 +36,7 @@ interface Parts {
   cluster: Cluster<DescribedTarget>
   story: Story
   workload: Load
+  returnedEarly?: () => string[]
 }
 
 export class Described implements ClusterDriver, ServiceFaults {
@@ -47,8 +48,10 @@ export class Described implements ClusterDriver, ServiceFaults {
   protected readonly timeouts: ReturnType<typeof timeoutsFor>
   /** the service whose primary the scenario asked for last */
   #service: string | undefined
+  readonly #returnedEarly: () => string[]
 
-  constructor({ cluster, story, workload }: Parts) {
+  constructor({ cluster, story, workload, returnedEarly = () => [] }: Parts) {
+    this.#returnedEarly = returnedEarly
     this.cluster = cluster
     this.story = story
     this.workload = workload
@@ -174,6 +177,7 @@ export class Described implements ClusterDriver, ServiceFaults {
 
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
+    let returned: ClusterNode | undefined
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
         check: 'service-is-held',
@@ -182,6 +186,8 @@ export class Described implements ClusterDriver, ServiceFaults {
         every: '500ms',
         look: async signal => {
           const { holding, explained } = await this.holding(by, signal, this.#service, askSurvivors)
+          returned = holding.length === 0 ? await this.#returnedPrimary(signal) : undefined
+          if (returned) return { value: holding, satisfied: true, observed: `${returned}, which was rebooted` }
           return {
             value: holding,
             satisfied: holding.length === 1,
@@ -189,9 +195,22 @@ export class Described implements ClusterDriver, ServiceFaults {
           }
         },
       })
+    if (returned)
+      throw new Error(
+        `the cluster rebooted ${returned}, which became primary again before another node took over, so the failover ` +
+          'was not tested. To test it, set the fence action to `off`',
+      )
     const services = Object.keys(target.services ?? {})
     for (const service of services) if (service !== (this.#service ?? services[0])) await this.#expectHeld(service, by)
     await this.expectAnswers(() => closedEverywhere(target, by))
+  }
+
+  /** A node that boots faster than the cluster fails over may rightly get its role back. */
+  async #returnedPrimary(signal: AbortSignal): Promise<ClusterNode | undefined> {
+    const nodes = dataNodesOf(this.#returnedEarly().map(name => this.cluster.node(name)))
+    // They may still be booting.
+    const asked = await this.holding(nodes, signal).catch(() => undefined)
+    return asked?.holding[0]
   }
 
   protected async expectAnswers(closedEndpoints: () => Promise<string[]>): Promise<void> {

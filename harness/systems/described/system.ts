@@ -60,9 +60,9 @@ export const described = systemWith<Described, DescribedTarget>({
   faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
   writer: writerOf,
   held: heldLogins,
-  async open({ cluster, story, workload }) {
+  async open({ cluster, story, workload, returnedEarly }) {
     return {
-      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload }),
+      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload, returnedEarly }),
       health: signal => healthWithReplication(cluster.access, signal),
       close: async () => undefined,
     }
