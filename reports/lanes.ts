@@ -24,7 +24,7 @@ export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'upstream' | 'm
 export function rowsOf(history: History, { present }: Pick<Presentation, 'present'>, nodes: string[]): Row[] {
   const samples = history.filter((event): event is SampleEvent => event.type === 'sample')
   const groups = Map.groupBy(samples, ({ probe, from, node }) => `${probe}|${from ?? ''}|${node ?? ''}`)
-  const rows = [...groups.values()].flatMap(group => rowOf(group, present, nodes) ?? [])
+  const rows = [...groups.values()].flatMap(group => rowsOfProbe(group, present, nodes))
   const order = ['door', 'node', 'replication', 'cluster']
   // The sort is stable, so equal rows keep the order of their first sample.
   return rows.sort(
@@ -42,19 +42,20 @@ function placeIn(nodes: string[], { samples: [first] }: Row): number {
   return place < 0 ? nodes.length : place
 }
 
-function rowOf(samples: SampleEvent[], present: Presentation['present'], nodes: string[]): Row | undefined {
-  const lanes = samples.map(sample => understood(sample, present))
-  const known = lanes.find(lane => lane !== undefined && lane !== 'unclear')
-  if (typeof known !== 'object') return undefined
-  const { about, name, by, every = false } = known
-  return {
-    about,
-    name: oneLine(name),
-    by: oneLine(by),
-    every,
-    samples,
-    stretches: every ? [] : stretchesOf(samples, lanes, nodes),
-  }
+/** One probe may sample several things, such as each of a user's checks. A sample without a name joins the first. */
+function rowsOfProbe(all: SampleEvent[], present: Presentation['present'], nodes: string[]): Row[] {
+  const shown = all.map(sample => ({ sample, lane: understood(sample, present) }))
+  const known = shown.flatMap(({ lane }) => (typeof lane === 'object' ? [lane] : []))
+  const byName = Map.groupBy(shown, ({ lane }) => (typeof lane === 'object' ? lane : known[0])?.name)
+  return [...byName].flatMap(([name, group]) => {
+    const first = known.find(lane => lane.name === name)
+    if (!first) return []
+    const { about, by, every = false } = first
+    const samples = group.map(({ sample }) => sample)
+    const lanes = group.map(({ lane }) => lane)
+    const stretches = every ? [] : stretchesOf(samples, lanes, nodes)
+    return { about, name: oneLine(first.name), by: oneLine(by), every, samples, stretches }
+  })
 }
 
 /** A malformed value is only marked here. Reporting it is the job of the checks. */

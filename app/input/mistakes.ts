@@ -43,7 +43,7 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
     const isCollection = typeof value === 'object' && value !== null
     const onlyText = schemas.length > 0 && schemas.every(({ type }) => type === 'string')
     const takesText = onlyText || (Array.isArray(value) && format.kindOf(path, false) === 'command')
-    return { path, what: isCollection && takesText ? `${wanted}; ${quotingAdvice}` : wanted }
+    return { path, what: isCollection && takesText && issue.code !== 'custom' ? `${wanted}; ${quotingAdvice}` : wanted }
   })
 }
 

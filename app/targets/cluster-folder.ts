@@ -1,5 +1,5 @@
 // Loads a cluster folder, which describes a cluster in containers: an example cluster by name, any other by path.
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { clusterTwin } from '../../containers/described/twin.ts'
 import { beginningOf } from '../../containers/described/networks.ts'
@@ -27,6 +27,7 @@ export function clusterIn(nameOrPath: string): Twin | undefined {
   if (target.system !== 'described')
     throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described" in a cluster folder`)
   requireNetworks(target, file)
+  refuseMisspeltFolders(target, folder)
   return clusterTwin(basename(folder), folder, target as DescribedTarget, fenceDevicesOf(fenceDevices, target, file))
 }
 
@@ -40,6 +41,18 @@ function withLogins(content: unknown): unknown {
       ...node,
       ssh: { host: node?.addresses?.public ?? 'node', user: 'root', hostKey: 'ssh-rsa AAAA', agent: true },
     })),
+  }
+}
+
+/** The node would start without the files in such a folder. */
+function refuseMisspeltFolders({ nodes }: Pick<DescribedTarget, 'nodes'>, folder: string): void {
+  const present = readdirSync(folder)
+  const names = nodes.map(({ name }) => name)
+  const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]/g, '')
+  for (const name of names.filter(one => !present.includes(one))) {
+    const typed = present.find(entry => !names.includes(entry) && plain(entry) === plain(name))
+    if (typed !== undefined)
+      throw new ExitError(exitCodes.usage, `${join(folder, typed)} matches no node; rename it to ${name}`)
   }
 }
 

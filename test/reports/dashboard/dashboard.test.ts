@@ -1,5 +1,5 @@
 // The dashboard's server: the changes that it sends, who may connect, and that viewers cannot affect the run.
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -228,8 +228,8 @@ test('simultaneous faults share one entry, because the outage cannot be attribut
 
 test('every phrase is used', () => {
   const folder = join(import.meta.dirname, '../../../reports/dashboard/page')
-  const page = ['dashboard', 'cluster', 'controls', 'dialogs', 'evidence', 'figures', 'notes', 'result', 'story']
-    .map(name => readFileSync(join(folder, `${name}.js`), 'utf8'))
+  const page = globSync(join(folder, '*.js'))
+    .map(file => readFileSync(file, 'utf8'))
     .join('')
   expect(Object.keys(phrases.english).filter(key => !page.includes(`'${key}'`))).toEqual([])
 })

@@ -89,7 +89,7 @@ export function presentShownPrimary({ node, value }: SampleEvent): Lane {
     return { ...lane, style: 'down', text: message('state.no-answer', 'no answer'), ...(failure && { more: failure }) }
   return primary === null
     ? { ...lane, style: 'warning', text: message('state.names-no-primary', 'names no primary') }
-    : { ...lane, style: 'active', text: primary, holder: primary }
+    : { ...lane, style: 'active', text: primary }
 }
 
 export const statusNamesThePrimary: Check = {
