@@ -75,7 +75,7 @@ test('it explains only assertions that timed out or observed nothing', () => {
   expect(said({ unseen: true })).toMatchObject({ verdict: 'unknown' })
   expect(said({})).toMatchObject({ verdict: 'fail' })
   const long = { observed: 'not within 9s: the page\n  0 s – 9 s: TEST is Pending', seenLast: 'TEST is Pending' }
-  expect(said(long)?.short).toMatch(/ within 9s; last observed: TEST is Pending \(at 5 s\)$/)
+  expect(said({ ...long, within: '10min' })?.short).toMatch(/ within 10min; last observed: TEST is Pending \(at 5 s\)$/)
   // The host stood still for 10 s of those minutes.
   expect(said({ within: '10min' })).toMatchObject({ verdict: 'fail' })
   expect(said({ within: '10min', unseen: true })).toMatchObject({ verdict: 'unknown' })

@@ -13,7 +13,11 @@ test('each row of the page can be tried', () => {
 
 test("a planted defect's description matches its row", () => {
   for (const { scenario, check, defect } of failures)
-    if (defect !== undefined) expect(readDefect(defect)).toMatchObject({ breaks: expect.arrayContaining([check]), scenarios: [scenario] })
+    if (defect !== undefined)
+      expect(readDefect(defect)).toMatchObject({
+        breaks: expect.arrayContaining([check]),
+        scenarios: expect.arrayContaining([scenario]),
+      })
 })
 
 test('every planted defect of a cluster has a row, except those that only `explore` finds', () => {

@@ -82,11 +82,12 @@ function asserted(view: ScenarioView, name: string): StepEvent[] {
   return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
 }
 
-function said({ title, expected = nothing, observed = nothing, seenLast, within, t }: StepEvent): Finding {
+function said({ title, expected = nothing, observed = nothing, seenLast, within, for: length, t }: StepEvent): Finding {
   if (seenLast === undefined) return finding(`${title}: expected ${expected}; observed ${observed} (${atTime(t)})`, t)
   // The first line repeats the title, and the others are the polls.
   const polls = observed.split('\n').slice(1)
-  const short = `${title}: expected ${expected}${within ? ` within ${within}` : ''}; last observed: ${seenLast} (${atTime(t)})`
+  const limit = within ? ` within ${within}` : length ? ` for ${length}` : ''
+  const short = `${title}: expected ${expected}${limit}; last observed: ${seenLast} (${atTime(t)})`
   return { ...finding([short, ...polls].join('\n'), t), short }
 }
 

@@ -93,7 +93,9 @@ test('what is wrong with a folder is said', () => {
   expect(wrong({ 'target.yaml': target('192.0.3.12'), Dockerfile: '' })).toThrow(
     '192.0.3.12 of b is not in the same IPv4 /24 as the other addresses on the network "public"',
   )
-  expect(wrong({ 'target.yaml': target(), Dockerfile: '', 'B_/etc/licence': '' })).toThrow('B_ matches no node; rename it to b')
+  expect(wrong({ 'target.yaml': target(), Dockerfile: '', 'B_/etc/licence': '' })).toThrow(
+    'B_ matches no node; rename it to b',
+  )
   expect(wrong({ 'target.yaml': target().replace(/^doors.*/m, ''), Dockerfile: '' })).toThrow('endpoints: is missing')
 })
 
