@@ -28,6 +28,8 @@ export interface FaultContext {
   /** the time after which a timer on the node should undo the fault */
   deadlineMs: number
   signal: AbortSignal
+  /** set for a heal that may come long after the run has died, as by `haywire heal` */
+  mayBeLate?: boolean
   /** Call this before injecting, once the node is set up to undo the fault by itself. */
   armed(how: string): void
 }
@@ -63,6 +65,8 @@ export interface FaultKind<P = unknown> {
    * for a fault with no lasting state.
    */
   inForce?(parameters: P, node: string, context: FaultContext): Promise<Proof>
+  /** The other nodes that `heal` must reach. If the cluster has fenced one, it is powered on first. */
+  alsoHealsOn?(parameters: P): string[]
   heal(parameters: P, node: string, context: FaultContext): Promise<string | void>
   proveHealed(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**

@@ -1,5 +1,5 @@
 // Powers on the nodes that were switched off during a fault, as the journal lists them.
-import type { Access, Knock } from '../access.ts'
+import type { Access } from '../access.ts'
 import type { FaultKind } from '../fault.ts'
 import { messageOf } from '../text/error-text.ts'
 import { limited } from '../time/deadline.ts'
@@ -7,6 +7,9 @@ import { eventually, type PollResult } from '../time/eventually.ts'
 import { noted, openLeases, type Healer, type Journal } from './journal.ts'
 import { bootLimitMs, faultLimitMs, inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
+
+/** A fence action that was still under way may switch a booting node off again, and so may its retry. */
+const mostRepeats = 2
 
 export interface FencedNodes {
   journal: Journal
@@ -50,20 +53,33 @@ export async function powerOn(
   return isOurs
 }
 
-/** Rejects unless the node's SSH server answers within the time of a boot. */
-export async function awaitBoot(node: string, access: Access, signal?: AbortSignal): Promise<void> {
+/**
+ * Rejects unless the node's SSH server answers within the time of a boot, or if it is switched off again and again.
+ * Resolves with false if another test host has taken over the cluster.
+ */
+export async function awaitBoot(node: string, parts: FencedNodes, signal?: AbortSignal): Promise<boolean> {
+  const { access } = parts
   using limit = limited(faultLimitMs(access.target), signal)
-  const observe = async (until: AbortSignal): Promise<PollResult<Knock>> => {
+  let repeats = 0
+  const observe = async (until: AbortSignal): Promise<PollResult<'booted' | 'kept off' | 'not ours' | undefined>> => {
+    const observed = 'its SSH port accepts no connections'
     const knock = await access.knock(node, { withinMs: 500, signal: until })
-    // A fence action that was still under way has switched it off again.
-    if (knock === 'silent' && (await isOff(node, access, until))) await access.power(node).on(until)
-    return { value: knock, satisfied: knock === 'accepts', observed: 'its SSH port accepts no connections' }
+    if (knock === 'accepts') return { value: 'booted', satisfied: true, observed: 'its SSH port accepts connections' }
+    if (knock === 'silent' && (await isOff(node, access, until))) {
+      if (repeats === mostRepeats) return { value: 'kept off', satisfied: true, observed }
+      repeats += 1
+      if (!(await powerOn(node, parts, until))) return { value: 'not ours', satisfied: true, observed }
+    }
+    return { value: undefined, satisfied: false, observed }
   }
-  await eventually(`${node} has booted`, observe, {
+  const { value } = await eventually(`${node} has booted`, observe, {
     within: `${bootLimitMs(access.target)}ms`,
     every: `${powerEveryMs(access.target)}ms`,
     signal: limit.signal,
   })
+  if (value === 'kept off')
+    throw new Error(`Haywire powered it on ${repeats + 1} times, but the cluster or a person keeps switching it off`)
+  return value === 'booted'
 }
 
 export async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {

@@ -116,8 +116,8 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
       const outcome = switched[index]
       if (outcome?.status === 'rejected') throw outcome.reason
       if (!outcome?.value) continue
-      await awaitBoot(node, healing.access, signal)
-      report.healed.push(`${node} was powered off during a fault: it is on again`)
+      if (await awaitBoot(node, healing, signal))
+        report.healed.push(`${node} was powered off during a fault: it is on again`)
     } catch (error) {
       report.left.push(sayNotBack(node, error))
     }
@@ -246,6 +246,7 @@ export async function healLease(
     lease: id,
     deadlineMs: limitMs,
     signal: limit.signal,
+    mayBeLate: by === 'heal',
     armed: () => undefined,
   }
   const byWhom = by === 'harness' ? '' : `by ${by}: `
@@ -278,7 +279,8 @@ export async function healLease(
           note('healed', evidence)
           return { said: '', proof: { proven: true, evidence } }
         }
-        await revive?.(fault.node, context.signal)
+        for (const node of [fault.node, ...(kind.alsoHealsOn?.(fault.parameters) ?? [])])
+          await revive?.(node, context.signal)
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
         note('healed', `after ${sayMs(performance.now() - started)}`)
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }

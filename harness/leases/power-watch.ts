@@ -141,7 +141,7 @@ export class PowerWatch implements Disposable {
         try {
           await this.powerOn(node.name, signal)
           if (!node.isAwaited) return []
-          await awaitBoot(node.name, this.#parts.access, signal)
+          await awaitBoot(node.name, this.#parts, signal)
           node.isAwaited = false
           return []
         } catch (error) {

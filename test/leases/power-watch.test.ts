@@ -5,9 +5,11 @@ import { AccessError, type Shell } from '../../harness/access.ts'
 import type { Fault, FaultKind } from '../../harness/fault.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
 import { readHistory } from '../../harness/history/history.ts'
+import { awaitBoot } from '../../harness/leases/fenced-nodes.ts'
 import { healRun } from '../../harness/leases/heal.ts'
 import { leftOpen } from '../../harness/leases/journal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
+import type { Ownership } from '../../harness/leases/ownership.ts'
 import { PowerWatch } from '../../harness/leases/power-watch.ts'
 import type { Target } from '../../harness/target.ts'
 import { MemoryCluster, memoryTarget } from '../memory-cluster.ts'
@@ -175,4 +177,27 @@ test('the power driver is not asked about a node that answers', async () => {
   await power.start()
   await power.stop()
   expect(machines.statusCalls + access.statusCalls).toBe(0)
+})
+
+test('a fenced peer is powered on before a heal that must reach it', async () => {
+  const { access, parts, power, kinds } = await watched()
+  const rule: FaultKind = { ...kinds.rule, alsoHealsOn: () => [b], heal: async () => void access.rules.clear() }
+  rule.proveHealed = (parameters, _node, context) => kinds.rule.proveHealed(parameters, b, context)
+  const lease = await new Leases({ ...parts, kinds: { rule }, power }).inject(cut(a))
+  await access.lookedAt()
+  access.power_[b] = 'off'
+  await lease.heal()
+  expect(access.done).toEqual([`${b}: power on`])
+})
+
+test('a node that is switched off again and again is left off, at once after a takeover', async () => {
+  const { access, parts, power } = await watched()
+  power[Symbol.dispose]()
+  access.power_[b] = 'off'
+  access.boot = node => void (access.power_[node] = 'off')
+  const ownership = { successor: async () => 'another host' } as Ownership
+  expect(await awaitBoot(b, { ...parts, by: 'heal', ownership })).toBe(false)
+  expect(access.done).toEqual([])
+  await expect(awaitBoot(b, { ...parts, by: 'heal' })).rejects.toThrow('keeps switching it off')
+  expect(access.done).toEqual([`${b}: power on`, `${b}: power on`])
 })

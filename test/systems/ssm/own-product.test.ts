@@ -2,7 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { healOpenLeases } from '../../../harness/leases/heal.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import {
@@ -115,4 +116,16 @@ test('neither the output nor an error shows the token', async () => {
 
 test('only the counts under License Usage are added up', async () => {
   expect(licencesUsedBy(await new OwnProductConsole(cluster()).status(untilEnd()))).toBe(3)
+})
+
+test.each([
+  ['heal', 'REGISTERED', 'you may have registered it since the run'],
+  ['guardian', 'UNREGISTERED', 'UNREGISTERED'],
+] as const)('an hour later, a heal by %s leaves the product %s', async (by, expected, said) => {
+  const parts = { access: cluster(), ...runFiles(), kinds: faultKinds }
+  await new Leases(parts).inject(productRegistration('router'))
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 3_600_000 })
+  onTestFinished(() => void vi.useRealTimers())
+  expect(await healOpenLeases({ ...parts, by })).toEqual({ healed: [expect.stringContaining(said)], left: [] })
+  expect(state()).toBe(expected)
 })

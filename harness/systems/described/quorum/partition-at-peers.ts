@@ -45,6 +45,7 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
     provenOnEach(parameters, (isolation, peer) => isolateKind.prove(isolation, peer, context)),
   inForce: (parameters, _node, context) =>
     provenOnEach(parameters, (isolation, peer) => isolateKind.inForce(isolation, peer, context)),
+  alsoHealsOn: ({ rules }) => rules.map(({ peer }) => peer),
   async heal(parameters, _node, context) {
     await onEach(parameters, (isolation, peer) => isolateKind.heal(isolation, peer, context))
   },

@@ -8,10 +8,15 @@ import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { SsmTarget } from '../target.ts'
 import { serverAt } from '../wire.ts'
 
-type Registration = Record<string, never>
+interface Registration {
+  /** when the product was last seen unregistered, in ms since the epoch */
+  unregisteredAt?: number
+}
 
 /** A product registers in the background, and retries if its first request fails. */
 const doneWithin = '120s'
+/** Nothing shows who registered a product. After this long, the user may have replaced a dead run's registration. */
+const surelyOursMs = 10 * 60_000
 
 /** Registers the product of `licensing.product` with its token. Healing deregisters it. */
 export function productRegistration(product: string): Fault<Registration> {
@@ -30,19 +35,21 @@ export const productRegistrationKind: FaultKind<Registration> = {
   effect: () => 'unharmed',
   needs: ['product-instance'],
 
-  async prepare(parameters, node, { access, signal }) {
+  async prepare(_parameters, node, { access, signal }) {
     const console = new OwnProductConsole(access)
     tokenOf(console.product)
     const shown = await console.status(signal)
     if (!isUnregistered(shown)) throw new Error(`${node} is ${shown.status}, and Haywire never replaces a registration`)
-    return parameters
+    return { unregisteredAt: Date.now() }
   },
 
   inject: (_parameters, _node, { access, signal }) => new OwnProductConsole(access).run('register', signal),
 
   prove: (_parameters, node, context) => becomes(`${node} is registered`, isRegistered, context),
 
-  async heal(_parameters, _node, { access, signal }) {
+  async heal(parameters, _node, context) {
+    if (mayBeTheUsers(parameters, context)) return undefined
+    const { access, signal } = context
     const console = new OwnProductConsole(access)
     // A failed registration is deregistered too, because the product keeps retrying it.
     if ((await console.status(signal)).status === 'UNREGISTERED') return undefined
@@ -50,13 +57,24 @@ export const productRegistrationKind: FaultKind<Registration> = {
     return console.run('deregister', signal)
   },
 
-  proveHealed: (_parameters, node, context) => becomes(`${node} is not registered`, isUnregistered, context),
+  async proveHealed(parameters, node, context) {
+    if (!mayBeTheUsers(parameters, context)) return becomes(`${node} is not registered`, isUnregistered, context)
+    const { status } = await new OwnProductConsole(context.access).status(context.signal)
+    const advice =
+      ', and Haywire leaves it so, because you may have registered it since the run. If you have not, ' +
+      productRegistrationKind.undo(parameters, node, context.lease, context.access.target)
+    return { proven: true, evidence: `${node} is ${status}${status === 'UNREGISTERED' ? '' : advice}` }
+  },
 
   undo(_parameters, node, _lease, target) {
     const product = (target as SsmTarget | undefined)?.licensing?.product
     const command = product ? ` with \`${commandOf(product, 'deregister')}\`` : ''
     return `deregister ${node}${command}, and remove it from Product Instances if it is still listed`
   },
+}
+
+function mayBeTheUsers({ unregisteredAt = 0 }: Registration, { mayBeLate = false }: FaultContext): boolean {
+  return mayBeLate && Math.abs(Date.now() - unregisteredAt) > surelyOursMs
 }
 
 function becomes(
