@@ -104,18 +104,19 @@ test('a run that was killed may lack the write of a value that was read', () => 
 
 test('a pass says where no read succeeded', () => {
   const refused = (node: string) => get(null, 4, 5, { node, phase: 'fail' })
-  const ops = [...background, get(null, 1, 2, { node: 'n1' }), refused('n1'), refused('n2')]
+  const ops = [...background, get(null, 1, 2, { node: 'n1' }), refused('n1')]
   const partition = [...fault(3, 'isolate', 'isolate', 'n1'), ...heal(8, 'isolate', 'isolate', 'n1')]
   expect(noStaleReads.judge(viewOf(ops, partition))).toMatchObject({
     verdict: 'pass',
     why:
-      'no stale read in 11 reads and 1 acknowledged writes of 2 registers; no read ever succeeded at n2; ' +
+      'no stale read in 11 reads and 1 acknowledged writes of 2 registers; ' +
       'no read succeeded at n1 during isolate on n1; no write was acknowledged during isolate on n1',
   })
 })
 
 test.each<[string, ScenarioView]>([
   ['no write of a register was acknowledged', viewOf([])],
+  ['no read ever succeeded at n2', viewOf([...background, get(null, 4, 5, { node: 'n2', phase: 'fail' })])],
   ['only 1 of 1 reads succeeded; 10 are needed', viewOf([set('a', 1, 2), get('a', 3, 4)])],
   ['no read succeeded after isolate on n1 began', viewOf(background, fault(30, 'isolate', 'isolate', 'n1'))],
 ])('unknown: %s', (why, view) => {

@@ -22,6 +22,11 @@ export const coverageOf = memoized((view): { missing: Finding[]; observed: strin
     missing.push(finding(`only ${answered.length} of ${reads.length} reads succeeded; ${fewestReads} are needed`))
   else if (fault && !answered.some(({ invoked }) => invoked >= fault.began))
     missing.push(finding(`no read succeeded after ${named(fault)} began`, fault.began))
+  const never = [...Map.groupBy(reads, ({ node }) => placeOf(node))].flatMap(([place, all]) =>
+    all.some(({ outcome }) => outcome === 'ok') ? [] : place,
+  )
+  if (answered.length > 0 && never.length > 0)
+    missing.push(finding(`no read ever succeeded at ${listed(never.sort())}`))
   const counts = `${answered.length} reads and ${acknowledged} acknowledged writes of ${registers.length} registers`
   return { missing, observed: [counts, ...silences(view)].join('; ') }
 })
@@ -37,20 +42,16 @@ function silences(view: ScenarioView): string[] {
   const writes = operations.filter(isWrite)
   const reads = operations.filter(({ f }) => f === registerOps.get)
   const byPlace = [...Map.groupBy(reads, ({ node }) => placeOf(node))].sort(([a], [b]) => a.localeCompare(b))
-  const never = byPlace.filter(([, all]) => all.every(({ outcome }) => outcome !== 'ok')).map(([place]) => place)
   const gaps = faultsOf(view).flatMap(fault => {
     const [from, to] = [fault.phases.proven ?? fault.began, ended(fault)]
     const succeeded = ({ invoked, completed }: RegisterOperation): boolean => invoked >= from && completed < to
-    const silent = byPlace.filter(([place, all]) => !never.includes(place) && !all.some(succeeded))
+    const silent = byPlace.filter(([, all]) => !all.some(succeeded))
     return [
       ...(silent.length > 0 ? [{ fault, gap: `no read succeeded at ${listed(silent.map(([place]) => place))}` }] : []),
       ...(writes.some(succeeded) ? [] : [{ fault, gap: 'no write was acknowledged' }]),
     ]
   })
-  return [
-    ...(never.length > 0 ? [`no read ever succeeded at ${listed(never)}`] : []),
-    ...[...Map.groupBy(gaps, ({ gap }) => gap)].map(([gap, all]) => `${gap} during ${sayFaults(all)}`),
-  ]
+  return [...Map.groupBy(gaps, ({ gap }) => gap)].map(([gap, all]) => `${gap} during ${sayFaults(all)}`)
 }
 
 function sayFaults([first, ...more]: { fault: FaultTimeline }[]): string {
