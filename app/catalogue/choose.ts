@@ -49,7 +49,7 @@ export async function chooseFor(
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
-      `${destroying.id} destroys the cluster: to run it on ${real}, ` +
+      `${destroying.id} ${damageOf(destroying)}: to run it on ${real}, ` +
         (queued ? 'reserve that cluster and use `haywire run --destroy`' : 'add --destroy'),
     )
   const chosen = all.filter(
@@ -66,6 +66,11 @@ export async function chooseFor(
   return handBack ? [...chosen, await handingBack(system)] : chosen
 }
 
+/** Why a scenario needs --destroy. */
+export function damageOf({ needs }: Pick<CatalogueEntry, 'needs'>): string {
+  return needs.includes('wipe') ? "deletes a standby's data" : 'destroys the cluster'
+}
+
 async function handingBack(system: string): Promise<CatalogueEntry> {
   const found = (await catalogue()).find(scenario => scenario.system === system && scenario.onlyWith === '--hand-back')
   if (found) return found
@@ -79,8 +84,8 @@ export async function leftOut(
   { short = false }: Pick<ScenarioSelection, 'short'> = {},
 ): Promise<{ id: string; why: string }[]> {
   const others = (await chooseScenarios([], system)).filter(({ id }) => !chosen.some(scenario => scenario.id === id))
-  return others.map(({ id, smoke }) => ({
-    id,
-    why: short && !smoke ? 'which --short leaves out' : 'which destroys the cluster',
+  return others.map(scenario => ({
+    id: scenario.id,
+    why: short && !scenario.smoke ? 'which --short leaves out' : `which ${damageOf(scenario)}`,
   }))
 }

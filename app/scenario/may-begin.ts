@@ -9,6 +9,7 @@ import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
+import { damageOf } from '../catalogue/choose.ts'
 import { refusedBy } from '../catalogue/dry-run.ts'
 import { earlierLeftovers, nodesThatAreOff } from './preconditions.ts'
 import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
@@ -37,7 +38,7 @@ export async function resultIfNotStarted(
     ? notBegun(
         scenario,
         'unfit',
-        `it destroys the cluster, which still has test data from an earlier scenario: ${left.join(', ')}`,
+        `it ${damageOf(scenario)}, and the cluster still has test data from an earlier scenario: ${left.join(', ')}`,
       )
     : undefined
 }

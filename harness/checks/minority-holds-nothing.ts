@@ -47,12 +47,6 @@ export function minorityHoldsNothing(facts: MinorityFacts): Check {
     bounds: ['giveUpMs'],
     tolerances: [timeToGiveUp, ...samplingTolerances],
     applies: view => evidenceOf(view).samples.has('flight') && withoutMajority(view).length > 0,
-    unwatched: view =>
-      minoritiesOf(view).length === 0 &&
-      faultsOf(view).length > 0 &&
-      faultsOf(view).every(({ effect }) => effect === 'off')
-        ? 'a majority of the nodes remained'
-        : undefined,
     judge(view) {
       const { held, missing, tolerated = [] } = facts.holders(view)
       const minorities = minoritiesOf(view)

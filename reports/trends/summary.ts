@@ -1,6 +1,5 @@
 // Summarizes repeated runs of the same scenarios.
-import { sayObserver } from '../../harness/presentation.ts'
-import type { Tally } from '../../harness/presentation.ts'
+import { sayObserver, type Tally } from '../../harness/presentation.ts'
 import { words } from '../terminal/end-text.ts'
 import { madeIn, type RunFile } from '../run-file.ts'
 import { precise, triedIn } from '../say.ts'

@@ -10,12 +10,20 @@ export default scenario(
   },
   async t => {
     await t.expectHealthy()
+    const { target, dataNodes } = t.cluster
+    const primaries: string[] = []
+    for (const service of Object.keys(('services' in target && target.services) || {}))
+      primaries.push((await t.primary(service)).name)
     const primary = await t.primary()
+    // If every node is the primary of a service, the wipe is refused and says why.
+    const standby =
+      dataNodes.find(({ name }) => name !== primary.name && !primaries.includes(name)) ??
+      othersThan(primary, t.cluster)[0]
     // The standby should have records to lose.
     await t.expectServed([primary])
 
     t.stage('fault')
-    await using fault = await t.cluster.inject(t.wipeNode(othersThan(primary, t.cluster)[0]))
+    await using fault = await t.cluster.inject(t.wipeNode(standby))
     t.stage('observe')
     await t.expectServed([primary])
     await t.expectPrimaryStays(primary)

@@ -27,6 +27,8 @@ export default scenario(
     await t.expectServed([first])
     const [candidate] = othersThan(first, t.cluster)
     await handOver(first, candidate)
-    await handOver(t.dryRun ? candidate : await t.primary(), first)
+    const second = t.dryRun ? candidate : await t.primary()
+    // After an automatic failback, the role is back already.
+    if (second.name !== first.name) await handOver(second, first)
   },
 )

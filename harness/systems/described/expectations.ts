@@ -233,7 +233,7 @@ export class Described implements ClusterDriver, ServiceFaults {
     service = this.#service,
     ask: typeof askSurvivors = askNodes,
   ): Promise<{ holding: ClusterNode[]; explained: (observed: string) => string }> {
-    const words = await ask(this.cluster.access, signal, asked)
+    const words = await ask(this.cluster.access, signal, asked, service)
     const silent = words.find(([, word]) => holdsService(word, service) === null)
     if (silent) throw new Error(withFailures(`\`isPrimary\` gave no answer on ${silent[0]}`, [silent]))
     const holding = words.flatMap(([name, word]) => (holdsService(word, service) ? [this.cluster.node(name)] : []))

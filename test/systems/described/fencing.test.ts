@@ -5,6 +5,7 @@ import { ended, faultsOf } from '../../../harness/checks/analysis/faults.ts'
 import { withoutMajority } from '../../../harness/checks/analysis/majority.ts'
 import type { FaultEvent, HistoryEvent, PowerEvent } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
+import { fencedBeforeTakeover } from '../../../harness/systems/described/fencing/fenced-before-takeover.ts'
 import { phase, sample } from '../../checks/literal.ts'
 import { endpoint, record } from './literal.ts'
 
@@ -242,4 +243,15 @@ test('the loss of its peer is no reason to fence the survivor of a pair, unless 
   const verdictOf = (lacks: string[]): string | undefined =>
     judgeScenario(cluster({ size: 2, lacks }, ...events), ['no-healthy-node-fenced'])[0]?.verdict
   expect([verdictOf(['majority']), verdictOf([])]).toEqual(['fail', 'pass'])
+})
+
+test.each([
+  [['n3'], 'no fault hit the primary, so no node took over'],
+  [['n1', 'n2'], 'no majority remained, so no node took over'],
+  [['n1'], undefined],
+])('the order is not checked only if no takeover was due: %s cut off', (nodes, why) => {
+  const faults = nodes.map(node => fault('isolate', node, { effect: 'cut-off', drops: { direction: 'both' } }))
+  const roles = ['n1', 'n2', 'n3'].map(node => record(node, 0, 50, () => node === 'n1'))
+  expect(fencedBeforeTakeover.unwatched?.(cluster({}, ...faults, ...roles))).toBe(why)
+  expect(fencedBeforeTakeover.unwatched?.(cluster({}, ...faults, stepsDown, others))).toBeUndefined()
 })

@@ -5,6 +5,9 @@ import { chooseFor } from '../../../app/catalogue/choose.ts'
 import { dryRun, refusedBy } from '../../../app/catalogue/dry-run.ts'
 import { describedTargetSchema } from '../../../harness/systems/described/target-schema.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
+import type { ScenarioContext } from '../../../harness/systems/scenario-context.ts'
+import rejoin from '../../../scenarios/any/rejoin-with-empty-disk.ts'
+import switchover from '../../../scenarios/any/switchover.ts'
 import { clusterOf, pair } from './pair.ts'
 
 const scenarioOf = async (name: string) => (await chooseScenarios([`any/${name}`], 'described'))[0]
@@ -56,7 +59,7 @@ test.each([
 test('a real cluster is wiped only with --destroy', async () => {
   const id = 'any/rejoin-with-empty-disk'
   const real = { system: 'described', real: 'lab' }
-  await expect(chooseFor([id], real, {})).rejects.toThrow('add --destroy')
+  await expect(chooseFor([id], real, {})).rejects.toThrow("deletes a standby's data: to run it on lab, add --destroy")
   expect((await chooseFor([], real, {})).map(scenario => scenario.id)).not.toContain(id)
   expect(await chooseFor([id], real, { destroy: true })).toMatchObject([{ id }])
 })
@@ -66,4 +69,47 @@ test.each([
   [{ promises: ['minority-holds-nothing', 'last-node-serves'] }, 'contradicts'],
 ])('a target with %j is refused', (keys, why) => {
   expect(() => describedTargetSchema.parse({ ...pair, ...keys })).toThrow(why)
+})
+
+const trio = clusterOf(...'aaa')
+
+test.each(['site-partition', 'site-loss', 'primary-in-minority', 'two-node-failure'])(
+  '%s checks that the old primary is fenced first',
+  async name => expect((await scenarioOf(name))?.promises).toContain('fenced-before-takeover'),
+)
+
+test('a witness is no candidate for a switchover', async () => {
+  const nodes = pair.nodes.map((node, index) => (index === 0 ? node : { ...node, role: 'witness' as const }))
+  const target: DescribedTarget = { ...pair, nodes, faults: { switchover: { do: ':' } } }
+  expect(await refusedBy(target, await scenarioOf('switchover'))).toContain('no standby')
+})
+
+/** The nodes that a scenario hits, if n1 is always the primary, and n2 that of the service `files`. */
+async function hitBy(definition: typeof rejoin, keys: Partial<DescribedTarget>): Promise<string[]> {
+  const { nodes } = trio
+  const hit: string[] = []
+  const nothing = async (): Promise<void> => undefined
+  const inject = async ({ node }: { node: string }) => {
+    hit.push(node)
+    return { heal: nothing, [Symbol.asyncDispose]: nothing }
+  }
+  await definition.body({
+    cluster: { target: { ...trio, ...keys }, nodes, dataNodes: nodes, inject },
+    primary: async (service?: string) => nodes[service === 'files' ? 1 : 0],
+    wipeNode: ({ name }: { name: string }) => ({ node: name }),
+    stage: nothing,
+    expectHealthy: nothing,
+    expectServed: nothing,
+    expectPrimaryStays: nothing,
+  } as unknown as ScenarioContext)
+  return hit
+}
+
+test('after an automatic failback, the primary does not hand its role to itself', async () => {
+  expect(await hitBy(switchover, { faults: { switchover: { do: ':' } } })).toEqual(['n1'])
+})
+
+test("the node that is wiped is no service's primary", async () => {
+  const service = { isPrimary: ':', endpoints: [] }
+  expect(await hitBy(rejoin, { services: { db: service, files: service } })).toEqual(['n3'])
 })

@@ -7,7 +7,7 @@ import { describedChecks } from '../../../harness/systems/described/checks/index
 import { noWriteWithoutQuorum as check } from '../../../harness/systems/described/quorum/no-write-without-quorum.ts'
 import { withoutQuorum } from '../../../harness/systems/described/quorum/outages.ts'
 import { records } from '../../../harness/systems/described/writes.ts'
-import { fault, heal, phase } from '../../checks/literal.ts'
+import { fault, heal, phase, sample } from '../../checks/literal.ts'
 import { record } from './literal.ts'
 
 /** The node boots for 20 s. */
@@ -76,10 +76,12 @@ test('each long loss of quorum needs a write of its own', () => {
   expect(check.judge(viewOf([twoOff, again, refused])).verdict).toBe('unknown')
 })
 
-test('quorum is reported as not checked if a majority remained', () => {
-  const view = viewOf([twoOff, write(30, 31, 'ok')], { size: 5 })
+test('quorum is reported as not checked if a majority remained, except in an old history', () => {
+  const view = viewOf([twoOff, write(30, 31, 'ok'), [sample(1, 'boot', { boot: 'b' }, { node: 'n1' })]], { size: 5 })
   const both = describedChecks.filter(({ name }) => [check.name, 'minority-holds-nothing'].includes(name))
   expect(both.map(each => each.unwatched?.(view))).toEqual(Array(2).fill(expect.stringContaining('a majority')))
+  const old = viewOf([twoOff], { size: 5 })
+  expect(both.find(({ name }) => name !== check.name)?.unwatched?.(old)).toBeUndefined()
 })
 
 test.each([

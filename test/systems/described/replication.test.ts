@@ -26,7 +26,7 @@ describe('standbys-follow-the-primary', () => {
     [{ a: 'b', b: 'a', c: 'b' }, 'the primary b replicates from a'],
     [{ a: 'b', b: 'vip', c: 'b' }, 'the primary b replicates from vip'],
     [{ a: 'a', c: 'b' }, 'a replicates from a, which does not lead to the primary b'],
-    [{ a: 'b', c: 'db-9' }, 'c replicates from "db-9", which does not identify a node or an endpoint'],
+    [{ a: 'b', c: 'db-9' }, 'c replicates from "db-9", which does not identify a node or the primary\'s endpoint'],
   ])('fails for %j after the recovery', (upstreams, why) => {
     expect(direction(before, state(20, 100, 'b', upstreams))).toContain(
       `fail: expected every standby to replicate from the primary within 30 s (convergence); ${why}`,

@@ -4,7 +4,8 @@ import { checksOn, unseenOn } from '../../../app/catalogue/capabilities.ts'
 import type { Access } from '../../../harness/access.ts'
 import type { Verdict } from '../../../harness/check.ts'
 import type { HistoryEvent, RunEvent, SampleEvent } from '../../../harness/history/history.ts'
-import { lacking } from '../../../harness/systems/described/checks/health.ts'
+import { health, lacking } from '../../../harness/systems/described/checks/health.ts'
+import { askSurvivors } from '../../../harness/systems/described/fencing/ask-survivors.ts'
 import { askNode, askNodes } from '../../../harness/systems/described/on-nodes.ts'
 import { described } from '../../../harness/systems/described/system.ts'
 import { describedTargetSchema } from '../../../harness/systems/described/target-schema.ts'
@@ -139,4 +140,20 @@ describe('with two services', () => {
       why: expect.stringMatching(/^service two: /),
     })
   })
+})
+
+test('a node that cannot be asked is left out only if another is the primary of that service', async () => {
+  const target = trioWith(endpoints, servicesBy(on('n2'), on('n1')))
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const shell = access.root('n1')
+  access.root = node => (node === 'n1' ? shell : { ...shell, run: () => Promise.reject(new Error('it is off')) })
+  const ask = (service: string) => askSurvivors(access, untilEnd(), [{ name: 'n1' }, { name: 'n2' }], service)
+  expect(await ask('two')).toHaveLength(1)
+  await expect(ask('one')).rejects.toThrow('it is off')
+})
+
+test('a history in which the second service gave no answer is not healthy', () => {
+  const word = sample(1, 'word', { holds: true, services: { one: true, two: null } }, { node: 'n1' })
+  const [reading] = health.looks(viewOf([], [word])).nodes.get('n1') ?? []
+  expect(lacking([['n1', reading?.value]])).toBe('n1 gave no answer')
 })

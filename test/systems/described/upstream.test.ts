@@ -80,3 +80,17 @@ test.each([
 test('a data loss of 0s is a limit', () => {
   expect(targetWith(web, 'limits: { dataLoss: 0s }').bounds).toEqual({ dataLossMs: 0 })
 })
+
+test.each([
+  ['192.0.2.10', 'endpoint'],
+  ['192.0.2.11', 'unknown'],
+])("only the first service's endpoint stands for the primary: %s", async (name, kind) => {
+  const target = {
+    ...targetWith(`${web}, files: 'http://192.0.2.11/'`),
+    nodes,
+    onNodes: { replicatesFrom: `echo ${name}` },
+    services: { db: { isPrimary: ':', endpoints: [] }, files: { isPrimary: ':', endpoints: ['files'] } },
+  }
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  expect(await upstreamOf(access, 'db-2', untilEnd())).toEqual({ kind, name })
+})

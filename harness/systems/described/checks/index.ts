@@ -30,6 +30,7 @@ import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-no
 import { writesStallShorterThanLimit } from '../../../checks/writes-stall-shorter-than-bound.ts'
 import { features } from '../features.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
+import { unlessMajorityRemained } from '../quorum/majority-remained.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
 import { forEachService } from '../topology/each-service.ts'
 import { records } from '../writes.ts'
@@ -70,13 +71,15 @@ export const describedChecks: Check[] = [
   needing(
     'holder',
     forEachService(
-      minorityHoldsNothing({
-        statement: 'A node without a majority steps down within the limit, and does not become primary.',
-        what: service,
-        holders: primaries,
-        answers: answersOf,
-        writes: records,
-      }),
+      unlessMajorityRemained(
+        minorityHoldsNothing({
+          statement: 'A node without a majority steps down within the limit, and does not become primary.',
+          what: service,
+          holders: primaries,
+          answers: answersOf,
+          writes: records,
+        }),
+      ),
     ),
     'majority',
     'primary',

@@ -74,14 +74,19 @@ function serverOf(answer: { ok: boolean } | undefined): string | undefined {
 
 function readWord(value: unknown): NodeWord | undefined {
   if (!isRecord(value)) return undefined
-  const { holds, whole: healthy } = value
-  return isAnswer(holds) && isAnswer(healthy)
+  const { holds, whole: healthy, services } = value
+  return isAnswer(holds) && isAnswer(healthy) && (services === undefined || isByService(services))
     ? {
         ...(isSaid(holds) && { holds }),
         ...(isSaid(healthy) && { whole: healthy }),
+        ...(services && { services }),
         ...(value.activeActive === true && { activeActive: true }),
       }
     : undefined
+}
+
+function isByService(value: unknown): value is NonNullable<NodeWord['services']> {
+  return isRecord(value) && Object.values(value).every(isAnswer)
 }
 
 function isSaid(value: unknown): value is boolean | null {

@@ -4,6 +4,7 @@ import { evidenceOf, nodesOf, type ProbeReading } from '../../../checks/analysis
 import { ended, faultsOf, named, unheard, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { fencingsOf, peersCutBy, sayFencing, sayPeerFenced } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
+import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
@@ -32,6 +33,7 @@ export const fencedBeforeTakeover: Check = {
   needs: ['fencing', 'recorder'],
   optIn: 'fencing',
   applies: view => evidenceOf(view).samples.has('flight') && fencingsOf(view).length > 0,
+  unwatched: whyNoTakeoverWasDue,
   judge(view) {
     const { held, limitMs, missing, tolerated = [] } = primaries(view)
     const spans = spansOf(held, limitMs)
@@ -48,6 +50,16 @@ export const fencedBeforeTakeover: Check = {
       seen: () => finding(seen.map(({ why }) => why).join('; '), ...seen.flatMap(({ at }) => at)),
     })
   },
+}
+
+/** A fault on several nodes, such as a site, may spare the primary or leave no majority that could take over. */
+function whyNoTakeoverWasDue(view: ScenarioView): string | undefined {
+  const { held, limitMs, missing } = primaries(view)
+  const spans = spansOf(held, limitMs)
+  const hit = new Set(faultsOf(view).flatMap(({ node, effect }) => (effect === 'unharmed' ? [] : node)))
+  if (hit.size === 0 || spans.length === 0 || missing.length > 0 || takeoversIn(spans).length > 0) return undefined
+  if (!spans.some(({ node }) => hit.has(node))) return 'no fault hit the primary, so no node took over'
+  return hit.size > 1 && withoutMajority(view).length > 0 ? 'no majority remained, so no node took over' : undefined
 }
 
 interface Order {

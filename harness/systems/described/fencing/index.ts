@@ -1,6 +1,6 @@
 // The fencing of a generic cluster: its guarantees, its checks, and how a fenced node is drawn.
 import type { Access } from '../../../access.ts'
-import { losesThePrimary } from '../../../disruption.ts'
+import { losesNodes, losesThePrimary } from '../../../disruption.ts'
 import type { SampleEvent } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import type { Lane } from '../../../presentation.ts'
@@ -21,7 +21,7 @@ export const fencing: Feature = {
   presenters: { [powerProbe]: present },
   checks: [ofThePrimary(fencedBeforeTakeover, { except: 'spared' }), noHealthyNodeFenced, noMutualFencing],
   rules: {
-    [fencedBeforeTakeover.name]: losesThePrimary,
+    [fencedBeforeTakeover.name]: facts => losesThePrimary(facts) || (losesNodes(facts) && facts.affects === 'several'),
     [noHealthyNodeFenced.name]: () => true,
     [noMutualFencing.name]: ({ failure }) => failure === 'partition',
   },

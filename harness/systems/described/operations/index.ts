@@ -1,4 +1,5 @@
 // Faults that the target file defines as commands, such as a switchover or maintenance mode.
+import { dataNodesOf } from '../../../target.ts'
 import type { Feature } from '../feature.ts'
 import { switchoverName, targetFaultNames } from './faults.ts'
 import { faultsSchema } from './schema.ts'
@@ -8,8 +9,8 @@ export const operations: Feature = {
   keys: { faults: faultsSchema.optional() },
   capabilities: {
     switchover: {
-      has: ({ faults }) => faults?.[switchoverName] !== undefined,
-      called: 'switchover command (add `faults.switchover`)',
+      has: ({ faults, nodes }) => faults?.[switchoverName] !== undefined && dataNodesOf(nodes).length > 1,
+      called: 'switchover command or no standby (add `faults.switchover`)',
       remedy: {
         name: 'a command that moves the primary role to another node (`faults.switchover`)',
         apply: target => ({ ...target, faults: { ...target.faults, [switchoverName]: { do: ':' } } }),

@@ -42,8 +42,8 @@ function wrongAt(node: string, upstream: Upstream, direction: Direction): string
   if (upstream.kind === 'none') return `${node} does not replicate from any node, while ${primary} is primary`
   if (upstream.kind === 'unknown')
     return (
-      `${node} replicates from ${JSON.stringify(upstream.name)}, which does not identify a node or an endpoint ` +
-      "(if it is a node's address, add it to that node's `addresses`)"
+      `${node} replicates from ${JSON.stringify(upstream.name)}, which does not identify a node ` +
+      "or the primary's endpoint (if it is a node's address, add it to that node's `addresses`)"
     )
   return reachesPrimary(node, direction)
     ? undefined

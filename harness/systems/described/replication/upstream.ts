@@ -53,14 +53,19 @@ function hostIn(printed: string): string {
 }
 
 /** An address that several nodes share identifies none of them. */
-function find(hosts: string[], { nodes, doors: endpoints }: DescribedTarget): Upstream | undefined {
+function find(hosts: string[], { nodes, doors: endpoints, services = {} }: DescribedTarget): Upstream | undefined {
   const isMeant = (host: string): boolean => hosts.includes(hostIn(host))
   const [node, ...others] = nodes.filter(({ name, addresses, ssh }) =>
     [name, ssh.host, ...Object.values(addresses)].some(isMeant),
   )
   if (node) return others.length === 0 ? { kind: 'node', name: node.name } : undefined
-  const name = Object.values(endpoints)
-    .flatMap(endpoint => ('url' in endpoint && !isOnEachNode(endpoint) && URL.parse(endpoint.url)?.hostname) || [])
+  // The primary is that of the first service, which also has the endpoints that no service lists.
+  const [own = [], ...foreign] = Object.values(services).map(service => service.endpoints)
+  const name = Object.entries(endpoints)
+    .filter(([key]) => own.includes(key) || !foreign.flat().includes(key))
+    .flatMap(
+      ([, endpoint]) => ('url' in endpoint && !isOnEachNode(endpoint) && URL.parse(endpoint.url)?.hostname) || [],
+    )
     .find(isMeant)
   return name === undefined ? undefined : { kind: 'endpoint', name }
 }
