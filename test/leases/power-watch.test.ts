@@ -181,7 +181,7 @@ test('the power driver is not asked about a node that answers', async () => {
 
 test('a fenced peer is powered on before a heal that must reach it', async () => {
   const { access, parts, power, kinds } = await watched()
-  const rule: FaultKind = { ...kinds.rule, alsoHealsOn: () => [b], heal: async () => void access.rules.clear() }
+  const rule: FaultKind = { ...kinds.rule, alsoHealsOn: () => [b], heal: async () => access.rules.clear() }
   rule.proveHealed = (parameters, _node, context) => kinds.rule.proveHealed(parameters, b, context)
   const lease = await new Leases({ ...parts, kinds: { rule }, power }).inject(cut(a))
   await access.lookedAt()
