@@ -32,11 +32,7 @@ test('a cluster that is wanted again is not destroyed for good, and what was lef
 
 test('a short run takes what every change is tested with, and what is asked for', async () => {
   const short = await chooseFor([], { system: 'ssm', real: undefined }, { short: true })
-  expect(short.map(({ id }) => id)).toEqual([
-    'ssm/failover-and-failback',
-    'ssm/failovers-while-products-report',
-    'ssm/isolation-of-the-active',
-  ])
+  expect(short.map(({ id }) => id)).toEqual(['ssm/failover-and-failback'])
   expect(await leftOut(short, 'ssm', { short: true })).toContainEqual({
     id: 'ssm/certificate-expired',
     why: 'which --short leaves out',
