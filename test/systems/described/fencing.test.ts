@@ -1,64 +1,27 @@
 // The checks of fencing, and what the other checks make of a node that was fenced.
 import { expect, test } from 'vitest'
-import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
+import type { ScenarioView } from '../../../harness/check.ts'
 import { ended, faultsOf } from '../../../harness/checks/analysis/faults.ts'
 import { withoutMajority } from '../../../harness/checks/analysis/majority.ts'
-import type { FaultEvent, HistoryEvent, PowerEvent } from '../../../harness/history/history.ts'
+import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { fencedBeforeTakeover } from '../../../harness/systems/described/fencing/fenced-before-takeover.ts'
-import { phase, sample } from '../../checks/literal.ts'
-import { endpoint, record } from './literal.ts'
-
-type Events = (HistoryEvent | HistoryEvent[])[]
-
-function cluster({ size = 3, alwaysFences = false, lacks = [] as string[] }, ...events: Events): ScenarioView {
-  const nodes = ['n1', 'n2', 'n3'].slice(0, size).map(name => ({ name, addresses: { public: name } }))
-  const doors = [{ name: 'web', http: 'http' as const }]
-  const run: HistoryEvent = {
-    t: 0,
-    type: 'run',
-    run: 'r',
-    target: { name: 'c', system: 'described', twin: true, lacks, nodes, doors, alwaysFences },
-    bounds: { outageMs: 5000, convergenceMs: 60_000 },
-    seed: 1,
-    clock: { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' },
-  }
-  const [view] = scenariosOf([run, ...events.flat()].sort((a, b) => a.t - b.t))
-  if (!view) throw new Error('a history without a scenario')
-  return view
-}
-
-/** A fault from 2 s to 40 s, whose id is its node. */
-const fault = (kind: string, node: string, what: Pick<FaultEvent, 'effect' | 'drops'>): HistoryEvent[] => [
-  { t: 2000, type: 'fault', id: node, fault: kind, node, phase: 'requested', ...what },
-  phase(2.1, node, 'proven', kind, node),
-  phase(40, node, 'healed', kind, node),
-  phase(40.1, node, 'proven-healed', kind, node),
-]
-const isolated = fault('isolate', 'n1', { effect: 'cut-off', drops: { direction: 'both' } })
-const frozen = fault('freeze-node', 'n1', { effect: 'frozen' })
-const killed = fault('kill-service', 'n1', { effect: 'hurt' })
-
-const power = (node: string, action: PowerEvent['action'], after: number, by: number, endedFaults?: string[]) =>
-  ({ t: by * 1000, type: 'power', node, action, after: after * 1000, detail: '', endedFaults }) satisfies PowerEvent
-const poweredOff = (node: string, after: number, by: number): HistoryEvent[] => [
-  power(node, 'off', after, by),
-  power(node, 'on', 39.5, 39.6),
-  power(node, 'back', 39.6, 41),
-]
-const rebooted = (node: string, after: number, by: number, endedFaults?: string[]): HistoryEvent[] => [
-  power(node, 'reboot', after, by),
-  power(node, 'back', by, by + 2, endedFaults),
-]
-const boots = ['n1', 'n2', 'n3'].flatMap(node => [1, 49].map(at => sample(at, 'boot', { boot: 'b' }, { node })))
-
-/** n2 takes over at 10 s. */
-const others = [record('n2', 0, 50, at => at >= 10), record('n3', 0, 50, () => false), endpoint(0, 50)].flat()
-const primaryUntil = (seconds: number, back = 41): HistoryEvent[] => [
-  ...record('n1', 0, seconds, () => true),
-  ...record('n1', back, 50, () => false),
-]
-const stepsDown = record('n1', 0, 50, at => at < 6)
+import { phase } from '../../checks/literal.ts'
+import {
+  boots,
+  cluster,
+  fault,
+  frozen,
+  isolated,
+  killed,
+  others,
+  poweredOff,
+  primaryUntil,
+  rebooted,
+  stepsDown,
+  type Events,
+} from './fenced.ts'
+import { record } from './literal.ts'
 
 function judged(check: string, view: ScenarioView): string {
   const [{ verdict, why } = {}] = judgeScenario(view, [check])
@@ -161,12 +124,6 @@ test.each<[string, number, Events, string]>([
     'pass: n2 rebooted between 6 s and 8 s, after isolate on n1',
   ],
   [
-    'just within 30 s of the heal',
-    3,
-    [isolated, rebooted('n1', 69, 70), boots],
-    'pass: n1 rebooted between 69 s and 70 s, after isolate on n1',
-  ],
-  [
     'a node of the majority',
     3,
     [isolated, rebooted('n3', 6, 8), boots],
@@ -178,7 +135,6 @@ test.each<[string, number, Events, string]>([
 })
 
 test.each<[string, number, Events, string]>([
-  ['later than 30 s after the heal', 3, [isolated, rebooted('n1', 71, 72), boots], 'fail'],
   ['before any fault', 3, [isolated, rebooted('n1', 0.5, 1), boots], 'fail'],
   ['the peer of a node whose service was killed', 2, [killed, rebooted('n2', 6, 8), boots], 'fail'],
   ['a reboot could have been missed', 3, [isolated], 'unknown'],

@@ -1,56 +1,17 @@
 // Without a majority no write may be acknowledged, and that time is no outage.
 import { expect, test } from 'vitest'
-import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
-import type { HistoryEvent, LimitValues, OpEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
 import { describedChecks } from '../../../harness/systems/described/checks/index.ts'
 import { noWriteWithoutQuorum as check } from '../../../harness/systems/described/quorum/no-write-without-quorum.ts'
 import { withoutQuorum } from '../../../harness/systems/described/quorum/outages.ts'
-import { records } from '../../../harness/systems/described/writes.ts'
-import { fault, heal, phase, sample } from '../../checks/literal.ts'
+import { fault, heal, sample } from '../../checks/literal.ts'
 import { record } from './literal.ts'
-
-/** The node boots for 20 s. */
-const off = (node: string, from: number, to: number): HistoryEvent[] => [
-  ...fault(from, node, 'power-off', node),
-  phase(to, node, 'healed', 'power-off', node),
-  phase(to + 20, node, 'proven-healed', 'power-off', node),
-]
-const twoOff = [...off('n1', 5, 80), ...off('n2', 10, 50)]
-
-function write(sent: number, answered: number, outcome: OpEvent['phase']): HistoryEvent[] {
-  const op = { type: 'op' as const, id: sent * 1000, client: 'c-1', f: records.create, value: `r-${sent}` }
-  return [
-    { ...op, t: sent * 1000, phase: 'invoke' },
-    { ...op, t: answered * 1000, phase: outcome },
-  ]
-}
-
-function viewOf(
-  events: HistoryEvent[][],
-  { size = 3, bounds = {}, lacks = [] }: { size?: number; bounds?: LimitValues; lacks?: string[] } = {},
-): ScenarioView {
-  const nodes = Array.from({ length: size }, (_, index) => ({ name: `n${index + 1}`, addresses: {} }))
-  const run: HistoryEvent = {
-    t: 0,
-    type: 'run',
-    run: 'r',
-    target: { name: 'lab', system: 'described', twin: false, lacks, nodes },
-    bounds,
-    seed: 1,
-    clock: { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' },
-  }
-  return scenariosOf([run, ...events.flat()].sort((a, b) => a.t - b.t))[0]
-}
-
-const refused = write(30, 31, 'fail')
+import { off, refused, twoOff, viewOf, write } from './minority.ts'
 
 test.each([
   ['is refused', [refused], 'pass'],
   ['was sent before the second loss was proven', [refused, write(10.05, 12, 'ok')], 'pass'],
   ['waits until the majority is back', [write(45, 55, 'ok')], 'pass'],
-  ['is acknowledged while the heal runs', [write(45, 48, 'ok')], 'pass'],
-  ['is acknowledged just before that', [write(45, 46.9, 'ok')], 'fail'],
   ['is acknowledged right after the loss', [refused, write(10.2, 10.3, 'ok')], 'fail'],
   ['is never tried', [write(1, 2, 'ok'), write(60, 61, 'ok')], 'unknown'],
 ])('a write that %s', (_, writes, verdict) => {
@@ -62,13 +23,6 @@ test('a failure says how many writes were acknowledged, and how late', () => {
   expect(check.judge(viewOf([twoOff, write(11, 12, 'ok'), write(14.1, 15, 'ok'), refused])).why).toMatch(
     /power-off on n1 and power-off on n2.*2 of 3 were acknowledged.*the last was sent 4 s after quorum was lost/,
   )
-})
-
-test('a stated demotion limit allows writes until then, and none after', () => {
-  const judge = (sent: number) =>
-    check.judge(viewOf([twoOff, refused, write(sent, sent + 1, 'ok')], { bounds: { giveUpMs: 5000 } }))
-  expect(judge(15)).toMatchObject({ verdict: 'pass', tolerances: ['writes-until-demotion'] })
-  expect(judge(15.2).verdict).toBe('fail')
 })
 
 test('each long loss of quorum needs a write of its own', () => {

@@ -73,8 +73,11 @@ export const noWriteWithoutQuorum: Check = {
       tolerated: [
         periods.some(({ minority, from }) => isAcknowledgedIn(view, { from: minority.proven, to: from })) &&
           timeToNotice,
-        periods.some(({ minority, tried: writes }) =>
-          writes.some(({ outcome, completed }) => outcome === 'ok' && completed < minority.to),
+        periods.some(({ minority, from, to }) =>
+          attemptsOf(view, records).some(
+            ({ outcome, invoked, completed }) =>
+              outcome === 'ok' && invoked > from && completed >= to && completed < minority.to,
+          ),
         ) && duringTheHeal,
       ],
       seen: () =>
