@@ -35,6 +35,17 @@ describe('a fencing that is seen only after the takeover at 10 s', () => {
     expect(order(isolated, ...events)[0]).toBe('fail')
   })
 
+  test('is unknown on real machines if the record ends in the last second, which a power loss may erase', () => {
+    const silentFrom = (seconds: number): string[] =>
+      outcome(
+        fencedBeforeTakeover.judge(
+          cluster({ twin: false }, others, boots, isolated, primaryUntil(seconds), poweredOff('n1', 8, 14)),
+        ),
+      )
+    expect(silentFrom(9)).toEqual(['pass', 'silent-faulted-node', 'fencing-seen-late'])
+    expect(silentFrom(9.4)[0]).toBe('unknown')
+  })
+
   test('is unknown for a frozen primary, whose silence proves nothing', () => {
     expect(order(frozen, primaryUntil(2), poweredOff('n1', 9.9, 14))[0]).toBe('unknown')
   })

@@ -6,14 +6,17 @@ import { endpoint, record } from './literal.ts'
 
 export type Events = (HistoryEvent | HistoryEvent[])[]
 
-export function cluster({ size = 3, alwaysFences = false, lacks = [] as string[] }, ...events: Events): ScenarioView {
+export function cluster(
+  { size = 3, alwaysFences = false, twin = true, lacks = [] as string[] },
+  ...events: Events
+): ScenarioView {
   const nodes = ['n1', 'n2', 'n3'].slice(0, size).map(name => ({ name, addresses: { public: name } }))
   const doors = [{ name: 'web', http: 'http' as const }]
   const run: HistoryEvent = {
     t: 0,
     type: 'run',
     run: 'r',
-    target: { name: 'c', system: 'described', twin: true, lacks, nodes, doors, alwaysFences },
+    target: { name: 'c', system: 'described', twin, lacks, nodes, doors, alwaysFences },
     bounds: { outageMs: 5000, convergenceMs: 60_000 },
     seed: 1,
     clock: { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' },

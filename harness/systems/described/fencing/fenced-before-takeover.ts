@@ -15,12 +15,14 @@ import { unknownBoots } from './boots.ts'
 
 /** The flight recorder rests for at most a second between two samples, and the command takes time too. */
 const nextSampleMs = 2000
+/** The flight recorder syncs its file once a second, and a machine that loses power loses the rest. */
+const unsyncedMs = 1000
 
 const seenLate: Tolerance = {
   name: 'fencing-seen-late',
   allows:
     'a partitioned primary that is found to be off or rebooted only after the takeover, ' +
-    'if its flight record and its answers over SSH had ended before it',
+    'if its flight record and its answers over SSH had ended before it (on real machines, at least 1 s before)',
   reason: 'A BMC is asked only every 5 s, and a reboot shows only when the node has booted.',
 }
 
@@ -98,7 +100,7 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
     const runningAt = Math.max(fencing.after, beforeFencing.at(-1)?.t ?? -Infinity)
     if (runningAt > tookAt) return failed(`it still had power ${atTime(runningAt)}; ${sayFencing(fencing)}`)
     // A node that is frozen or broken may fall silent long before it is fenced.
-    if (faults.length > 0 && faults.every(unheard))
+    if (faults.length > 0 && faults.every(unheard) && runningAt + lostTailMs(view) <= tookAt)
       return { ...passed(`${sayFencing(fencing)}, last running ${atTime(runningAt)}`, runningAt), tolerated: seenLate }
     return { missing: [finding(`${sayFencing(fencing)}, which may be before or after ${took}`, fencing.by)] }
   }
@@ -110,6 +112,11 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
   return failed(
     `it was never powered off or rebooted after ${named(unfenced)}${standby ? ', and only stepped down' : ''}`,
   )
+}
+
+/** How much of the end of its flight record a fenced node may have lost. A container's host keeps all of it. */
+function lostTailMs({ run }: ScenarioView): number {
+  return run?.target?.twin === true || run?.target?.power === 'engine' ? 0 : unsyncedMs
 }
 
 /** With `always-fences`, the others cannot know that a node has stepped down if no majority can reach it. */
