@@ -81,6 +81,7 @@ test.each([
   ],
   [{ command: 'echo ok; exit 1', expect: 'ok' }, 'FAILS n1 and n2 exited 1: "ok"\n| ok'],
   [{ command: 'echo FAILED token=abc', absent: 'FAILED' }, 'FAILS n1 and n2 showed "FAILED token=…"\n| FAILED token=…'],
+  [{ command: 'false | cat', absent: 'ERROR' }, 'FAILS n1 and n2 showed nothing'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
   [
     { command: 'true', when: 'no-quorum' },
@@ -101,6 +102,7 @@ test.each([
   ],
   [{ command: 'echo gone >&2', on: ['n1'] }, 'FAILS n1 gave no line to compare: "gone"'],
   [{ command: 'echo a; exit 1' }, 'FAILS n1 exited 1; n2 exited 1'],
+  [{ command: 'false | wc -l' }, 'FAILS n1 exited 1; n2 exited 1'],
   [{ command: 'true | sha256sum', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
   [{ command: 'printf "\\377"', on: ['n1'] }, 'FAILS n1 gave something that is not text: pipe it through sha256sum'],
   [{ command: 'seq 2001', on: ['n1'] }, 'FAILS n1 gave more than 2000 lines: pipe it through sha256sum'],

@@ -5,6 +5,7 @@ import type { PollResult } from '../../../time/eventually.ts'
 import type { SyncedItem } from './keys.ts'
 import { OnlyTimeouts } from './output.ts'
 import type { Place } from './placeholders.ts'
+import { withPipefail } from './read-command.ts'
 import { placeName, type Sources } from './sources.ts'
 import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
 import { quoted } from './text.ts'
@@ -27,7 +28,7 @@ export async function lookAtItem(
 ): Promise<PollResult<string[] | undefined>> {
   const results = await Promise.all(
     places.map(async place => {
-      const output = await sources.read(`inSync.${name}`, item, place, signal)
+      const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
       const read = linesOf(item, output, { place, redacted: text => sources.redacted(text) })
       return {
         where: placeName(item, place),

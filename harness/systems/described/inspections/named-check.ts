@@ -95,6 +95,8 @@ export function problemIn(
   const text = `${printed}\n${errors}`
   const missing = expect.map(words => filledIn(words, place)).find(words => !hasWords(text, words))
   if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
+  // A command that prints nothing lacks every text.
+  if (absent.length > 0 && text.trim() === '') return 'showed nothing'
   const present = absent.map(words => filledIn(words, place)).find(words => hasWords(text, words))
   if (present !== undefined) return `showed ${near(present)}`
   if (pattern === undefined) return undefined

@@ -30,6 +30,20 @@ limit=$(command -v timeout >/dev/null && echo timeout ${readLimitS})
   return { text, errors: stderr, ...failureOf(Number(code), exitCode) }
 }
 
+/**
+ * Makes a pipeline on a node fail if any part of it does, since `cat missing | wc -l` prints the same on every node.
+ * That needs bash. Exit code 141 is SIGPIPE, which `head` causes.
+ */
+export function withPipefail<Read extends Source>(source: Read): Read {
+  if (!source.command?.includes('|') || source.exitCode !== undefined) return source
+  const command = quote(source.command)
+  return {
+    ...source,
+    command: `command -v bash >/dev/null || exec sh -c ${command}
+bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
+  }
+}
+
 export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
