@@ -23,11 +23,12 @@ export function importFromPackage(folder: string): void {
     writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'../../harness/", "'haywire/"))
 }
 
-/** The title and the steps of a plan, whichever way stages and durations are written. */
+/** The title and the steps of a plan, whichever way stages, durations and joint holds are written. */
 export function stepsOf(plan: string): string[] {
   return plan
     .split('\n')
     .map(line => line.replace(/^stage: /, ''))
     .filter(line => /^(?: |[a-z]+\/|[a-z]+$|skipped: )/.test(line))
+    .filter((line, index, all) => !line.startsWith('  hold') || line !== all[index - 1])
     .map(line => line.replaceAll(/(?<= (?:within|for) )[\d.]+(?:ms|s|min)\b/g, found => readable(found as Duration)))
 }
