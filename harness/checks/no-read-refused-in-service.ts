@@ -292,7 +292,7 @@ function broken(view: ScenarioView, { surface, attempts, refused, unanswered }: 
       ? [
           violation(
             expected,
-            `${surface.name} was refused ${times(refused.length)}, ` +
+            `${surface.name} failed ${times(refused.length)}, ` +
               `first ${fromTo(refusal.failed?.first ?? 0, refusal.before)} (${sinceFault(view, refusal.after)}): ` +
               `${errorOf(refusal)}`,
             refusal.after,

@@ -160,7 +160,7 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
     ...groups
       .slice(0, shownGroups)
       .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${why})`),
-    ...rest(groups.length - shownGroups, 'reason'),
+    ...rest(groups.length - shownGroups, 'reason').map(more => `not checked: ${more}`),
     ...(noLimit.length > 0
       ? [
           'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
@@ -168,7 +168,7 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
       : []),
     ...caveats.map(caveat => `note: ${caveat}`),
     ...(tolerances.length > 0
-      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')}`]
+      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')} (see \`haywire list\`)`]
       : []),
   ].map(oneLine)
 }

@@ -18,7 +18,7 @@ const inContainer = 'unshare --pid --fork'
 const running = (name: string): string => `grep -s '(${name}) S' /proc/[0-9]*/stat | wc -l`
 
 function describedNode(...services: string[]): Promise<Sandbox> {
-  const described = { doors: {}, onNodes: { services }, onThisHost: {} }
+  const described = { doors: {}, onNodes: { services }, onThisHost: {}, promises: [] }
   return sandbox({ ...memoryTarget, nodes: memoryTarget.nodes.slice(0, 1), ...described })
 }
 

@@ -190,6 +190,7 @@ export function sayOutageOf(faults: FaultTimeline[], { failed, before }: Interru
 
 /** `the TCP probe of vip got no answer for 8 s ± 10 ms, from 10 s to 18 s` */
 export function sayInterruption({ surface, failed, after, before, ms, errorMs }: Interruption): string {
-  const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)},` : 'has no samples'
+  const wrong = surface.readings.some(({ t, value }) => value?.ok === false && value.status && after < t && t < before)
+  const seen = failed ? `got no ${wrong ? 'good ' : ''}answer for ${sayMs(ms)} ± ${sayMs(errorMs)},` : 'has no samples'
   return `${surface.name} ${seen} ${fromTo(failed?.first ?? after, before)}`
 }

@@ -64,7 +64,8 @@ export function unheard({ effect }: FaultTimeline): boolean {
 }
 
 export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): string {
-  return `${fault} on ${node}`
+  // Ids cannot change, and this one means nothing to a reader.
+  return `${fault === 'unheard-node' ? 'the partition' : fault} on ${node}`
 }
 
 /** When a fault was healed; Infinity if it was not. */

@@ -36,7 +36,7 @@ export interface JudgedLoss {
 
 /** `lost` are the acknowledged writes that no reader has. */
 export function judgeLoss(view: ScenarioView, lost: Operation[], lossWindows: LossWindows | undefined): JudgedLoss {
-  const limit = limitOf(view, 'dataLossMs')
+  const limit = lossWindows && limitOf(view, 'dataLossMs')
   if (!limit || !lossWindows) return { excused: new Set(), missing: [], said: [] }
   const { windows, missing } = lost.length > 0 ? lossWindows(view, lost) : { windows: [], missing: [] }
   const explained = new Set(windows.flatMap(({ writes }) => writes))

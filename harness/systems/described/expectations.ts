@@ -127,7 +127,14 @@ export class Described implements ClusterDriver, ServiceFaults {
     const side = nodes instanceof Array ? smallerSide(nodes, this.cluster) : [nodes]
     return side.flatMap(node => {
       const others = othersThan(node, this.cluster).filter(other => !side.some(({ name }) => name === other.name))
-      return [isolate(node, { peers: others, direction: 'in' }), ...others.map(other => unheardNode(node, other))]
+      const title = message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
+        node: node.name,
+        lost: others.join(', '),
+      })
+      return [
+        { ...isolate(node, { peers: others, direction: 'in' }), title },
+        ...others.map(other => unheardNode(node, other)),
+      ]
     })
   }
 

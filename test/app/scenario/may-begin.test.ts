@@ -8,15 +8,15 @@ import { Leases } from '../../../harness/leases/lease.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { complete } from '../catalogue/target-for.ts'
 import { untilEnd } from '../../until-end.ts'
 
 test('a second upgrade is skipped where there is no way back from the first', async () => {
   const { journal, history, folder } = runFiles()
   const how = { command: `echo 2 >${folder}/version`, version: `cat ${folder}/version || echo 1` }
-  const kept = { ...pair, upgrade: { ...how, forGood: true as const } }
-  const scenarios = (await catalogue()).filter(({ system }) => system === pair.system)
-  const skipped = async (target: typeof pair): Promise<string[]> => {
+  const kept = { ...complete, upgrade: { ...how, forGood: true as const } }
+  const scenarios = (await catalogue()).filter(({ system, destroys }) => system === complete.system && !destroys)
+  const skipped = async (target: typeof complete): Promise<string[]> => {
     const session = { context: { target }, interrupted: untilEnd(), journal } as never as Session
     const all = await Promise.all(
       scenarios.map(async scenario => [scenario.id, await resultIfNotStarted(scenario, session)] as const),
@@ -32,5 +32,5 @@ test('a second upgrade is skipped where there is no way back from the first', as
   await lease.heal()
   const why = 'an earlier scenario upgraded the nodes irreversibly'
   expect(await skipped(kept)).toEqual([`any/loss-during-an-upgrade: ${why}`, `any/upgrade: ${why}`])
-  expect(await skipped(pair)).toEqual([])
+  expect(await skipped(complete)).toEqual([])
 })

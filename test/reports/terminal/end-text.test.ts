@@ -146,7 +146,7 @@ test('tolerances that were applied are in run.json, on the console and in the re
   expect(result.scope.tolerances).toEqual([{ ...tolerance, check: 'no-gap' }])
   expect(printed(events, { verdict: 'pass' }, known)).toEqual([
     'PASSED: 1 check passed',
-    'tolerances applied: lost-packet',
+    'tolerances applied: lost-packet (see `haywire list`)',
   ])
   expect(htmlReport(reportOf(events, result, known), events, new Exhibits(temporaryFolder()))).toContain(
     'lost-packet</span>: applied in no-gap. Allows: one request without an answer. Networks lose packets.',

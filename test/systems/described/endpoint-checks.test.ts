@@ -46,7 +46,10 @@ function viewWith(endpoint: Omit<NotedEndpoint, 'name'>, ...samples: HistoryEven
 const outage = (view: ScenarioView): unknown =>
   describedChecks.find(({ name }) => name === 'outage-shorter-than-bound')?.judge(view)
 
-const failsBy = (probe: string): unknown => ({ verdict: 'fail', why: expect.stringContaining(`web-${probe} `) })
+const failsBy = (observer: string): unknown => ({
+  verdict: 'fail',
+  why: expect.stringContaining(`the ${observer} web `),
+})
 const passes = { verdict: 'pass' }
 const tcp = probe('tcp', connected)
 const pooled = { http: 'http', kept: true } as const
@@ -56,17 +59,17 @@ test.each<[string, ScenarioView, unknown]>([
   [
     'connections are closed at once',
     viewWith({}, probe('tcp', connected, { error: 'closed at once' })),
-    failsBy('tcp'),
+    failsBy('TCP probe of'),
   ],
   [
     'an error page has the status 200',
     viewWith({ http: 'http' }, tcp, probe('http', page, { value: { ...page.value, wrong: '200 without the text' } })),
-    failsBy('http'),
+    failsBy('HTTP probe of'),
   ],
   [
     'a kept connection hangs while new ones are served',
     viewWith(pooled, tcp, probe('http', page, timeout, 2), probe('kept', page, timeout)),
-    failsBy('kept'),
+    failsBy('kept-alive connection to'),
   ],
   [
     'a kept connection is not asked during a failover of 4 s',
@@ -80,12 +83,12 @@ test.each<[string, ScenarioView, unknown]>([
   ],
   ['a kept connection is never asked', viewWith(pooled, tcp, probe('http', page)), { verdict: 'unknown' }],
   ['UDP fails over in 3 s', viewWith({ request: 'udp' }, probe('udp', reply, timeout, 3)), passes],
-  ['UDP stays silent', viewWith({ request: 'udp' }, probe('udp', reply, timeout)), failsBy('udp')],
+  ['UDP stays silent', viewWith({ request: 'udp' }, probe('udp', reply, timeout)), failsBy('UDP probe of')],
   ['a command always needs 2 s to start', viewWith({ request: 'command' }, probe('command', slowStart)), passes],
   [
     'such a command fails',
     viewWith({ request: 'command' }, probe('command', slowStart, { error: 'exit code 1' })),
-    failsBy('command'),
+    failsBy('probe of'),
   ],
 ])('%s', (_, view, verdict) => {
   expect(outage(view)).toMatchObject(verdict as object)
