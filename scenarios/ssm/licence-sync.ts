@@ -19,7 +19,7 @@ export default ssmScenario(
     limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '8min',
     needs: ['licences-in-use'],
-    uses: ['surroundings'],
+    uses: ['surroundings', 'recorder'],
   },
   async ssm => {
     const { cluster, story, licensing } = ssm

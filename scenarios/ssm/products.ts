@@ -78,7 +78,7 @@ export default ssmScenario(
     limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '10min',
     needs: ['local-account', 'product-instance'],
-    uses: ['surroundings', 'root-shell'],
+    uses: ['surroundings', 'root-shell', 'recorder'],
   },
   async ssm => {
     const { cluster, story, licensing } = ssm
