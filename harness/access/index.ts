@@ -18,6 +18,7 @@ import { openPower } from './power/index.ts'
 import { completionsAtPrompt, plainShell, promptShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh.ts'
 import { terminalShell } from './terminal.ts'
+import type { Transport } from './transport.ts'
 
 /** The port of the discard protocol (RFC 863). */
 const discardPort = 9
@@ -34,7 +35,7 @@ export function openAccess<T extends Target>(
     answersEnd?: RegExp | undefined
   } = {},
 ): Access<T> {
-  const connections = new Map<string, SshConnection>()
+  const connections = new Map<string, Transport>()
   const shells = new Map<string, Shell>()
   const powers = new Map<string, Power>()
 
@@ -49,7 +50,7 @@ export function openAccess<T extends Target>(
     return found
   }
 
-  function connection(name: string, to: SshAccess): SshConnection {
+  function connection(name: string, to: SshAccess): Transport {
     const key = `${name} ${to.user}@${to.host}:${to.port}`
     const kept = connections.get(key) ?? new SshConnection(name, to)
     connections.set(key, kept)

@@ -1,6 +1,5 @@
-// The three ways to run a command over SSH: in its own session, in a persistent root shell, or at a console's prompt.
+// The three ways to run a command: in its own session, in a persistent root shell, or at a console's prompt.
 import { randomBytes } from 'node:crypto'
-import type { ClientChannel } from 'ssh2'
 import {
   AccessError,
   quote,
@@ -11,7 +10,8 @@ import {
 } from '../access.ts'
 import { sayMs } from '../time/duration.ts'
 import type { RootAccess } from '../target.ts'
-import { short, type SshConnection } from './ssh.ts'
+import { short } from './ssh.ts'
+import type { Channel, Transport } from './transport.ts'
 import { either, limited } from '../time/deadline.ts'
 import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './login-output.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
@@ -19,8 +19,8 @@ import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 /** The default timeout of a command, so that nothing waits forever for a node that hangs. */
 const defaultLimitMs = 60_000
 
-/** Runs each command in its own SSH session. */
-export function plainShell(connection: SshConnection): Shell {
+/** Runs each command in its own session. */
+export function plainShell(connection: Transport): Shell {
   return {
     run: (command, options = {}) =>
       inTime(connection, command, options, signal =>
@@ -34,7 +34,7 @@ export function plainShell(connection: SshConnection): Shell {
 
 /** Uses a terminal, as many programs do not prompt without one. */
 async function runAnswering(
-  connection: SshConnection,
+  connection: Transport,
   command: string,
   answer: Answer,
   signal: AbortSignal,
@@ -62,7 +62,7 @@ async function runAnswering(
  * subshell, so it cannot exit or change that shell. While the shell is busy, other commands get their own sessions.
  * With `sudo`, it logs in as another user and becomes root.
  */
-export function rootShell(connection: SshConnection, { sudo }: Pick<RootAccess, 'sudo'> = {}): Shell {
+export function rootShell(connection: Transport, { sudo }: Pick<RootAccess, 'sudo'> = {}): Shell {
   const become = sudo ? bySudo : (script: string): string => `exec sh -c ${quote(script)}`
   const asRoot = (command: string): string => become(`${endOfLoginNoise}; ${rootEnvironment}\n${command}`)
   const kept = new KeptShell(connection, become)
@@ -94,7 +94,7 @@ function bySudo(script: string): string {
 }
 
 /** Checks sudo once, so that a refusal gives one clear error instead of a different one for each command. */
-async function requireSudo(connection: SshConnection, signal: AbortSignal): Promise<void> {
+async function requireSudo(connection: Transport, signal: AbortSignal): Promise<void> {
   const { code, stderr } = await runOnce(connection, bySudo(':'), undefined, signal)
   if (code === 0) return
   const said = stderr.trim()
@@ -109,7 +109,7 @@ async function requireSudo(connection: SshConnection, signal: AbortSignal): Prom
 }
 
 /** A console that is opened by the command `entry`. It shows no exit codes, so `code` is null. */
-export function promptShell(connection: SshConnection, { entry, prompt }: { entry: string; prompt: string }): Shell {
+export function promptShell(connection: Transport, { entry, prompt }: { entry: string; prompt: string }): Shell {
   return {
     run: (command, options = {}) =>
       inTime(connection, command, options, signal =>
@@ -130,7 +130,7 @@ export function promptShell(connection: SshConnection, { entry, prompt }: { entr
 const rootEnvironment = 'PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"; LC_ALL=C; export PATH LC_ALL'
 
 export async function inTime<T>(
-  connection: SshConnection,
+  connection: Transport,
   command: string,
   { timeoutMs = defaultLimitMs, signal }: CommandOptions,
   work: (signal: AbortSignal) => Promise<T>,
@@ -148,7 +148,7 @@ export async function inTime<T>(
 }
 
 async function runOnce(
-  connection: SshConnection,
+  connection: Transport,
   command: string,
   stdin: string | undefined,
   signal: AbortSignal,
@@ -171,8 +171,8 @@ async function runOnce(
 
 /** Resolves when the command has ended. If the channel closes without an exit status, the connection broke. */
 function whenEnded(
-  channel: ClientChannel,
-  connection: SshConnection,
+  channel: Channel,
+  connection: Transport,
   command: string,
   signal: AbortSignal,
 ): Promise<{ code: number | null; error?: Error }> {
@@ -201,7 +201,7 @@ function whenEnded(
 }
 
 async function stream(
-  connection: SshConnection,
+  connection: Transport,
   command: string,
   { onLine, signal }: { onLine: (line: string) => void; signal: AbortSignal },
 ): Promise<StreamHandle> {
@@ -222,12 +222,12 @@ async function stream(
 }
 
 class KeptShell {
-  readonly #connection: SshConnection
+  readonly #connection: Transport
   readonly #become: (script: string) => string
-  #channel: ClientChannel | undefined
+  #channel: Channel | undefined
   busy = false
 
-  constructor(connection: SshConnection, become: (script: string) => string) {
+  constructor(connection: Transport, become: (script: string) => string) {
     this.#connection = connection
     this.#become = become
   }
@@ -243,7 +243,7 @@ class KeptShell {
     }
   }
 
-  async #open(signal: AbortSignal): Promise<ClientChannel> {
+  async #open(signal: AbortSignal): Promise<Channel> {
     if (this.#channel) return this.#channel
     // Prefer bash, which can send a packet without starting a process when every millisecond counts.
     const channel = await this.#connection.channel(
@@ -261,7 +261,7 @@ class KeptShell {
     return channel
   }
 
-  #ask(channel: ClientChannel, command: string, signal: AbortSignal): Promise<Omit<CommandResult, 'tookMs'>> {
+  #ask(channel: Channel, command: string, signal: AbortSignal): Promise<Omit<CommandResult, 'tookMs'>> {
     const mark = `haywire-${randomBytes(8).toString('hex')}`
     return new Promise((resolve, reject) => {
       let stdout = ''
@@ -319,7 +319,7 @@ class KeptShell {
 }
 
 async function runAtPrompt(
-  connection: SshConnection,
+  connection: Transport,
   { entry, prompt: usual, command, answer }: { entry: string; prompt: string; command: string; answer?: Answer },
   signal: AbortSignal,
 ): Promise<CommandResult> {
@@ -339,7 +339,7 @@ async function runAtPrompt(
 
 /** The completions that a readline-style console offers after `text`, in the order shown. */
 export async function completionsAtPrompt(
-  connection: SshConnection,
+  connection: Transport,
   asked: { entry: string; prompt: string; text: string },
   signal: AbortSignal,
 ): Promise<string[]> {
@@ -347,7 +347,7 @@ export async function completionsAtPrompt(
 }
 
 async function readCompletions(
-  connection: SshConnection,
+  connection: Transport,
   { entry, prompt: usual, text }: { entry: string; prompt: string; text: string },
   signal: AbortSignal,
 ): Promise<string[]> {
@@ -376,8 +376,8 @@ const quietMs = 300
 
 /** Waits for the console's first prompt. This is the `usual` one, or a line that reappears after an empty command. */
 function promptOf(
-  channel: ClientChannel,
-  { usual, connection, entry }: { usual: string; connection: SshConnection; entry: string },
+  channel: Channel,
+  { usual, connection, entry }: { usual: string; connection: Transport; entry: string },
   signal: AbortSignal,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -449,7 +449,7 @@ type Answer = NonNullable<CommandOptions['answer']>
 
 interface Awaited {
   prompt: string
-  connection: SshConnection
+  connection: Transport
   /** what was typed, for error messages */
   command: string
   answer?: Answer
@@ -459,7 +459,7 @@ interface Awaited {
 
 /** The output up to the next prompt, without control sequences. Expected questions are answered on the way. */
 function untilPrompt(
-  channel: ClientChannel,
+  channel: Channel,
   { prompt, connection, command, answer, fromLine = 1 }: Awaited,
   signal: AbortSignal,
 ): Promise<string> {
@@ -511,7 +511,7 @@ function untilPrompt(
 
 /** Reads terminal output, and types each answer once when its question appears. Reports any other question. */
 function answering(
-  channel: ClientChannel,
+  channel: Channel,
   answers: (Answer | undefined)[],
   unexpected: (asked: string) => void,
 ): { read(plain: string): { line: string; answered: boolean }; stop(): void } {

@@ -1,16 +1,16 @@
 // Drives a console in a terminal session, where each answer ends with a known line. The session stays open, because
 // some products take seconds to show their banner.
-import type { ClientChannel } from 'ssh2'
 import { AccessError, type CommandResult, type Shell } from '../access.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 import { inTime, withoutControls } from './shell.ts'
-import { short, type SshConnection } from './ssh.ts'
+import { short } from './ssh.ts'
+import type { Channel, Transport } from './transport.ts'
 
 /** If the banner does not end with that line, the console is ready after this much silence. */
 const greetingMs = 2000
 
 /** `ends` matches the last line of every answer. The console shows no exit codes, so `code` is null. */
-export function terminalShell(connection: SshConnection, ends: RegExp): Shell {
+export function terminalShell(connection: Transport, ends: RegExp): Shell {
   const session = new Session(connection, ends)
   return {
     run: (command, options = {}) => inTime(connection, command, options, signal => session.type(command, signal)),
@@ -29,14 +29,14 @@ function lastLineOf(text: string): string {
 }
 
 class Session {
-  readonly #connection: SshConnection
+  readonly #connection: Transport
   readonly #ends: RegExp
-  #channel: ClientChannel | undefined
+  #channel: Channel | undefined
   /** the latest output, including any between commands */
   #shown = ''
   #last: Promise<unknown> = Promise.resolve()
 
-  constructor(connection: SshConnection, ends: RegExp) {
+  constructor(connection: Transport, ends: RegExp) {
     this.#connection = connection
     this.#ends = ends
   }
@@ -62,7 +62,7 @@ class Session {
     return { code: null, stdout: await answer, stderr: '', tookMs: performance.now() - started }
   }
 
-  async #open(signal: AbortSignal): Promise<ClientChannel> {
+  async #open(signal: AbortSignal): Promise<Channel> {
     const channel = await this.#connection.channel(undefined, { signal })
     channel.setEncoding('utf8')
     channel.on('error', () => undefined)
@@ -87,13 +87,13 @@ class Session {
   }
 
   /** Closes the session, as its remaining output would be mistaken for the next answer. */
-  #hangUp(channel: ClientChannel): void {
+  #hangUp(channel: Channel): void {
     this.#channel = undefined
     channel.close()
   }
 
   /** The output after the command's echo, up to the line that ends it. Without a command, the banner. */
-  #answer(channel: ClientChannel, command: string | undefined, signal: AbortSignal): Promise<string> {
+  #answer(channel: Channel, command: string | undefined, signal: AbortSignal): Promise<string> {
     return new Promise((resolve, reject) => {
       let text = ''
       const done = (answer: string): void => {

@@ -8,11 +8,11 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import ssh2 from 'ssh2'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { AccessError } from '../../harness/access.ts'
 import { completionsAtPrompt, plainShell, promptShell, rootShell } from '../../harness/access/shell.ts'
 import { SshConnection } from '../../harness/access/ssh.ts'
 import type { SshAccess } from '../../harness/target.ts'
 import { startSshServer } from './ssh-server.ts'
+import { failure, transportContract } from './transport-contract.ts'
 import { untilEnd } from '../until-end.ts'
 
 beforeEach(() => {
@@ -44,17 +44,6 @@ async function startAgent({ private: text }) {
       rmSync(dirname(path), { recursive: true })
     },
   }
-}
-
-async function failure(work: Promise<unknown>): Promise<{ kind: string; message: string }> {
-  const error = await work.then(
-    () => {
-      throw new Error('it worked')
-    },
-    (error: unknown) => error,
-  )
-  if (!(error instanceof AccessError)) throw error
-  return { kind: error.kind, message: error.message.replaceAll(/127\.0\.0\.1:\d+/g, 'HOST') }
 }
 
 function root(to: SshAccess): ReturnType<typeof rootShell> {
@@ -220,104 +209,22 @@ test('a missing secret is reported with its reference', async () => {
   })
 })
 
-test('commands have their own output, exit code and end, on one connection', async () => {
+transportContract(async () => {
+  const server = await startSshServer()
+  return { ...server, transport: new SshConnection('node', server.to) }
+})
+
+test('commands share one login, and a broken connection takes one more', async () => {
   await using server = await startSshServer()
   const shell = root(server.to)
-  const results = []
-  for (const command of [
-    'echo out; echo err >&2; exit 3',
-    'printf "no newline"',
-    'cd /; false',
-    `echo "it's \\$HOME" '; exit 9'`,
-    'if true; then',
-    'pwd >/dev/null; cat',
-  ]) {
-    const { code, stdout, stderr } = await shell.run(command)
-    results.push({ code, stdout, stderr: stderr.replace(/.*[Ss]yntax error.*\n/, 'a syntax error\n') })
-  }
-  expect(results).toEqual([
-    { code: 3, stdout: 'out\n', stderr: 'err\n' },
-    { code: 0, stdout: 'no newline', stderr: '' },
-    { code: 1, stdout: '', stderr: '' },
-    { code: 0, stdout: `it's $HOME ; exit 9\n`, stderr: '' },
-    { code: 2, stdout: '', stderr: 'a syntax error\n' },
-    { code: 0, stdout: '', stderr: '' },
-  ])
+  await shell.run('true')
+  await shell.run('false')
   expect(server.logins()).toBe(1)
-})
-
-test('commands at the same time do not wait for each other', async () => {
-  await using server = await startSshServer()
-  const shell = root(server.to)
-  const stop = new AbortController()
-  const ended: string[] = []
-  const slow = shell
-    .run('sleep 60', { signal: stop.signal })
-    .catch(() => undefined)
-    .then(() => ended.push('slow'))
-  expect((await shell.run('echo quick')).stdout).toBe('quick\n')
-  ended.push('quick')
-  stop.abort()
-  await slow
-  expect(ended).toEqual(['quick', 'slow'])
-})
-
-test('stdin arrives completely', async () => {
-  await using server = await startSshServer()
-  const text = 'line\n'.repeat(20_000)
-  expect((await root(server.to).run('wc -c', { stdin: text })).stdout.trim()).toBe(String(text.length))
-})
-
-test('a command that hangs is given up, and the next one is not answered by it', async () => {
-  await using server = await startSshServer()
-  const shell = root(server.to)
-  await shell.run('true')
-  expect(await failure(shell.run('sleep 5; echo late', { timeoutMs: 100 }))).toEqual({
-    kind: 'timeout',
-    message: 'root@node: "sleep 5; echo late" did not finish within 100 ms',
-  })
-  expect((await shell.run('echo next')).stdout).toBe('next\n')
-})
-
-test('an aborted command rejects with the reason it was given', async () => {
-  await using server = await startSshServer()
-  const stop = new AbortController()
-  const running = root(server.to).run('sleep 60', { signal: stop.signal })
-  setTimeout(() => stop.abort(new Error('the test has ended')), 50)
-  await expect(running).rejects.toThrow('the test has ended')
-})
-
-test('a broken connection fails the running command, and the next command reconnects', async () => {
-  await using server = await startSshServer()
-  const shell = root(server.to)
-  await shell.run('true')
   const running = failure(shell.run('sleep 60'))
   setTimeout(() => server.hangUp(), 50)
-  expect(await running).toEqual({
-    kind: 'broken',
-    message: 'root@node: the connection broke while "sleep 60" was running',
-  })
-  expect((await shell.run('echo back')).stdout).toBe('back\n')
+  await running
+  await shell.run('true')
   expect(server.logins()).toBe(2)
-})
-
-test('a long-running command streams its lines, takes input, and reports its exit', async () => {
-  await using server = await startSshServer()
-  const shell = plainShell(new SshConnection('node', server.to))
-  const lines: string[] = []
-  const first = Promise.withResolvers<void>()
-  const handle = await shell.stream('while read -r line; do echo "got $line"; [ "$line" = end ] && exit 4; done', {
-    signal: untilEnd(),
-    onLine(line) {
-      lines.push(line)
-      first.resolve()
-    },
-  })
-  handle.write('a\n')
-  await first.promise
-  handle.write('b\r\nend\n')
-  expect(await handle.ended).toEqual({ code: 4 })
-  expect(lines).toEqual(['got a', 'got b', 'got end'])
 })
 
 test.each([
