@@ -2,7 +2,7 @@
 import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { finalReads } from './analysis/final-reads.ts'
+import { finalReads, lateWrites } from './analysis/final-reads.ts'
 import { conclude, finding, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from './analysis/ledger.ts'
 import { atTime, isSetByTarget } from './analysis/say.ts'
@@ -56,21 +56,22 @@ export function nothingAcknowledgedLost({
       const tried = [...ledger.made.values()]
       const acknowledged = tried.filter(one => one.acknowledged.length > 0)
       const { surfaces, missing } = finalReads(ledger, thing, readers(view))
+      const late = lateWrites(ledger, thing, surfaces)
       const twice = acknowledged.filter(one => one.acknowledged.length > 1)
       const last = (one: LedgerEntry): number => Math.max(...one.acknowledged.map(({ completed }) => completed))
       const found = surfaces.map(({ surface, read }) => {
         const there = new Map<string, number>()
         for (const name of read.names) there.set(name, (there.get(name) ?? 0) + 1)
-        return { by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
+        return { surface, by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
       })
       /** One finding for each set of wrong records, naming all read-backs that show that set. */
       const wrong = (
-        which: (there: Map<string, number>) => LedgerEntry[],
+        which: (there: Map<string, number>, surface: string) => LedgerEntry[],
         say: (made: LedgerEntry[]) => string,
       ): Finding[] => {
         const groups = new Map<string, { made: LedgerEntry[]; by: string[]; at: number[] }>()
-        for (const { by, t, there } of found) {
-          const made = which(there)
+        for (const { surface, by, t, there } of found) {
+          const made = which(there, surface)
           if (made.length === 0) continue
           const group = groups.get(names(made)) ?? { made, by: [], at: made.slice(0, spelled).map(last) }
           group.by.push(by)
@@ -103,7 +104,7 @@ export function nothingAcknowledgedLost({
           refused => `expected no refused ${thing}; found anyway: ${names(refused)}`,
         ),
         ...wrong(
-          there => somewhere.filter(({ name }) => !there.has(name)),
+          (there, surface) => somewhere.filter(({ name }) => !there.has(name) && !late.isLate(surface, name)),
           lacking => `expected the same ${thing}s everywhere; stored elsewhere and missing here: ${names(lacking)}`,
         ),
       ]
@@ -118,7 +119,7 @@ export function nothingAcknowledgedLost({
       if (acknowledged.length === 0) missing.push(finding(`no ${thing} was acknowledged, so none could be lost`))
       return conclude({
         broken,
-        missing: [...ledger.odd, ...missing, ...loss.missing],
+        missing: [...ledger.odd, ...missing, ...late.missing, ...loss.missing],
         tolerated: [
           unclear.length > 0 && unansweredWrite,
           loss.excused.size > 0 && loss.missing.length === 0 && acceptedLoss,

@@ -9,6 +9,7 @@ import type { HistoryWriter, OpEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { Target } from '../target.ts'
 import type { Writes } from '../presentation.ts'
+import { lackedBy, type RecordList } from './late-writes.ts'
 import { Pacing } from './pacing.ts'
 import { testDataPrefix } from './prefix.ts'
 import type { RegisterStore } from './register-store.ts'
@@ -110,8 +111,7 @@ export class Workload {
   readonly #ended = new Waiters<Attempt>()
   readonly #acknowledged: string[] = []
   readonly #failed: FailedWrite[] = []
-  /** the names that each successful read-back listed */
-  readonly #lists: string[][] = []
+  readonly #lists: RecordList[] = []
 
   constructor({
     target,
@@ -214,26 +214,30 @@ export class Workload {
     signal.throwIfAborted()
   }
 
-  /** Reads the final records from every reader. A failed read is recorded as indeterminate. */
+  /**
+   * Reads the final records from every reader. A failed read is recorded as indeterminate. A reader is asked again if it
+   * lacks only writes that may have taken effect after it answered.
+   */
   async readBack({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
-    await Promise.all(
-      this.#writer.readers(access).map(({ node, read, readContent }) =>
-        this.#recordRead(this.#writer.writes.read, node, async () => {
-          const records = await readContent?.(this.#prefix, signal)
-          const names = records?.map(({ name }) => name) ?? (await read(this.#prefix, signal))
-          this.#lists.push(names)
-          const contents = records?.flatMap(({ name, content }): [string, string][] =>
-            content === undefined ? [] : [[name, content]],
-          )
-          return { value: names.toSorted(), ...(contents && { contents }) }
-        }),
-      ),
-    )
+    const unanswered = new Set(this.#failed.flatMap(({ name, refused }) => (refused ? [] : name)))
+    let readers = this.#writer.readers(access)
+    while (readers.length > 0) {
+      const lists = await Promise.all(readers.map(reader => this.#readAll(reader, signal)))
+      const outdated = readers.flatMap(({ node }, index) => {
+        const lacked = lists[index] && lackedBy(lists[index], this.#lists, unanswered)
+        return lacked && lacked.late.size > 0 && lacked.absent.size === 0 ? node : []
+      })
+      // A reader may keep its first answer, so these have to be new ones.
+      readers = this.#writer.readers(access).filter(({ node }) => outdated.includes(node))
+    }
   }
 
   /** After `readBack`, on a healthy cluster: retries some failed writes, and reads them at the clients' endpoint. */
   async repeatFailed({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
-    const chosen = worthRepeating(this.#failed, this.#lists)
+    const chosen = worthRepeating(
+      this.#failed,
+      this.#lists.map(({ names }) => names),
+    )
     const client = `${this.#writer.writes.clients}-1`
     await Promise.all(chosen.map(({ name, content }) => this.#recordWrite(repeats.write, client, name, content)))
     const reader = this.#clientsReader(access)
@@ -248,14 +252,35 @@ export class Workload {
     return this.#writer.readers(access).find(({ forClients }) => forClients)
   }
 
-  async #recordRead(f: string, node: string, read: () => Promise<Pick<OpEvent, 'value' | 'contents'>>): Promise<void> {
+  /** Undefined if the read failed. */
+  async #readAll({ node, read, readContent }: RecordReader, signal: AbortSignal): Promise<RecordList | undefined> {
+    const list = await this.#recordRead(this.#writer.writes.read, node, async () => {
+      const records = await readContent?.(this.#prefix, signal)
+      const names = records?.map(({ name }) => name) ?? (await read(this.#prefix, signal))
+      const contents = records?.flatMap(({ name, content }): [string, string][] =>
+        content === undefined ? [] : [[name, content]],
+      )
+      return { value: names.toSorted(), ...(contents && { contents }) }
+    })
+    if (list) this.#lists.push(list)
+    return list
+  }
+
+  async #recordRead(
+    f: string,
+    node: string,
+    read: () => Promise<Pick<OpEvent, 'contents'> & { value: string[] }>,
+  ): Promise<RecordList | undefined> {
     const client = `${this.#writer.writes.clients}-1`
     const operation = { type: 'op' as const, id: (this.#operations += 1), client, f, node }
-    this.#history.append({ ...operation, phase: 'invoke', value: null })
+    const [invoked = 0] = this.#history.append({ ...operation, phase: 'invoke', value: null })
     try {
-      this.#history.append({ ...operation, phase: 'ok', ...(await read()) })
+      const answer = await read()
+      const [completed = 0] = this.#history.append({ ...operation, phase: 'ok', ...answer })
+      return { invoked, completed, names: answer.value }
     } catch (error) {
       this.#history.append({ ...operation, phase: 'info', error: textOf(error) })
+      return undefined
     }
   }
 

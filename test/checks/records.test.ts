@@ -32,8 +32,18 @@ describe('no-acknowledged-record-lost', () => {
       ],
       [
         'replicas that disagree on a write without an answer',
-        [write(2, 'b', 'info'), readBack(9, 'n2', 'a')],
-        'fail: expected the same records everywhere; stored elsewhere and missing here: b; read back through n2 at 9.1 s',
+        [write(2, 'b', 'info'), readBack(10, 'n2', 'a')],
+        'fail: expected the same records everywhere; stored elsewhere and missing here: b; read back through n2 at 10.1 s',
+      ],
+      [
+        'a write without an answer that may have been stored between two read-backs',
+        [write(2, 'b', 'info'), readBack(8, 'n2', 'a')],
+        'unknown: the record b got no clear answer and may have been stored after the read-back through n2 at 8.1 s, so the copies cannot be compared',
+      ],
+      [
+        'the same, and a second read-back has it',
+        [write(2, 'b', 'info'), readBack(8, 'n2', 'a'), readBack(10, 'n2', 'a', 'b')],
+        'pass: every acknowledged record is stored, and no refused one is: 1 acknowledged, 0 refused, 1 without a clear answer; read back through clients, n2',
       ],
     ],
   )

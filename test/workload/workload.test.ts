@@ -251,6 +251,31 @@ describe('the workload', () => {
     ])
   })
 
+  test.each<[string, CreateAnswer, boolean, number[]]>([
+    ['asks again for a write that took effect late', { phase: 'info', error: 'timeout' }, true, [0, 1]],
+    ['asks only once more if the copies have diverged', { phase: 'info', error: 'timeout' }, false, [0, 0]],
+    ['does not ask again for an acknowledged write', { phase: 'ok' }, true, [0]],
+  ])('the read-back %s', async (_, answer, arrives, lengths) => {
+    const written = Promise.withResolvers<string>()
+    let asked = 0
+    const workload = workloadWith({
+      create: async name => {
+        written.resolve(name)
+        return answer
+      },
+      readers: () => [
+        { node: 'vip', read: async () => ((asked += 1) > 1 && arrives ? [await written.promise] : []) },
+        { node: 'secondary-node', read: async () => [await written.promise] },
+      ],
+    })
+    await workload.start(signal)
+    await written.promise
+    await workload.stop(signal)
+    await workload.readBack({ access: {} as Access, signal })
+    const lists = operations().filter(({ node, phase }) => node === 'vip' && phase === 'ok')
+    expect(lists.map(({ value }) => (value as string[]).length)).toEqual(lengths)
+  })
+
   test('what has to be removed is in the journal before the first account is asked for', async () => {
     let known: string[] = []
     const workload = workloadWith(

@@ -16,7 +16,7 @@ test('a write without an answer may be stored or not, but not on some replicas o
         write(1, 'a'),
         write(2, 'b', outcome),
         readBack(9, 'clients', ...first),
-        readBack(9, 'n2', ...second),
+        readBack(10, 'n2', ...second),
       ),
     )
   expect(verdict('info', ['a'], ['a'])).toEqual(['pass', 'unanswered-write'])

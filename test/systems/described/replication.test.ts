@@ -82,6 +82,13 @@ describe('replicas-have-the-same-records', () => {
     )
   })
 
+  test('a write without a clear answer is a difference only if clients were asked after the node had listed it', () => {
+    const late = [write(11, 'r11', 'info'), stored('a', 5, 11, 15, 30)]
+    const askedAgain = ['clients', 'b', 'c'].map(reader => readBack(102, reader, 'r5', 'r15', 'r30'))
+    expect(copies(...late)).toMatch(/^unknown: the record r11 got no clear answer and may have been stored after/)
+    expect(copies(...late, ...askedAgain)).toMatch(/^fail: .*; a has 1 record \(r11\) that clients do not see/)
+  })
+
   test('is unknown if a node was not read, or nothing was written after it returned', () => {
     expect(copies()).toBe('unknown: the records were never read back through a')
     expect(copies(stored('a', 5, 15, 30), hit(40, 50, 'c'))).toMatch(/^unknown: no record was stored after c returned/)

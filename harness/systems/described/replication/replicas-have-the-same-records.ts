@@ -2,7 +2,7 @@
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { dataNodesIn } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
-import { finalReads } from '../../../checks/analysis/final-reads.ts'
+import { finalReads, lateWrites } from '../../../checks/analysis/final-reads.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import { ledgerOf, type Ledger } from '../../../checks/analysis/ledger.ts'
 import { atTime, listed } from '../../../checks/analysis/say.ts'
@@ -25,6 +25,9 @@ export const replicasHaveTheSameRecords: Check = {
     const ofClients = surfaces.find(({ surface }) => surface === readBackBy)?.read
     if (!ofClients) return unknown(missing.map(({ why }) => why).join('; '))
     const wanted = new Set(ofClients.names)
+    const late = lateWrites(ledger, records.thing, surfaces)
+    const lackedBy = (reader: string, names: Set<string>): Set<string> =>
+      new Set(names.values().filter(name => !late.isLate(reader, name)))
     const copies = surfaces
       .filter(({ surface }) => surface !== readBackBy)
       .map(({ surface: node, read }) => ({ node, read, returned: sinceReturn(view, ledger, node, wanted) }))
@@ -32,9 +35,9 @@ export const replicasHaveTheSameRecords: Check = {
       const has = new Set(read.names)
       const receivesNothing = returned && returned.names.length > 0 && !returned.names.some(name => has.has(name))
       const differences = [
-        ...sayRecords(wanted.difference(has), some => `lacks ${some}`),
+        ...sayRecords(lackedBy(node, wanted.difference(has)), some => `lacks ${some}`),
         ...(receivesNothing ? [`has received none since it returned ${atTime(returned.t)}`] : []),
-        ...sayRecords(has.difference(wanted), some => `has ${some} that clients do not see`),
+        ...sayRecords(lackedBy(readBackBy, has.difference(wanted)), some => `has ${some} that clients do not see`),
         ...sayRecords(doubledIn(read.names), some => `has ${some} more than once`),
       ]
       const observed = `${node} ${listed(differences)}; read ${atTime(read.completed)}`
@@ -48,6 +51,7 @@ export const replicasHaveTheSameRecords: Check = {
       missing: [
         ...ledger.odd,
         ...missing,
+        ...late.missing,
         ...(wanted.size === 0 ? [finding('clients listed no record, so there was nothing to compare')] : []),
         ...returns
           .filter(({ names }) => names.length === 0)

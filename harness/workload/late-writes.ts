@@ -1,0 +1,24 @@
+// A write without a clear answer may take effect at any later time, even between two read-backs.
+
+/** One successful read-back. */
+export interface RecordList {
+  invoked: number
+  completed: number
+  names: string[]
+}
+
+/**
+ * Compares `list` with all `lists`. `late` are the `unanswered` records that it lacks, but that nobody had listed when it
+ * was requested: they may have been stored afterwards. `absent` are all other records that only other lists have.
+ */
+export function lackedBy(
+  list: RecordList,
+  lists: RecordList[],
+  unanswered: Set<string>,
+): { late: Set<string>; absent: Set<string> } {
+  const namesIn = (some: RecordList[]): Set<string> => new Set(some.flatMap(({ names }) => names))
+  const lacked = namesIn(lists).difference(new Set(list.names))
+  const listedBefore = namesIn(lists.filter(({ completed }) => completed <= list.invoked))
+  const late = lacked.intersection(unanswered).difference(listedBefore)
+  return { late, absent: lacked.difference(late) }
+}
