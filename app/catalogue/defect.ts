@@ -72,8 +72,7 @@ export function withDefectiveClients(target: Target, defects: Defect[]): Target 
 }
 
 function moduleOf({ dir }: Pick<Defect, 'dir'>): string | undefined {
-  const path = join(dir, 'client.ts')
-  return existsSync(path) ? path : undefined
+  return ['client.ts', 'client.mjs'].map(name => join(dir, name)).find(path => existsSync(path))
 }
 
 /** The defects that come with a twin. */

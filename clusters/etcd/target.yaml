@@ -12,20 +12,14 @@ onNodes:
   stop: systemctl stop etcd
   start: systemctl start etcd
   services: [etcd]
-  readContent: etcd-records etcdctl --consistency=s
+  readContent: |
+    lines=$(etcdctl get --consistency=s --prefix "$HAYWIRE_PREFIX") && printf '%s' "$lines" | paste -d' ' - -
   wipe: etcd-wipe
   isEmpty: test ! -e /var/lib/etcd/default/member
-clientCommands:
-  write: etcd-any put -- "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
-  read: etcd-any get --prefix --keys-only "$HAYWIRE_PREFIX"
-  readContent: etcd-records etcd-any
-  set: etcdctl --endpoints "$HAYWIRE_ADDRESS:2379" --dial-timeout 1s --command-timeout 1s put "$HAYWIRE_NAME" "$HAYWIRE_VALUE"
-  get: etcd-get "$HAYWIRE_ADDRESS" "$HAYWIRE_NAME"
-  remove: etcd-any del --prefix "$HAYWIRE_PREFIX"
 faults:
   switchover: etcdctl move-leader "$(etcdctl member list | awk -F', ' -v name="$HAYWIRE_CANDIDATE" '$3 == name { print $1 }')"
 guarantees: [minority-holds-nothing, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
 capabilities: { nft: true, recorder: true }
-workload: { prefix: hw, perSecond: 3, cleanUp: remove }
+workload: { module: ./client.mjs, prefix: hw, perSecond: 9, connections: 12, cleanUp: remove }
 # leaderOverlap: a leader notices that it has lost quorum within two election timeouts of 1 s each.
 limits: { outage: 10s, convergence: 60s, leaderOverlap: 2s }

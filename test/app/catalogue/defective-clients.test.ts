@@ -8,12 +8,12 @@ import { knownTwin } from '../../../app/targets/twins.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-defect-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-const etcd = knownTwin('etcd').described()
+const redis = knownTwin('redis').described()
 
 test('`clients` is a valid node only if the lab has a client machine', () => {
-  const defects = [readDefect('clusters/etcd/defects/serializable-reads')]
-  const withoutCommands = { ...etcd, onThisHost: { folder } }
-  expect(() => checkDefects(defects, etcd)).not.toThrow()
+  const defects = [{ ...readDefect('clusters/redis/defects/acknowledged-by-one'), nodes: ['clients'] }]
+  const withoutCommands = { ...redis, onThisHost: { folder } }
+  expect(() => checkDefects(defects, redis)).not.toThrow()
   expect(() => checkDefects(defects, withoutCommands)).toThrow('is for the node clients')
 })
 
@@ -22,9 +22,9 @@ test('a client.ts replaces the workload module, if the target has one', () => {
   writeFileSync(join(folder, 'defect.json'), JSON.stringify(descriptor))
   writeFileSync(join(folder, 'client.ts'), '')
   const defects = [readDefect(folder)]
-  expect(() => checkDefects(defects, etcd)).toThrow('the target has no `workload.module`')
+  expect(() => checkDefects(defects, redis)).toThrow('the target has no `workload.module`')
   const workload = { prefix: 'hw', perSecond: 1, cleanUp: 'keep', module: '/usual.ts' } as const
-  expect(withDefectiveClients({ ...etcd, workload }, defects).workload).toEqual({
+  expect(withDefectiveClients({ ...redis, workload }, defects).workload).toEqual({
     ...workload,
     module: join(folder, 'client.ts'),
   })
