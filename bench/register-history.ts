@@ -28,7 +28,7 @@ export function writeRegisterHistory(path: string, operations: number): void {
     if (isWrite) values.set(key, `v${id}`)
     const value = values.get(key) ?? null
     const f = isWrite ? registerOps.set : isFinal ? registerOps.finalGet : registerOps.get
-    const operation = { type: 'op', id, client: 'registers', f, key, node: `node-${(id % nodes) + 1}` } as const
+    const operation = { type: 'op', id, client: 'registers', key, node: `node-${(id % nodes) + 1}`, f } as const
     const [before = 0, after = 0] = [Math.random(), Math.random()].map(part => Math.round(part * clients * 500))
     const phase = isWrite && Math.random() < 0.001 ? 'info' : 'ok'
     batch.push({ t: clients + id - before / 1000, ...operation, phase, value, tookMs: (before + after) / 1000 })

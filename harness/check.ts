@@ -8,6 +8,7 @@ import type {
   ScenarioEvent,
   VerdictEvent,
 } from './history/history.ts'
+import { outlineOf } from './history/outline.ts'
 import type { Need } from './needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
@@ -142,8 +143,9 @@ export function worst(outcomes: Outcome[]): Outcome {
  * extends to the next scenario or the end of the history.
  */
 export function scenariosOf(history: History): ScenarioView[] {
-  const run = history.find(event => event.type === 'run')
-  const begins = history.filter((event): event is ScenarioEvent => event.type === 'scenario' && event.phase === 'begin')
+  const outline = outlineOf(history)
+  const run = outline.find(event => event.type === 'run')
+  const begins = outline.filter((event): event is ScenarioEvent => event.type === 'scenario' && event.phase === 'begin')
   if (begins.length === 0)
     return [
       view(
@@ -155,7 +157,7 @@ export function scenariosOf(history: History): ScenarioView[] {
     ]
   return begins.map((begin, index) => {
     const next = begins[index + 1]
-    const end = history.find(
+    const end = outline.find(
       (event): event is ScenarioEvent =>
         event.type === 'scenario' &&
         event.phase === 'end' &&

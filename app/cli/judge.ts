@@ -64,9 +64,9 @@ export function judgeCommand(): Command {
         ...views.flatMap(view =>
           checkedIn(view, judgeScenario(view, only, recordedCustomChecks(record.history, view))),
         ),
-        ...judgeBetweenScenarios(record.history, only),
+        ...judgeBetweenScenarios(record.history, only, views),
       ]
-      const run = verdictOf(record, glossary(), { strict, rejudged })
+      const run = verdictOf(record, glossary(), { strict, rejudged, analysed: views })
       process.stdout.write(`${JSON.stringify([...rejudged, ...run.damage.map(asVerdict)], null, 2)}\n`)
       const repeated = custom.filter(name => rejudged.some(({ check }) => check === name))
       if (repeated.length > 0)

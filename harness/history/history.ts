@@ -5,6 +5,7 @@ import { now, type RunClock } from '../time/clock.ts'
 import type { LogLists } from '../logs.ts'
 import { messageBehind, type Message } from '../message.ts'
 import { lastLineOf, linesOf } from './lines.ts'
+import { registerLineReader } from './register-lines.ts'
 
 /** The limits that a run is judged by, fixed before it starts. Keys end in their unit: `outageMs`, `loadPerSecond`. */
 export type LimitValues = Record<string, number>
@@ -417,8 +418,7 @@ export function readHistory(path: string, { after = 0 } = {}): HistoryEvent[] {
 
 /** Whether the file ends in the middle of a line, which `readHistory` leaves out. */
 export function hasTornLastLine(path: string): boolean {
-  const last = lastLineOf(path)
-  return last.trim() !== '' && readLine(last).problem !== undefined
+  return typeof readLine(lastLineOf(path)) === 'string'
 }
 
 export function parseHistory(text: string, path = 'history'): HistoryEvent[] {
@@ -428,27 +428,29 @@ export function parseHistory(text: string, path = 'history'): HistoryEvent[] {
 /** The last of `lines` is the text after the last line break, which may be cut short. */
 function eventsOf(lines: Iterable<string>, path: string): HistoryEvent[] {
   const events: HistoryEvent[] = []
+  const readRegisterLine = registerLineReader()
   let number = 0
-  let last: ReturnType<typeof readLine> = {}
+  let last: ReturnType<typeof readLine>
   for (const text of lines) {
-    if (last.problem) throw new HistoryError(`${path}: line ${number}: ${last.problem}`)
-    if (last.event) events.push(last.event)
+    if (typeof last === 'string') throw new HistoryError(`${path}: line ${number}: ${last}`)
+    if (last) events.push(last)
     number += 1
-    last = text.trim() === '' ? {} : readLine(text)
+    last = readRegisterLine(text) ?? readLine(text)
   }
-  return (last.event ? [last.event, ...events] : events).sort((a, b) => a.t - b.t)
+  return (typeof last === 'object' ? [last, ...events] : events).sort((a, b) => a.t - b.t)
 }
 
-function readLine(text: string): { event?: HistoryEvent; problem?: string } {
+/** Returns the event, or the line's problem as a string. An empty line or an unknown type gives undefined. */
+function readLine(text: string): HistoryEvent | string | undefined {
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch (cause) {
-    return { problem: `not JSON: ${(cause as Error).message}` }
+    return text.trim() === '' ? undefined : `not JSON: ${(cause as Error).message}`
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return { problem: 'not a JSON object' }
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'not a JSON object'
   const { t, type } = value as { t?: unknown; type?: unknown }
-  if (typeof t !== 'number' || !Number.isFinite(t)) return { problem: `"t" is not a number` }
-  if (typeof type !== 'string') return { problem: `"type" is not a string` }
-  return types.has(type) ? { event: value as HistoryEvent } : {}
+  if (typeof t !== 'number' || !Number.isFinite(t)) return `"t" is not a number`
+  if (typeof type !== 'string') return `"type" is not a string`
+  return types.has(type) ? (value as HistoryEvent) : undefined
 }

@@ -17,13 +17,16 @@ export function* linesOf(path: string, after: number): Generator<string> {
 /** The text after the last line break. */
 export function lastLineOf(path: string): string {
   using file = open(path)
-  let begin = 0
-  for (let offset = 0, piece; (piece = file.at(offset)).length > 0; offset += piece.length)
-    if (piece.includes('\n')) begin = offset + piece.lastIndexOf('\n') + 1
-  return linesFrom(file, begin).next().value ?? ''
+  for (let offset = file.size - pieceBytes; offset > -pieceBytes; offset -= pieceBytes) {
+    const from = Math.max(offset, 0)
+    const end = file.at(from).lastIndexOf('\n')
+    if (end >= 0) return linesFrom(file, from + end + 1).next().value ?? ''
+  }
+  return linesFrom(file, 0).next().value ?? ''
 }
 
 interface Pieces extends Disposable {
+  size: number
   /** The bytes at this offset; empty at the end. */
   at(offset: number): Buffer
 }
@@ -45,21 +48,25 @@ function* linesFrom(file: Pieces, from: number): Generator<string, undefined> {
 
 function open(path: string): Pieces {
   const descriptor = openSync(path, 'r')
-  // A pipe has no offsets.
-  const isFile = fstatSync(descriptor).isFile()
+  const stats = fstatSync(descriptor)
   const at = (offset: number): Buffer => {
     const piece = Buffer.allocUnsafe(pieceBytes)
     return piece.subarray(0, readSync(descriptor, piece, 0, pieceBytes, offset))
   }
-  const file = { at, [Symbol.dispose]: () => closeSync(descriptor) }
-  if (isFile && !isGzip(at(0))) return file
+  const file = { size: stats.size, at, [Symbol.dispose]: () => closeSync(descriptor) }
+  // A pipe has no offsets.
+  if (stats.isFile() && !isGzip(at(0))) return file
   using _ = file
   return inMemory(readFileSync(descriptor))
 }
 
 function inMemory(saved: Buffer): Pieces {
   const bytes = isGzip(saved) ? gunzipSync(saved) : saved
-  return { at: offset => bytes.subarray(offset, offset + pieceBytes), [Symbol.dispose]: () => undefined }
+  return {
+    size: bytes.length,
+    at: offset => bytes.subarray(offset, offset + pieceBytes),
+    [Symbol.dispose]: () => undefined,
+  }
 }
 
 /** Detects gzip by its magic number, not by the file name. */

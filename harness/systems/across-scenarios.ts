@@ -6,6 +6,7 @@ import { conclude, finding, type Finding } from '../checks/analysis/findings.ts'
 import { intervalsOf, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
 import { atTime } from '../checks/analysis/say.ts'
 import type { History } from '../history/history.ts'
+import { outlineOf } from '../history/outline.ts'
 import { dataNodesOf } from '../target.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
@@ -14,8 +15,12 @@ import { systems } from './index.ts'
  * Verdicts that belong to no scenario. Passes are omitted, so the list is usually empty. `names` restricts the checks;
  * otherwise a check applies if any scenario lists it.
  */
-export function judgeBetweenScenarios(history: History, names?: readonly string[]): NamedVerdict[] {
-  const scenarios = scenariosOf(history).filter(({ begin }) => begin !== undefined)
+export function judgeBetweenScenarios(
+  history: History,
+  names?: readonly string[],
+  views = scenariosOf(history),
+): NamedVerdict[] {
+  const scenarios = views.filter(({ begin }) => begin !== undefined)
   const [first] = scenarios
   if (!first) return []
   const checks = primaryChecksOf(first)
@@ -60,8 +65,8 @@ function brokenIn(check: PrimaryCheck, interval: Interval): Finding[] {
 
 /** A fault outside every scenario means that the history has lost a scenario's first line. */
 function strayFaults(history: History, scenarios: readonly ScenarioView[]): Finding[] {
-  const judged = new Set(scenarios.flatMap(({ events }) => events.filter(({ type }) => type === 'fault')))
-  return history.flatMap(event =>
+  const judged = new Set(scenarios.flatMap(({ events }) => outlineOf(events)))
+  return outlineOf(history).flatMap(event =>
     event.type === 'fault' && event.phase === 'requested' && !judged.has(event)
       ? finding(`${event.fault} on ${event.node} ${atTime(event.t)} is in no scenario, so no check judged it`, event.t)
       : [],

@@ -150,7 +150,7 @@ export class Registers {
     const times = { sentT, acknowledgedT: Infinity }
     this.#writes.set(value, times)
     const answer = await store.set(this.#prefix + register, value, place)
-    this.#record({ t: sentT, f: registerOps.set, value, ...answer }, register, place)
+    this.#record({ t: sentT, f: registerOps.set, ...answer, value }, register, place)
     if (answer.phase === 'ok') times.acknowledgedT = now(history.clock)
     return answer.phase === 'ok'
   }

@@ -1,6 +1,7 @@
 // What shows that a history is incomplete. A run with any such damage is never a pass.
 import type { ScenarioView } from '../../harness/check.ts'
 import type { History, HistoryEvent } from '../../harness/history/history.ts'
+import { outlineOf } from '../../harness/history/outline.ts'
 import type { Glossary } from '../glossary.ts'
 import { count, precise, sayFirst } from '../say.ts'
 import { checksFor } from './scope.ts'
@@ -15,19 +16,20 @@ interface Expected {
 
 export function damageIn(history: History, views: ScenarioView[], { fromRun, countLines }: Expected): string[] {
   if (history.length === 0) return ['the history is empty']
-  const run = history.find(event => event.type === 'run')
-  const end = history.find(event => event.type === 'end')
+  const outline = outlineOf(history)
+  const run = outline.find(event => event.type === 'run')
+  const end = outline.find(event => event.type === 'end')
   const lost = end && countLines ? end.events - countedEvents(history) : 0
   const stops = `the history stops at ${precise(history.at(-1)?.t ?? 0)}`
   const unended = views.filter(view => view.begin && !view.end).map(({ scenario }) => scenario)
-  const outside = history
+  const outside = outline
     .filter(event => event.type === 'fault' && event.phase === 'requested')
     .filter(({ t }) => !views.some(({ events }) => t >= (events[0]?.t ?? t) && t <= (events.at(-1)?.t ?? t)))
   return [
     ...(fromRun && !run ? ['the first line of the history is missing'] : []),
     ...(run?.plan && !end ? [`the run has no end: ${stops}`] : []),
     ...unended.map(scenario => `the scenario ${scenario} has no end in the history`),
-    ...withoutBegin(history, views).map(scenario => `the scenario ${scenario} has no start in the history`),
+    ...withoutBegin(outline, views).map(scenario => `the scenario ${scenario} has no start in the history`),
     ...outside
       .slice(0, 1)
       .map(({ t }) => `the history has ${count(outside.length, 'fault')} outside any scenario, from ${precise(t)}`),

@@ -1,12 +1,14 @@
 // The verdicts of checks as a history records them, whichever version wrote it.
 import { customChecksIn, unknown, worst, type Check, type ScenarioView } from '../../harness/check.ts'
 import type { History, VerdictEvent } from '../../harness/history/history.ts'
+import { outlineOf } from '../../harness/history/outline.ts'
 
 export type CheckVerdict = Omit<VerdictEvent, 't' | 'type'>
 
 export function recordedVerdicts(history: History): CheckVerdict[] {
-  const ends = history.filter(event => event.type === 'scenario').filter(({ phase }) => phase === 'end')
-  return history
+  const outline = outlineOf(history)
+  const ends = outline.filter(event => event.type === 'scenario').filter(({ phase }) => phase === 'end')
+  return outline
     .filter(event => event.type === 'verdict')
     .map(({ t: _t, type: _type, ...verdict }) => {
       const error = ends.find(({ scenario }) => scenario === verdict.scenario)?.error

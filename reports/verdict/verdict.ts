@@ -2,6 +2,7 @@
 // it.
 import { scenariosOf, worst, type ScenarioView } from '../../harness/check.ts'
 import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/history/history.ts'
+import { outlineOf } from '../../harness/history/outline.ts'
 import type { Glossary } from '../glossary.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { causesIn } from './causes.ts'
@@ -32,15 +33,21 @@ export interface Judging {
   strict?: boolean
   /** new verdicts to use instead of the recorded ones */
   rejudged?: CheckVerdict[]
+  /** the history's scenarios, if checks have already analysed them */
+  analysed?: ScenarioView[]
 }
 
-export function verdictOf(record: RunRecord, glossary: Glossary, { strict, rejudged }: Judging = {}): RunVerdict {
+export function verdictOf(
+  record: RunRecord,
+  glossary: Glossary,
+  { strict, rejudged, analysed }: Judging = {},
+): RunVerdict {
   const { history, stored } = record
-  const plan = history.find(event => event.type === 'run')?.plan
-  const end = history.find(event => event.type === 'end')
+  const plan = outlineOf(history).find(event => event.type === 'run')?.plan
+  const end = outlineOf(history).find(event => event.type === 'end')
   const planned: Planned[] | undefined = plan?.scenarios ?? stored?.scenarios
   // A history without scenario events is one scenario, unless a run made it: then no scenario began.
-  const views = scenariosOf(history).filter(view => view.begin !== undefined || planned === undefined)
+  const views = (analysed ?? scenariosOf(history)).filter(view => view.begin !== undefined || planned === undefined)
   const recorded = recordedVerdicts(history)
   const verdicts = rejudged ?? recorded
   const without = plan?.without ?? stored?.without ?? []

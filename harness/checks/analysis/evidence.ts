@@ -152,43 +152,60 @@ function sort(view: ScenarioView): SortedEvents {
   return { samples, ...evidence, odd: summed(odd), first: view.events[0]?.t ?? 0, last: view.events.at(-1)?.t ?? 0 }
 }
 
-/** The required fields of each event, with their type or their allowed values. */
-const needed: Record<string, [field: string, kind: 'string' | 'number' | readonly string[]][]> = {
-  sample: [['probe', 'string']],
-  op: [
-    ['id', 'number'],
-    ['client', 'string'],
-    ['f', 'string'],
-    ['phase', ['invoke', 'ok', 'fail', 'info']],
-  ],
-  fault: [
-    ['id', 'string'],
-    ['fault', 'string'],
-    ['node', 'string'],
-    ['phase', ['requested', 'proven', 'healed', 'proven-healed']],
-  ],
-  power: [
-    ['node', 'string'],
-    ['action', ['off', 'on', 'reboot', 'back']],
-    ['after', 'number'],
-  ],
-  step: [
-    ['step', 'string'],
-    ['title', 'string'],
-    ['phase', ['begin', 'end']],
-  ],
+const opPhases = ['invoke', 'ok', 'fail', 'info']
+
+/** Each field is named in the code, because looking it up by a table is several times slower. */
+function problemOf(event: Record<string, unknown>): string | undefined {
+  switch (event.type) {
+    case 'sample':
+      return (
+        notText('probe', event.probe) ??
+        (event.node === undefined ? undefined : notText('node', event.node)) ??
+        (event.error === undefined ? undefined : notText('error', event.error))
+      )
+    case 'op':
+      return (
+        notNumber('id', event.id) ??
+        notText('client', event.client) ??
+        notText('f', event.f) ??
+        notAmong('phase', event.phase, opPhases)
+      )
+    case 'fault':
+      return (
+        notText('id', event.id) ??
+        notText('fault', event.fault) ??
+        notText('node', event.node) ??
+        notAmong('phase', event.phase, ['requested', 'proven', 'healed', 'proven-healed'])
+      )
+    case 'power':
+      return (
+        notText('node', event.node) ??
+        notAmong('action', event.action, ['off', 'on', 'reboot', 'back']) ??
+        notNumber('after', event.after)
+      )
+    case 'step':
+      return (
+        notText('step', event.step) ?? notText('title', event.title) ?? notAmong('phase', event.phase, ['begin', 'end'])
+      )
+    default:
+      return undefined
+  }
 }
 
-function problemOf(event: Record<string, unknown>): string | undefined {
-  for (const [field, kind] of needed[event.type as string] ?? []) {
-    const value = event[field]
-    const right = typeof kind === 'string' ? typeof value === kind : kind.includes(value as string)
-    if (!right) return value === undefined ? `has no ${field}` : `has the invalid ${field} ${short(value)}`
-  }
-  if (event.type !== 'sample') return undefined
-  if (event.node !== undefined && typeof event.node !== 'string') return `has the invalid node ${short(event.node)}`
-  if (event.error !== undefined && typeof event.error !== 'string') return `has the invalid error ${short(event.error)}`
-  return undefined
+function notText(field: string, value: unknown): string | undefined {
+  return typeof value === 'string' ? undefined : invalid(field, value)
+}
+
+function notNumber(field: string, value: unknown): string | undefined {
+  return typeof value === 'number' ? undefined : invalid(field, value)
+}
+
+function notAmong(field: string, value: unknown, allowed: unknown[]): string | undefined {
+  return allowed.includes(value) ? undefined : invalid(field, value)
+}
+
+function invalid(field: string, value: unknown): string {
+  return value === undefined ? `has no ${field}` : `has the invalid ${field} ${short(value)}`
 }
 
 function summed(odd: Finding[]): Finding[] {

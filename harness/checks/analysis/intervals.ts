@@ -1,6 +1,7 @@
 // The parts of a run between scenarios: from the end of one scenario's watch to the first step of the next.
 import type { Check, ScenarioView } from '../../check.ts'
 import type { History } from '../../history/history.ts'
+import { outlineOf } from '../../history/outline.ts'
 import { evidenceOf, lacks } from './evidence.ts'
 import type { Finding } from './findings.ts'
 import type { RoleHistory } from './primaries.ts'
@@ -28,7 +29,9 @@ export function isPrimaryCheck(check: Check): check is PrimaryCheck {
 
 /** One after each scenario that ended. It stops at the next fault or step, which may move the primary on purpose. */
 export function intervalsOf(history: History, scenarios: readonly ScenarioView[]): Interval[] {
-  const acts = history.filter(event => event.type === 'fault' || (event.type === 'step' && event.phase === 'begin'))
+  const acts = outlineOf(history).filter(
+    event => event.type === 'fault' || (event.type === 'step' && event.phase === 'begin'),
+  )
   return scenarios.flatMap((previous, index) => {
     const ended = previous.end?.t
     if (ended === undefined) return []

@@ -2,7 +2,7 @@
 // another only if it was answered before the other was sent.
 import { registerOps } from '../../workload/register-ops.ts'
 import { countBelow } from '../analysis/sorted.ts'
-import { firstProof, storedBy, type RegisterOperation, type Version } from './operations.ts'
+import { firstProof, type RegisterOperation, type Version } from './operations.ts'
 
 export interface Anomaly {
   kind: 'stale' | 'lost' | 'invented' | 'refused' | 'early' | 'unordered'
@@ -12,20 +12,33 @@ export interface Anomaly {
   proof: (RegisterOperation | undefined)[]
 }
 
+type ReadAndWritten = Record<'write' | 'firstRead', RegisterOperation>
+
 /** Reads that returned a value although a later write had already been acknowledged. */
 export function staleReads(versions: Version[]): Anomaly[] {
-  const acknowledged = versions.flatMap(({ write }) => (write?.outcome === 'ok' ? write : []))
+  const acknowledged: RegisterOperation[] = []
+  for (const { write } of versions) if (write?.outcome === 'ok') acknowledged.push(write)
   const newestBefore = highestBefore(
     acknowledged,
     write => write.completed,
     write => write.invoked,
   )
-  return versions.flatMap((version): Anomaly[] => {
-    const stored = storedBy(version)
-    return version.reads
-      .filter(read => stored < (newestBefore(read.invoked)?.invoked ?? -Infinity))
-      .map(read => ({ kind: 'stale', last: read, proof: [originOf(version), newestBefore(read.invoked), read] }))
-  })
+  const isStale = (read: RegisterOperation | undefined, stored: number): boolean =>
+    read !== undefined && stored < (newestBefore(read.invoked)?.invoked ?? -Infinity)
+  return (
+    versions
+      // If any read of a version is stale, its last one is.
+      .filter(({ lastRead, storedBy }) => isStale(lastRead, storedBy))
+      .flatMap(version =>
+        version.reads
+          .filter(read => isStale(read, version.storedBy))
+          .map((read): Anomaly => ({
+            kind: 'stale',
+            last: read,
+            proof: [originOf(version), newestBefore(read.invoked), read],
+          })),
+      )
+  )
 }
 
 /**
@@ -39,26 +52,24 @@ export function lostReads(versions: Version[]): Anomaly[] {
     .flatMap(version => version.reads.filter(isFinal).map(read => ({ version, read })))
     .sort((a, b) => a.read.invoked - b.read.invoked)
   const lastAtNode = new Map(finals.map(final => [final.read.node, final]))
-  const seen = versions.flatMap(({ write, reads }) => {
-    const first = firstProof({ write: undefined, value: null, reads })
-    return write && first ? { write, first } : []
-  })
   const newestBefore = highestBefore(
-    seen,
-    ({ first }) => first.completed,
+    versions.filter((version): version is Version & ReadAndWritten => !!version.write && !!version.firstRead),
+    ({ firstRead }) => firstRead.completed,
     ({ write }) => write.invoked,
   )
   return [...lastAtNode.values()].flatMap(({ version, read }): Anomaly[] => {
     const newer = newestBefore(read.invoked)
-    return newer && storedBy(version) < newer.write.invoked
-      ? [{ kind: 'lost', last: read, proof: [originOf(version), newer.write, newer.first, read] }]
+    return newer && version.storedBy < newer.write.invoked
+      ? [{ kind: 'lost', last: read, proof: [originOf(version), newer.write, newer.firstRead, read] }]
       : []
   })
 }
 
 /** Reads of a value that was never written, that was refused, or that was written only afterwards. */
 export function impossibleReads(versions: Version[]): Anomaly[] {
-  return versions.flatMap(({ write, value, reads }): Anomaly[] => {
+  const suspect = ({ write, firstRead }: Version): boolean =>
+    firstRead !== undefined && (!write || write.outcome === 'fail' || firstRead.completed < write.invoked)
+  return versions.filter(suspect).flatMap(({ write, value, reads }): Anomaly[] => {
     if (!write) return value === null ? [] : reads.map(read => ({ kind: 'invented', last: read, proof: [read] }))
     const kind = write.outcome === 'fail' ? 'refused' : 'early'
     return reads
@@ -74,25 +85,26 @@ export function impossibleReads(versions: Version[]): Anomaly[] {
  * and Profit", 2011).
  */
 export function unorderedVersions(versions: Version[]): Anomaly[] {
-  const zones = versions
-    .flatMap(version => {
-      let last = version.write
-      for (const read of version.reads) if (!last || read.invoked > last.invoked) last = read
-      const from = storedBy(version)
-      return last && from < Infinity ? { version, from, last } : []
-    })
-    .sort((a, b) => a.from - b.from)
+  const zones: { version: Version; from: number; to: number; last: RegisterOperation }[] = []
+  for (const version of versions) {
+    const { write, lastRead, storedBy: from } = version
+    const last = write && !(lastRead && lastRead.invoked > write.invoked) ? write : lastRead
+    if (last && from < Infinity) zones.push({ version, from, to: last.invoked, last })
+  }
+  zones.sort((a, b) => a.from - b.from)
   const latestBefore = highestBefore(
     zones,
     ({ from }) => from,
-    ({ last }) => last.invoked,
+    ({ to }) => to,
   )
-  return zones.flatMap(({ version, from, last }, index): Anomaly[] => {
-    const other = latestBefore(last.invoked, index)
-    if (!other || other.last.invoked <= from) return []
+  const anomalies: Anomaly[] = []
+  zones.forEach(({ version, from, to, last }, index) => {
+    const other = latestBefore(to, index)
+    if (!other || other.to <= from) return
     const proof = [originOf(other.version), firstProof(version), last, other.last]
-    return [{ kind: 'unordered', last: other.last.invoked > last.invoked ? other.last : last, proof }]
+    anomalies.push({ kind: 'unordered', last: other.to > to ? other.last : last, proof })
   })
+  return anomalies
 }
 
 /** What proves that the version was stored. The empty register needs no proof. */

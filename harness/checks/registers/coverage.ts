@@ -1,33 +1,29 @@
 // Says how much the register clients observed, so that a pass states its scope and too little evidence is unknown.
 import type { ScenarioView } from '../../check.ts'
-import { registerOps } from '../../workload/register-ops.ts'
 import { memoized } from '../analysis/evidence.ts'
 import { ended, faultsOf, named, type FaultTimeline } from '../analysis/faults.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { listed } from '../analysis/say.ts'
-import { isWrite, registersOf, type RegisterOperation } from './operations.ts'
+import { registersOf, type RegisterOperation } from './operations.ts'
 
 /** Fewer successful reads than this say too little about a cluster. */
 const fewestReads = 10
 
 export const coverageOf = memoized((view): { missing: Finding[]; observed: string } => {
-  const { operations, registers, odd } = registersOf(view)
-  const acknowledged = operations.filter(write => isWrite(write) && write.outcome === 'ok').length
-  const reads = operations.filter(({ f }) => f === registerOps.get)
-  const answered = reads.filter(({ outcome }) => outcome === 'ok')
+  const { succeeded, registers, odd } = registersOf(view)
+  const { writes: acknowledged, reads: answered } = succeeded
+  const reads = readsByPlace(view)
   const [fault] = faultsOf(view)
   const missing = [...odd]
   if (acknowledged === 0) missing.push(finding('no write of a register was acknowledged'))
-  if (answered.length < fewestReads)
-    missing.push(finding(`only ${answered.length} of ${reads.length} reads succeeded; ${fewestReads} are needed`))
-  else if (fault && !answered.some(({ invoked }) => invoked >= fault.began))
+  if (answered < fewestReads) {
+    const tried = reads.reduce((sum, [, all]) => sum + all.length, 0)
+    missing.push(finding(`only ${answered} of ${tried} reads succeeded; ${fewestReads} are needed`))
+  } else if (fault && !reads.some(([, all]) => all.some(read => read.outcome === 'ok' && read.invoked >= fault.began)))
     missing.push(finding(`no read succeeded after ${named(fault)} began`, fault.began))
-  const never = [...Map.groupBy(reads, ({ node }) => placeOf(node))].flatMap(([place, all]) =>
-    all.some(({ outcome }) => outcome === 'ok') ? [] : place,
-  )
-  if (answered.length > 0 && never.length > 0)
-    missing.push(finding(`no read ever succeeded at ${listed(never.sort())}`))
-  const counts = `${answered.length} reads and ${acknowledged} acknowledged writes of ${registers.length} registers`
+  const never = reads.flatMap(([place, all]) => (all.some(({ outcome }) => outcome === 'ok') ? [] : place))
+  if (answered > 0 && never.length > 0) missing.push(finding(`no read ever succeeded at ${listed(never.sort())}`))
+  const counts = `${answered} reads and ${acknowledged} acknowledged writes of ${registers.length} registers`
   return { missing, observed: [counts, ...silences(view)].join('; ') }
 })
 
@@ -36,12 +32,14 @@ export function placeOf(node: string | undefined): string {
   return node ?? 'the endpoint'
 }
 
+function readsByPlace(view: ScenarioView): [place: string, reads: RegisterOperation[]][] {
+  return [...registersOf(view).reads].map(([node, reads]) => [placeOf(node), reads])
+}
+
 /** A node that refuses reads breaks no guarantee, but nothing is known about what it would have returned. */
 function silences(view: ScenarioView): string[] {
-  const { operations } = registersOf(view)
-  const writes = operations.filter(isWrite)
-  const reads = operations.filter(({ f }) => f === registerOps.get)
-  const byPlace = [...Map.groupBy(reads, ({ node }) => placeOf(node))].sort(([a], [b]) => a.localeCompare(b))
+  const { writes } = registersOf(view)
+  const byPlace = readsByPlace(view).sort(([a], [b]) => a.localeCompare(b))
   const gaps = faultsOf(view).flatMap(fault => {
     const [from, to] = [fault.phases.proven ?? fault.began, ended(fault)]
     const succeeded = ({ invoked, completed }: RegisterOperation): boolean => invoked >= from && completed < to

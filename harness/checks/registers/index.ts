@@ -1,7 +1,7 @@
 // The checks of what clients read from registers: values that they overwrite, each time with a new one.
 import type { Check, ScenarioView, Verdict } from '../../check.ts'
 import type { Need } from '../../needs.ts'
-import { registerChecks, registerOps } from '../../workload/register-ops.ts'
+import { registerChecks } from '../../workload/register-ops.ts'
 import { memoized } from '../analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
 import { impossibleReads, lostReads, staleReads, unorderedVersions, type Anomaly } from './anomalies.ts'
@@ -68,11 +68,11 @@ function invented(view: ScenarioView): Finding[] {
 }
 
 function unread(view: ScenarioView): Finding[] {
-  const { operations } = registersOf(view)
+  const { reads, finalReads } = registersOf(view)
   const keys = new Set<string>()
-  for (const { f, key, outcome, value } of operations)
-    if (f === registerOps.get && outcome === 'ok' && value !== null) keys.add(key)
+  for (const ofNode of reads.values())
+    for (const { key, outcome, value } of ofNode) if (outcome === 'ok' && value !== null) keys.add(key)
   if (keys.size === 0) return [finding('no read returned a value')]
-  for (const { f, key, outcome } of operations) if (f === registerOps.finalGet && outcome === 'ok') keys.delete(key)
+  for (const { key, outcome } of finalReads) if (outcome === 'ok') keys.delete(key)
   return keys.size > 0 ? [finding(`${keys.size} of the registers could not be read after recovery`)] : []
 }

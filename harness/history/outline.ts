@@ -1,0 +1,15 @@
+// The few events that give a history its structure, so that a search for one does not scan millions of operations.
+import type { History, HistoryEvent, OpEvent, SampleEvent } from './history.ts'
+
+type Outline = readonly Exclude<HistoryEvent, OpEvent | SampleEvent>[]
+
+const known = new WeakMap<History, { length: number; outline: Outline }>()
+
+/** All events except operations and samples. The history may grow between calls. */
+export function outlineOf(history: History): Outline {
+  const entry = known.get(history)
+  if (entry?.length === history.length) return entry.outline
+  const outline = history.filter(event => event.type !== 'op' && event.type !== 'sample')
+  known.set(history, { length: history.length, outline })
+  return outline
+}
