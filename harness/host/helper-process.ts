@@ -2,6 +2,7 @@
 // when its stdin closes.
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
+import { flushCompileCache } from 'node:module'
 import { dirname } from 'node:path'
 import type { Readable, Writable } from 'node:stream'
 import { identityOf, type ProcessIdentity } from './process-identity.ts'
@@ -27,6 +28,8 @@ export async function startHelper(
     readyLimitMs,
   }: { /** for messages: `the probes` */ called: string; log: string; readyLimitMs: number },
 ): Promise<HelperProcess> {
+  // Node saves compiled code only at exit, so on a first run the helper would compile the same modules again.
+  flushCompileCache()
   const file = openSync(log, 'a')
   const child = spawn(process.execPath, [program, ...words], {
     cwd: dirname(log),
