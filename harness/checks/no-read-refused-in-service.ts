@@ -11,12 +11,12 @@ import {
   type Interruption,
   type Surface,
 } from './analysis/availability.ts'
-import { evidenceOf } from './analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
 import { faultsAndFencingsOf } from './analysis/fencings.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { asFastAsBefore, latencyOf, slowerAfterFailover, warmingUp } from './analysis/latency.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
+import { faultsBeforeRejoining } from './tolerances/faulted-node.ts'
 import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
 import { refusalIn } from './analysis/refusals.ts'
 import { limitOf, fromTo } from './analysis/say.ts'
@@ -199,14 +199,8 @@ function serviceOf(view: ScenarioView, endpoints: EndpointAnalysis, surface: Sur
 }
 
 /** An interruption at the endpoint of a node that has returned, before the cluster was first seen healthy again. */
-function isBeforeRejoining(view: ScenarioView, { surface: { door: endpoint }, after, before }: Interruption): boolean {
-  const healthy = evidenceOf(view).steps.filter(
-    ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
-  )
-  return faultsAndFencingsOf(view).some(fault => {
-    if (fault.node !== endpoint.node || fault.effect === 'unharmed' || after < ended(fault)) return false
-    return before <= (healthy.find(({ t }) => t > ended(fault))?.t ?? -Infinity)
-  })
+function isBeforeRejoining(view: ScenarioView, interruption: Interruption): boolean {
+  return faultsBeforeRejoining(view, interruption).some(fault => interruption.after >= ended(fault))
 }
 
 /** Whether the scenario guarantees that clients notice nothing, with a limit that allows only for lost packets. */

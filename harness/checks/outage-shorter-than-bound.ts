@@ -18,6 +18,8 @@ import {
 import { clientOutages } from './analysis/client-outages.ts'
 import { faultsOf, named } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
+import { longestOfEach, observedOutagesOf } from './analysis/observed-outages.ts'
+import { isOfFaultedNodeOnly, othersServe } from './tolerances/faulted-node.ts'
 import { lateHost } from './tolerances/overloaded-host.ts'
 import { outageTolerances } from './tolerances/outages.ts'
 import { refusalIn } from './analysis/refusals.ts'
@@ -55,7 +57,7 @@ export function outageShorterThanLimit({
     title,
     statement,
     bounds: [limit],
-    tolerances: [silentAtTheEnd, ...outageTolerances],
+    tolerances: [silentAtTheEnd, othersServe, ...outageTolerances],
     applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
     // Measure only once, even if a system has this check for several limits.
     ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
@@ -63,7 +65,10 @@ export function outageShorterThanLimit({
       const appliedLimit = limitOf(view, limit)
       if (!appliedLimit) return unknown(missingLimit(limit))
       const faults = faultsOf(view)
-      const interruptions = endpoints.silencesOf(view)
+      const ofFaultedNodes = endpoints
+        .silencesOf(view)
+        .filter(one => one.mostMs > appliedLimit.limit && isOfFaultedNodeOnly(view, endpoints, one, appliedLimit.limit))
+      const interruptions = endpoints.silencesOf(view).filter(one => !ofFaultedNodes.includes(one))
       const tooLong = interruptions.filter(({ provenMs }) => provenMs > appliedLimit.limit)
       const unended = interruptions.filter(
         ({ open, ms, provenMs }) => open && ms > silentAtTheEndMs && provenMs <= appliedLimit.limit,
@@ -86,6 +91,7 @@ export function outageShorterThanLimit({
       return conclude({
         tolerated: [
           ...endpoints.toleratedIn(view),
+          ofFaultedNodes.length > 0 && othersServe,
           interruptions.some(({ open, failed, ms }) => open && failed && ms <= silentAtTheEndMs) && silentAtTheEnd,
         ],
         broken: tooLong.map(interruption =>
@@ -126,7 +132,11 @@ export function outageShorterThanLimit({
           ),
         ],
         seen: () => {
-          const worst = outages(view, endpoints).sort((a, b) => b.ms - a.ms)[0]
+          const judged =
+            ofFaultedNodes.length > 0
+              ? longestOfEach(observedOutagesOf(view, endpoints.servicesOf(view)))
+              : outages(view, endpoints)
+          const worst = judged.sort((a, b) => b.ms - a.ms)[0]
           const called = endpoints.doorsIn(view).map(endpoint => endpoint.called)
           if (!worst)
             return finding(

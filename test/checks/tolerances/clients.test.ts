@@ -13,6 +13,17 @@ const ownEndpoint = (to: number, faults: Served['faults']): Served => ({
   faults,
   requests: [{ node: 'n1', from: 10, to }],
 })
+/** The fault on n1 is healed at 60 s, and the cluster is seen healthy at 90 s. */
+const recovering = (effect: 'off' | 'hurt', ...requests: NonNullable<Served['requests']>): Served => ({
+  eachNode: true,
+  limits,
+  faults: [{ effect, node: 'n1', from: 10, to: 60 }],
+  requests,
+  more: [
+    { t: 90_000, type: 'step', step: 's', phase: 'end', title: 'healthy', check: 'cluster-converges', outcome: 'pass' },
+  ],
+})
+const n1Until = (to: number) => ({ node: 'n1', from: 10, to })
 const partition = (...peers: string[]) => [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60, peers }]
 const pause = (from: number, to: number): HistoryEvent[] => [
   { t: from * 1000, type: 'pause', pause: 'p', phase: 'begin', undoes: 'power off n1' },
@@ -29,6 +40,19 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
     { limits, faults: twoLost, requests: [{ from: 10, to: 51 }] },
   ],
   ['node-is-down', 'outage-shorter-than-bound', ownEndpoint(69, primaryLost), ownEndpoint(71, primaryLost)],
+  ['other-nodes-serve', 'outage-shorter-than-bound', recovering('off', n1Until(89)), recovering('off', n1Until(92))],
+  [
+    'other-nodes-serve',
+    'outage-shorter-than-bound',
+    recovering('hurt', n1Until(65), { from: 10, to: 18 }),
+    recovering('hurt', n1Until(65), { from: 10, to: 22 }),
+  ],
+  [
+    'other-nodes-serve',
+    'outage-shorter-than-bound',
+    recovering('hurt', n1Until(65)),
+    recovering('hurt', { node: 'n2', from: 10, to: 65 }),
+  ],
   [
     'minority-may-refuse',
     'outage-shorter-than-bound',

@@ -1,0 +1,51 @@
+// While other nodes serve, the time that a faulted node takes to serve again is recovery time, not an outage.
+import type { ScenarioView } from '../../check.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import type { EndpointAnalysis, Interruption } from '../analysis/availability.ts'
+import { evidenceOf } from '../analysis/evidence.ts'
+import { ended, type FaultTimeline } from '../analysis/faults.ts'
+import { faultsAndFencingsOf } from '../analysis/fencings.ts'
+
+export const othersServe: Tolerance = {
+  name: 'other-nodes-serve',
+  allows:
+    "no answer at a faulted node's own endpoint until the cluster is healthy again, " +
+    'if the endpoints of all nodes together meet the outage limit',
+  reason: 'A node that hangs, restarts or boots cannot answer. `limits.convergence` limits its recovery.',
+}
+
+/** Whether the interruption is that of a faulted node alone: clients of any node waited at most `limitMs` during it. */
+export function isOfFaultedNodeOnly(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  interruption: Interruption,
+  limitMs: number,
+): boolean {
+  const { after, before, open } = interruption
+  return (
+    endpoints.nodesNeedEachOther &&
+    !open &&
+    faultsBeforeRejoining(view, interruption).length > 0 &&
+    endpoints
+      .servicesOf(view)
+      .flatMap(({ interruptions }) => interruptions)
+      .every(({ from, to, ms, errorMs }) => to <= after || from >= before || ms + errorMs <= limitMs)
+  )
+}
+
+/** The faults on the endpoint's node whose recovery contains the interruption: it ended with a healthy cluster. */
+export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: Interruption): FaultTimeline[] {
+  if (!failed) return []
+  const healthy = evidenceOf(view).steps.filter(
+    ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
+  )
+  // The first attempt may have been in flight when the fault began.
+  const failedAt = surface.readings.find(({ t }) => t === failed.first)?.end ?? failed.first
+  return faultsAndFencingsOf(view).filter(
+    fault =>
+      fault.node === surface.door.node &&
+      fault.effect !== 'unharmed' &&
+      fault.began <= failedAt &&
+      failed.last <= (healthy.find(({ t }) => t > ended(fault))?.t ?? -Infinity),
+  )
+}
