@@ -37,6 +37,8 @@ export type RunEvent = {
     services?: { name: string; endpoints: string[] }[]
     /** every node except the witnesses serves at the same time */
     activeActive?: true
+    /** which nodes must be back before a cluster that has lost quorum serves again; default: `majority` */
+    quorumReturnsWith?: 'majority' | 'all-members'
   }
   bounds: LimitValues
   /** The source of each limit, by the limit's name. */

@@ -1,5 +1,5 @@
 // Two nodes lose power, in three ways. If the others are a majority they serve. If not, they stop, and service returns
-// as soon as the majority does.
+// as soon as quorum does.
 import { message, othersThan, scenario, type ClusterNode, type Lease, type ScenarioContext } from 'haywire'
 import { powerOff } from 'haywire/faults'
 
@@ -26,7 +26,7 @@ export default scenario(
       await t.expectServed(others)
       const successor = await t.primary(others)
       await using second = await t.cluster.inject(powerOff(successor))
-      await recover(t, [primary, first], [successor, second])
+      await recover(t, [primary, first], [successor, second], 'majority')
     })
 
     await t.step(message('step.primary-survives', 'two other nodes lose power, and the primary survives'), async () => {
@@ -42,11 +42,19 @@ type Loss = [node: ClusterNode, fault: Lease]
 async function loseTogether(t: ScenarioContext, one: ClusterNode, another: ClusterNode): Promise<void> {
   t.stage('fault')
   const [first, second] = await Promise.all([t.cluster.inject(powerOff(one)), t.cluster.inject(powerOff(another))])
-  await recover(t, [one, first], [another, second])
+  const { target } = t.cluster
+  // The cluster had no time to drop either node from its members.
+  const waitsForAll = 'quorumReturnsWith' in target && target.quorumReturnsWith === 'all-members'
+  await recover(t, [one, first], [another, second], waitsForAll ? 'all-members' : 'majority')
 }
 
 /** The node that was lost last returns first: a cluster may rightly refuse to serve from an outdated copy. */
-async function recover(t: ScenarioContext, [firstLost, first]: Loss, [lastLost, second]: Loss): Promise<void> {
+async function recover(
+  t: ScenarioContext,
+  [firstLost, first]: Loss,
+  [lastLost, second]: Loss,
+  returnsWith: 'majority' | 'all-members',
+): Promise<void> {
   const returned = othersThan(firstLost, t.cluster)
   const survivors = returned.filter(({ name }) => name !== lastLost.name)
 
@@ -57,7 +65,7 @@ async function recover(t: ScenarioContext, [firstLost, first]: Loss, [lastLost, 
 
   t.stage('heal')
   await second.heal()
-  await t.expectServed(returned)
+  if (returnsWith === 'majority' || t.mustServe(survivors)) await t.expectServed(returned)
   await first.heal()
   t.stage('settle')
   await t.expectHealthy()

@@ -37,15 +37,19 @@ export const writeGap: ScenarioLimit = stated({
   source: 'no outage is allowed; set this limit if writes are meant to wait for a synchronous standby',
 })
 
+/** The time to notice a lost node, unless `limits.demotion` states it. Scenarios keep a fault for longer. */
+export const usualNoticeMs = 30_000
+
 /** How much longer than its limit a wait lasts, in ms. The checks judge whether the limit was met. */
 const slackMs = 10_000
 
 export function timeoutsFor(target: TargetLimits) {
-  const { outageMs = 0, writeStallMs = 0, convergenceMs = 0 } = limitsFor({ bounds: limits }, target).bounds
+  const { outageMs = 0, convergenceMs = 0 } = limitsFor({ bounds: limits }, target).bounds
   const noticeMs = Math.max(target.bounds.giveUpMs ?? 0, target.bounds.toldMs ?? 0)
   return {
     held: atLeast('30s', outageMs + slackMs),
-    writing: atLeast('30s', writeStallMs + slackMs),
+    /** without a limit of their own, writes have the outage limit */
+    writing: atLeast('30s', (target.bounds.writeStallMs ?? outageMs) + slackMs),
     whole: atLeast('30s', convergenceMs + slackMs),
     /** most clusters detect a dead node by then; for slower ones the outage limit applies */
     noticed: atLeast('30s', Math.max(target.bounds.outageMs ?? 0, noticeMs + slackMs)),

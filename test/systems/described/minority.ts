@@ -20,16 +20,23 @@ export function write(sent: number, answered: number, outcome: OpEvent['phase'])
   ]
 }
 
+interface Options {
+  size?: number
+  bounds?: LimitValues
+  lacks?: string[]
+  quorumReturnsWith?: 'all-members'
+}
+
 export function viewOf(
   events: HistoryEvent[][],
-  { size = 3, bounds = {}, lacks = [] }: { size?: number; bounds?: LimitValues; lacks?: string[] } = {},
+  { size = 3, bounds = {}, lacks = [], ...keys }: Options = {},
 ): ScenarioView {
   const nodes = Array.from({ length: size }, (_, index) => ({ name: `n${index + 1}`, addresses: {} }))
   const run: HistoryEvent = {
     t: 0,
     type: 'run',
     run: 'r',
-    target: { name: 'lab', system: 'described', twin: false, lacks, nodes },
+    target: { name: 'lab', system: 'described', twin: false, lacks, nodes, ...keys },
     bounds,
     seed: 1,
     clock: { monotonicNs: '0', utc: '2026-01-01T00:00:00.000Z' },

@@ -29,6 +29,12 @@ test('of three nodes, the survivor need not serve, and service returns before th
   )
 })
 
+test('a cluster that waits for all members must serve with a majority only if it lost the nodes in turn', async () => {
+  expect(await plan('two-node-failure', { ...clusterOf(...'aaa'), quorumReturnsWith: 'all-members' })).toBe(
+    '-n1 -n2 +n2 +n1 -n1 (n2 or n3) -n2 +n2 (n2 or n3) +n1 -n3 -n2 +n2 +n3',
+  )
+})
+
 test('the survivors must serve if they are a majority, or if the cluster needs none', async () => {
   expect(await plan('two-node-failure', clusterOf(...'aaaaa'))).toMatch(/^-n1 -n2 \(n3 or n4 or n5\) \+n2/)
   const withoutQuorum: DescribedTarget = { ...clusterOf(...'aaa'), promises: ['last-node-serves'] }
@@ -67,6 +73,7 @@ test('a real cluster is wiped only with --destroy', async () => {
 test.each([
   [{ onNodes: { ...pair.onNodes, wipe: 'wipe' } }, 'needs `onNodes.isEmpty`'],
   [{ promises: ['minority-holds-nothing', 'last-node-serves'] }, 'contradicts'],
+  [{ promises: [], quorumReturnsWith: 'all-members' }, 'needs `minority-holds-nothing`'],
 ])('a target with %j is refused', (keys, why) => {
   expect(() => describedTargetSchema.parse({ ...pair, ...keys })).toThrow(why)
 })

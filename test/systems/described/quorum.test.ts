@@ -59,9 +59,18 @@ test('a loss of quorum that is too short for a write is not checked', () => {
   expect(check.unwatched?.(viewOf([off('n1', 5, 80), off('n2', 10, 13)]))).toContain('too briefly')
 })
 
+const allMembers = { quorumReturnsWith: 'all-members' } as const
+
 test.each([
   ['until the second node has booted', [twoOff], {}, [{ from: 10_000, to: 70_000 }]],
   ['until power-on, if no node kept running', [twoOff, off('n3', 10, 50)], {}, [{ from: 10_000, to: 50_000 }]],
+  ['until the last member has booted', [twoOff], allMembers, [{ from: 10_000, to: 100_000 }]],
+  [
+    'no longer for a node that the cluster had time to drop',
+    [off('n1', 5, 80), off('n2', 36, 50)],
+    allMembers,
+    [{ from: 36_000, to: 70_000 }],
+  ],
   ['never, if a majority remains', [twoOff], { size: 5 }, []],
   ['never, if the cluster needs no quorum', [twoOff], { lacks: ['majority'] }, []],
 ])('clients may be refused %s', (_, events, options, expected) => {

@@ -37,7 +37,7 @@ export const endpoints = analyzeEndpoints(
   endpointsIn,
   {
     when: withoutQuorum,
-    until: message('reason.majority-of-nodes-was-back', 'a majority of the nodes was back'),
+    until: message('reason.quorum-was-back', 'quorum was back'),
   },
   { nodesNeedEachOther: true },
 )

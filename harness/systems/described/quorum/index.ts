@@ -1,4 +1,5 @@
 // Failures of several nodes of a generic cluster, loss of quorum, and a node that rejoins without data.
+import { z } from 'zod'
 import type { Access } from '../../../access.ts'
 import { dataNodesOf } from '../../../target.ts'
 import { withNodes } from '../../capability.ts'
@@ -13,12 +14,15 @@ import { isEmptyNode, wipeNodeKind } from './wipe-node.ts'
 const neededToWipe = { isEmpty: 'isEmpty', stop: 'stop', start: 'start', holds: 'isPrimary', whole: 'healthCheck' }
 
 export const quorum: Feature = {
+  keys: { quorumReturnsWith: z.enum(['majority', 'all-members']).optional() },
   onNodes: { wipe: command.optional(), isEmpty: command.optional() },
 
-  validate({ onNodes, promises: guarantees, nodes }, wrong) {
+  validate({ onNodes, promises: guarantees, nodes, quorumReturnsWith }, wrong) {
     const lacking = Object.entries(neededToWipe).filter(([key]) => !onNodes[key as keyof typeof neededToWipe])
     if (onNodes.wipe !== undefined && lacking.length > 0)
       wrong(['onNodes', 'wipe'], `needs ${lacking.map(([, name]) => `\`onNodes.${name}\``).join(' and ')}`)
+    if (quorumReturnsWith !== undefined && !guarantees.includes('minority-holds-nothing'))
+      wrong(['quorumReturnsWith'], 'needs `minority-holds-nothing` in `guarantees`')
     if (!guarantees.includes('last-node-serves')) return
     if (guarantees.includes('minority-holds-nothing'))
       wrong(['promises'], '`last-node-serves` contradicts `minority-holds-nothing`: remove one of them')
@@ -72,6 +76,8 @@ export const quorum: Feature = {
     },
   ],
   trials: ({ onNodes }) => (onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData }]),
+
+  noted: ({ quorumReturnsWith }) => ({ ...(quorumReturnsWith && { quorumReturnsWith }) }),
 
   faults: [partitionAtPeersKind, wipeNodeKind],
   checks: [noWriteWithoutQuorum],

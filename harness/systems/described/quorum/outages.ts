@@ -1,12 +1,15 @@
 // When a cluster that needs a quorum is right to serve no client.
 import type { ScenarioView } from '../../../check.ts'
 import { lacks } from '../../../checks/analysis/evidence.ts'
+import { ended, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
+import { isStated, limitOf } from '../../../checks/analysis/say.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
+import { usualNoticeMs } from '../limits.ts'
 
 /**
- * The periods without a majority. If nodes keep running and wait for one that was off, the period lasts until that node
+ * The periods without quorum. If nodes keep running and wait for one that was off, the period lasts until that node
  * has booted: it cannot vote before. A cold start of all nodes is measured from power-on.
  */
 export function withoutQuorum(view: ScenarioView): TimeWindow[] {
@@ -15,8 +18,16 @@ export function withoutQuorum(view: ScenarioView): TimeWindow[] {
     ({ isAlone, nodes }) => isAlone && nodes.some(({ until }) => until === Infinity),
   )
   return withoutMajority(view).map(({ from, to, faults }) => {
-    const returned = faults.find(({ effect, phases }) => effect === 'off' && phases.healed === to)
-    const booted = waiting.some(minority => minority.from === from) ? returned?.phases['proven-healed'] : undefined
-    return { from, to: booted ?? to }
+    const isAwaited = waiting.some(minority => minority.from === from)
+    const needed = faults.filter(fault => ended(fault) === to || isMissedMember(view, fault, from))
+    const backAt = (fault: FaultTimeline): number =>
+      (isAwaited && fault.effect === 'off' ? fault.phases['proven-healed'] : undefined) ?? ended(fault)
+    return { from, to: Math.max(to, ...needed.map(backAt)) }
   })
+}
+
+/** Whether the cluster waits for all members, and had no time to drop the fault's node before it lost quorum. */
+function isMissedMember(view: ScenarioView, { began }: FaultTimeline, lostT: number): boolean {
+  const noticeMs = (isStated(view, 'giveUpMs') ? limitOf(view, 'giveUpMs')?.limit : undefined) ?? usualNoticeMs
+  return view.run?.target?.quorumReturnsWith === 'all-members' && began > lostT - noticeMs
 }

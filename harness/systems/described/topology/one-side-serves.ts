@@ -10,9 +10,7 @@ import { samplingTolerances } from '../../../checks/analysis/watch.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
-
-/** The time to notice a partition, unless `limits.demotion` states it. Scenarios keep a partition for longer. */
-const usualNoticeMs = 30_000
+import { usualNoticeMs } from '../limits.ts'
 
 const timeToNotice: Tolerance = {
   name: 'time-to-notice-a-partition',
