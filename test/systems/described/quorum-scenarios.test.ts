@@ -35,6 +35,17 @@ test('a cluster that waits for all members must serve with a majority only if it
   )
 })
 
+test.each(['isolation-after-a-loss', 'primary-in-minority'])(
+  'in %s, an active-active cluster gets the time to notice the partition once',
+  async name => {
+    const waits: unknown[] = []
+    await dryRun({ ...clusterOf(...'aaa'), activeActive: true }, await scenarioOf(name), step => {
+      if (step.does === 'step' && step.title === 'give the other nodes 30s to notice') waits.push(step)
+    })
+    expect(waits).toHaveLength(1)
+  },
+)
+
 test('the survivors must serve if they are a majority, or if the cluster needs none', async () => {
   expect(await plan('two-node-failure', clusterOf(...'aaaaa'))).toMatch(/^-n1 -n2 \(n3 or n4 or n5\) \+n2/)
   const withoutQuorum: DescribedTarget = { ...clusterOf(...'aaa'), promises: ['last-node-serves'] }

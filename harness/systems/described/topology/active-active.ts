@@ -9,12 +9,15 @@ import { closedEverywhere } from '../health.ts'
 export class ActiveActive extends Described {
   #turn = 0
   #picked: ClusterNode | undefined
+  /** the node that was picked last, until the others have had the time to notice its loss */
+  #unnoticed: ClusterNode | undefined
 
   /** The same node until the cluster has recovered, then the next one, so that repeated faults reach every node. */
   override async primary(which?: Which): Promise<ClusterNode> {
     const { among } = this.meaningOf(which)
     if (!this.#picked || !among.includes(this.#picked)) this.#picked = among[this.#turn++ % among.length]
     if (!this.#picked) throw new Error('none of these nodes can serve: a witness only votes')
+    this.#unnoticed = this.#picked
     return this.#picked
   }
 
@@ -28,11 +31,13 @@ export class ActiveActive extends Described {
     const others = by.filter(node => node !== this.#picked)
     const serving = others.length > 0 ? others : by
     // The other nodes serve already. They may still lose their quorum when they notice the fault.
-    if (this.#picked && !by.includes(this.#picked))
+    if (this.#unnoticed && !by.includes(this.#unnoticed)) {
+      this.#unnoticed = undefined
       await this.story.step(
         message('step.others-notice', 'give the other nodes {time} to notice', { time: this.detectionTime }),
         () => pause(this.story.dryRun ? 0 : milliseconds(this.detectionTime), undefined, { signal: this.story.signal }),
       )
+    }
     if (this.cluster.target.onNodes.holds !== undefined)
       await this.story.expect(message('step.nodes-accept-writes', 'the nodes accept writes'), {
         check: 'service-is-held',
