@@ -12,4 +12,9 @@ export { repeatFailure } from '../systems/repeat-failure.ts'
 export { othersThan, scenario, type ScenarioDefinition, type ScenarioOptions } from '../systems/any-cluster.ts'
 export { loseThePrimary } from '../systems/lose-the-primary.ts'
 export type { ScenarioContext } from '../systems/scenario-context.ts'
-export { defineWorkload, type WorkloadDefinition, type WorkloadNode } from '../workload/module-definition.ts'
+export {
+  defineWorkload,
+  type WorkloadDefinition,
+  type WorkloadEndpoint,
+  type WorkloadNode,
+} from '../workload/module-definition.ts'

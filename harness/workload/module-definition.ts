@@ -8,6 +8,14 @@ export interface WorkloadNode {
   address: string
 }
 
+/** An endpoint of the target file that has an address of its own, such as a VIP or a load balancer. */
+export interface WorkloadEndpoint {
+  name: string
+  /** the host in its URL */
+  address: string
+  port: number
+}
+
 /**
  * The functions of a workload module. Each makes one attempt, and throws if that fails. A connection is used by one
  * call at a time. It is kept until a call fails or times out.
@@ -17,6 +25,8 @@ export interface WorkloadDefinition<Connection> {
   connect(options: { nodes: WorkloadNode[]; signal: AbortSignal }): Connection | Promise<Connection>
   /** Connects to this node and no other. With it, clients also read the registers at every node. */
   connectToNode?(options: { node: WorkloadNode; signal: AbortSignal }): Connection | Promise<Connection>
+  /** Connects through this endpoint. With it, clients also read the registers at every such endpoint. */
+  connectToEndpoint?(options: { endpoint: WorkloadEndpoint; signal: AbortSignal }): Connection | Promise<Connection>
   /** Closes a connection, on which a call may still be hanging. */
   close?(connection: Connection): unknown
   /** Runs before the first write of each scenario, for example to create a table. */

@@ -1,12 +1,21 @@
 // What a product supplies for registers, and the tests that it works: before a scenario, and after the cleanup.
-import type { Target, TargetNode } from '../target.ts'
+import type { Target } from '../target.ts'
 import type { RunClock } from '../time/clock.ts'
 import { eventually } from '../time/eventually.ts'
+import type { WorkloadEndpoint } from './module-definition.ts'
 import { testDataPrefix } from './prefix.ts'
 import type { CreateAnswer } from './workload.ts'
 
-/** The node that a client asks, or undefined for the endpoint that clients usually use. */
-export type Place = TargetNode | undefined
+/** Where a client asks. Undefined if it connects as it usually does. */
+export type Place = NamedPlace | undefined
+
+/** A node, or an endpoint with an address of its own. */
+export interface NamedPlace {
+  /** as a history has it: `pg-1`, `endpoint vip` */
+  name: string
+  address: string
+  endpoint?: WorkloadEndpoint
+}
 
 /** `value` is null if the register has none. A failed read says nothing about the register. */
 export type GetAnswer = { phase: 'ok'; value: string | null } | { phase: 'fail'; error: string }
@@ -65,18 +74,22 @@ export async function hasRegisterLeft(store: RegisterStore, prefix: string): Pro
   return values.includes(trialValue)
 }
 
-/** `values` has the result of each read that succeeded. */
+/** `values` has the result of each read that succeeded, and `failed` the places of the others. */
 export async function readEverywhere(
   store: RegisterStore,
   name: string,
-): Promise<{ values: (string | null)[]; observed: string }> {
+): Promise<{ values: (string | null)[]; failed: Place[]; observed: string }> {
   const answers = await Promise.all(store.getAt.map(place => store.get(name, place)))
   const said = answers.map((answer, index) => {
     const value = answer.phase === 'ok' ? (answer.value ?? undefined) : undefined
     const result = answer.phase === 'ok' ? (JSON.stringify(value) ?? 'no value') : `failed (${answer.error})`
     return `${store.getAt[index]?.name ?? 'the endpoint'}: ${result}`
   })
-  return { values: answers.flatMap(answer => (answer.phase === 'ok' ? [answer.value] : [])), observed: said.join('; ') }
+  return {
+    values: answers.flatMap(answer => (answer.phase === 'ok' ? [answer.value] : [])),
+    failed: store.getAt.filter((_, index) => answers[index]?.phase !== 'ok'),
+    observed: said.join('; '),
+  }
 }
 
 /** Haywire's values are much shorter, so a longer answer is wrong in any case. */

@@ -1,4 +1,4 @@
-// Runs clients that overwrite a few registers, each time with a new value, and keep reading them at every node.
+// Runs clients that overwrite a few registers, each time with a new value, and keep reading them everywhere.
 import type { HistoryWriter, OpEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { Target } from '../target.ts'
@@ -7,6 +7,7 @@ import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { Pacing } from './pacing.ts'
 import { registerOps } from './register-ops.ts'
 import { registerPrefixOf, tryRegister, type Place, type RegisterStore } from './register-store.ts'
+import type { CreateAnswer } from './workload.ts'
 
 /** The registers that are written at the same time. With so few, writes and reads of one register often overlap. */
 const perGeneration = 2
@@ -32,10 +33,12 @@ export class Registers {
   readonly #running = new Set<Promise<unknown>>()
   /** the places at which a read that follows a write is in flight */
   readonly #followedUp = new Set<Place>()
-  readonly #writes = new Map<string, { sentT: number; acknowledgedT: number }>()
+  readonly #writes = new Map<string, { sentT: number; acknowledgedT: number; failed: boolean }>()
   /** for each register, when the newest value that was read had been sent */
   readonly #newestRead = new Map<number, number>()
   #generation = 0
+  /** whether the value of a failed write was read since the last acknowledgement */
+  #keepsUnacknowledged = false
   #operations = 0
 
   constructor(parts: Parts) {
@@ -122,14 +125,26 @@ export class Registers {
     return async turn => {
       const generation = this.#generation
       const register = registerOf(generation, turn)
-      const isAcknowledged = await this.#set(register, place)
-      if (isAcknowledged) this.#followUp(register)
-      else if (workedIn === this.#generation && this.#generation < mostGenerations - 1) this.#generation += 1
-      workedIn = isAcknowledged ? generation : undefined
+      const phase = await this.#set(register, place)
+      if (phase !== 'fail') this.#followUp(register)
+      if (phase === 'ok') this.#keepsUnacknowledged = false
+      else if (workedIn === this.#generation) this.#moveOn()
+      workedIn = phase === 'ok' ? generation : undefined
     }
   }
 
-  /** A read straight after the acknowledgement finds a node that lags by only a moment. */
+  #moveOn(): void {
+    this.#generation = Math.min(this.#generation + 1, mostGenerations - 1)
+  }
+
+  /** A value that was read although its write failed is the likeliest to be lost, so nothing may overwrite it. */
+  #keepUnacknowledged(register: number): void {
+    if (this.#keepsUnacknowledged) return
+    this.#keepsUnacknowledged = true
+    if (register >= registerOf(this.#generation, 0)) this.#moveOn()
+  }
+
+  /** A read straight after a write finds a node that lags by only a moment, or that shows a value too early. */
   #followUp(register: number): void {
     const { getAt } = this.#parts.store
     const place = getAt[this.#writes.size % getAt.length]
@@ -143,16 +158,17 @@ export class Registers {
     return registerOf(Math.max(0, this.#generation - (turn % 3 === 0 ? 1 : 0)), turn)
   }
 
-  async #set(register: number, place: Place): Promise<boolean> {
+  async #set(register: number, place: Place): Promise<CreateAnswer['phase']> {
     const { history, store } = this.#parts
     const value = `v${this.#writes.size + 1}`
     const sentT = now(history.clock)
-    const times = { sentT, acknowledgedT: Infinity }
-    this.#writes.set(value, times)
+    const write = { sentT, acknowledgedT: Infinity, failed: false }
+    this.#writes.set(value, write)
     const answer = await store.set(this.#prefix + register, value, place)
     this.#record({ t: sentT, f: registerOps.set, ...answer, value }, register, place)
-    if (answer.phase === 'ok') times.acknowledgedT = now(history.clock)
-    return answer.phase === 'ok'
+    if (answer.phase === 'ok') write.acknowledgedT = now(history.clock)
+    else write.failed = true
+    return answer.phase
   }
 
   /** Returns undefined if the read failed. */
@@ -162,7 +178,8 @@ export class Registers {
     const answer = await store.get(this.#prefix + register, place)
     this.#record({ t, f, ...answer }, register, place)
     if (answer.phase !== 'ok') return undefined
-    const sentT = this.#writes.get(answer.value ?? '')?.sentT ?? -Infinity
+    const { sentT = -Infinity, failed } = this.#writes.get(answer.value ?? '') ?? {}
+    if (failed) this.#keepUnacknowledged(register)
     this.#newestRead.set(register, Math.max(sentT, this.#newestRead.get(register) ?? sentT))
     return answer.value
   }

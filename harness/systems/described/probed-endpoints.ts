@@ -45,13 +45,19 @@ export function inUrl(address: string): string {
   return address.includes(':') ? `[${address}]` : address
 }
 
+export function hostAndPortOf(url: URL): { host: string; port: number } {
+  return {
+    host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
+    port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
+  }
+}
+
 function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs: number }): Endpoint {
   const url = new URL(endpoint.url)
   const isHttp = url.protocol.startsWith('http')
   const probedEndpoint = {
     name,
-    host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
-    port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
+    ...hostAndPortOf(url),
     everyMs: everyMs.tcp,
     ...((endpoint.keepAlive ?? isHttp) ? { kept: { timeoutMs: endpoint.clientTimeoutMs } } : {}),
   }

@@ -1,22 +1,20 @@
 // Writes and reads registers with the user's commands.
 import { runHere, sayEnded, type CommandExit } from '../../../host/commands.ts'
-import { introduction } from '../../../own-commands.ts'
-import { dataNodesOf } from '../../../target.ts'
 import { answerWith, type Place, type RegisterStore } from '../../../workload/register-store.ts'
 import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
 import type { DescribedTarget } from '../target.ts'
+import { endpointPlaces, nodePlaces } from './places.ts'
 
 /** Undefined if the target has no such commands. */
-export function commandRegisters({ nodes, onThisHost }: DescribedTarget): RegisterStore | undefined {
-  const { set, get, refused, folder } = onThisHost
+export function commandRegisters(target: DescribedTarget): RegisterStore | undefined {
+  const { set, get, refused, folder } = target.onThisHost
   if (set === undefined || get === undefined) return undefined
-  const placesOf = (command: string): Place[] => (namesItsNode(command) ? dataNodesOf(nodes) : [undefined])
   const run = (command: string, place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
-    runHere(command, { env: { ...env, ...(place && introduction(place)) }, folder, limitMs: writeMs })
+    runHere(command, { env: { ...env, ...variablesOf(place) }, folder, limitMs: writeMs })
   return {
-    setAt: placesOf(set),
-    getAt: placesOf(get),
+    setAt: placesOf(set, target),
+    getAt: placesOf(get, target),
     set: async (name, value, place) =>
       writeAnswerOf(await run(set, place, { HAYWIRE_NAME: name, HAYWIRE_VALUE: value }), refused),
     async get(name, place) {
@@ -24,4 +22,16 @@ export function commandRegisters({ nodes, onThisHost }: DescribedTarget): Regist
       return ended.code === 0 ? answerWith(ended.stdout) : { phase: 'fail', error: sayEnded(ended) }
     },
   }
+}
+
+function placesOf(command: string, target: DescribedTarget): Place[] {
+  if (!namesItsNode(command)) return [undefined]
+  // An endpoint has an address, but no node's name.
+  return [...nodePlaces(target), ...(/\bHAYWIRE_NODE\b/.test(command) ? [] : endpointPlaces(target))]
+}
+
+function variablesOf(place: Place): NodeJS.ProcessEnv {
+  if (!place) return {}
+  const { name, address, endpoint } = place
+  return { HAYWIRE_ADDRESS: address, ...(endpoint ? { HAYWIRE_PORT: String(endpoint.port) } : { HAYWIRE_NODE: name }) }
 }

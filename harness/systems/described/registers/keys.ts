@@ -12,5 +12,7 @@ export interface RegisterKeys {
     module?: string
     /** how many records the module writes at the same time */
     connections?: number
+    /** the endpoints at which clients use the registers; default: all that have an address of their own */
+    readAt?: string[]
   }
 }

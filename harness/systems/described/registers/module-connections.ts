@@ -1,6 +1,7 @@
 // Keeps the connections of a workload module, and makes each call on one of them.
 import { textOf } from '../../../text/error-text.ts'
 import type { WorkloadNode } from '../../../workload/module-definition.ts'
+import type { Place } from '../../../workload/register-store.ts'
 import type { Definition } from './module-loader.ts'
 import type { Answer, Call } from './module-messages.ts'
 
@@ -12,7 +13,7 @@ interface Kept {
 export class Connections {
   readonly #definition: Definition
   readonly #nodes: WorkloadNode[]
-  /** by node; the key of the application's usual connections is undefined */
+  /** by the name of the place; the key of the application's usual connections is undefined */
   readonly #idle = new Map<string | undefined, Kept[]>()
   #opened = 0
 
@@ -22,21 +23,22 @@ export class Connections {
   }
 
   /** Never rejects. If `signal` aborts, the connection is closed, and nothing more is sent on it. */
-  async call({ f, argument, node }: Call, signal: AbortSignal): Promise<Answer> {
+  async call({ f, argument, place }: Call, signal: AbortSignal): Promise<Answer> {
+    const at = place?.name
     let kept: Kept
     try {
-      kept = this.#idle.get(node)?.shift() ?? { connection: await this.#connect(node, signal) }
+      kept = this.#idle.get(at)?.shift() ?? { connection: await this.#connect(place, signal) }
     } catch (error) {
       return { phase: 'fail', error: `cannot connect: ${textOf(error)}` }
     }
     // Whatever broke this connection has probably broken the idle ones too.
-    const discard = (): void => void this.#close([kept, ...(this.#idle.get(node)?.splice(0) ?? [])])
+    const discard = (): void => void this.#close([kept, ...(this.#idle.get(at)?.splice(0) ?? [])])
     signal.addEventListener('abort', discard)
     try {
       if (signal.aborted) discard()
       signal.throwIfAborted()
       const result = f === 'connect' ? undefined : await this.#definition[f]?.(kept.connection, argument as never)
-      if (!signal.aborted) this.#idle.set(node, [...(this.#idle.get(node) ?? []), kept])
+      if (!signal.aborted) this.#idle.set(at, [...(this.#idle.get(at) ?? []), kept])
       // The driver's answer to a write is not needed, and may not be transferable between threads.
       return { phase: 'ok', result: f === 'read' || f === 'get' ? result : undefined }
     } catch (error) {
@@ -49,9 +51,9 @@ export class Connections {
     await this.#close([...this.#idle.values()].flatMap(idle => idle.splice(0)))
   }
 
-  async #connect(name: string | undefined, signal: AbortSignal): Promise<unknown> {
-    const node = this.#nodes.find(node => node.name === name)
-    if (node) return this.#definition.connectToNode?.({ node, signal })
+  async #connect(place: Place, signal: AbortSignal): Promise<unknown> {
+    if (place?.endpoint) return this.#definition.connectToEndpoint?.({ endpoint: place.endpoint, signal })
+    if (place) return this.#definition.connectToNode?.({ node: place, signal })
     const first = this.#opened++ % this.#nodes.length
     return this.#definition.connect({ nodes: [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)], signal })
   }

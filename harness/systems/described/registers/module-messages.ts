@@ -1,5 +1,6 @@
 // The messages between Haywire and the thread that runs a workload module.
 import type { WorkloadNode } from '../../../workload/module-definition.ts'
+import type { Place } from '../../../workload/register-store.ts'
 
 export interface ThreadData {
   /** the module's absolute path */
@@ -12,6 +13,7 @@ export interface ModuleOutline {
   hasSetup: boolean
   hasRegisters: boolean
   readsAtNodes: boolean
+  readsAtEndpoints: boolean
   timeoutMs: number | undefined
   maxContentLength: number | undefined
 }
@@ -21,8 +23,8 @@ export interface Call {
   /** `connect` only opens a connection, unless one is idle */
   f: 'connect' | 'setup' | 'write' | 'read' | 'remove' | 'set' | 'get'
   argument?: unknown
-  /** the node to connect to; by default the connection is the application's usual one */
-  node?: string | undefined
+  /** by default the connection is the application's usual one */
+  place?: Place
 }
 
 /** `fail`: the call certainly had no effect. `info`: it may have had one. */

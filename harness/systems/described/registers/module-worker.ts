@@ -23,7 +23,12 @@ try {
   })
   const timeoutMs = timeout === undefined ? undefined : milliseconds(timeout)
   const has = (key: keyof Definition): boolean => definition[key] !== undefined
-  const offers = { hasSetup: has('setup'), hasRegisters: has('set'), readsAtNodes: has('connectToNode') }
+  const offers = {
+    hasSetup: has('setup'),
+    hasRegisters: has('set'),
+    readsAtNodes: has('connectToNode'),
+    readsAtEndpoints: has('connectToEndpoint'),
+  }
   post({ outline: { ...offers, timeoutMs, maxContentLength } })
 } catch (error) {
   post({ unusable: textOf(error) })

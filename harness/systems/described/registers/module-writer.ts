@@ -1,6 +1,5 @@
 // Writes, reads and removes records and registers with a workload module.
 import type { Access } from '../../../access.ts'
-import { addressOf, dataNodesOf } from '../../../target.ts'
 import type { ContentField } from '../../../workload/content.ts'
 import { answerWith, type RegisterStore } from '../../../workload/register-store.ts'
 import type { CreateAnswer, RecordReader, StoredRecord, Writer } from '../../../workload/workload.ts'
@@ -9,6 +8,7 @@ import type { DescribedTarget } from '../target.ts'
 import { records } from '../writes.ts'
 import type { Call, ModuleOutline } from './module-messages.ts'
 import { ModuleThread } from './module-thread.ts'
+import { endpointPlaces, nodePlaces } from './places.ts'
 
 export class ModuleWriter implements Writer {
   readonly writes = records
@@ -21,8 +21,7 @@ export class ModuleWriter implements Writer {
   constructor(target: DescribedTarget, path: string) {
     this.#target = target
     this.clients = target.workload?.connections
-    const nodes = dataNodesOf(target.nodes).map(node => ({ name: node.name, address: addressOf(node) }))
-    this.#thread = new ModuleThread({ path, nodes })
+    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target) })
   }
 
   get field(): ContentField {
@@ -54,14 +53,18 @@ export class ModuleWriter implements Writer {
   }
 
   async registers(): Promise<RegisterStore | undefined> {
-    const { hasRegisters, readsAtNodes, timeoutMs = writeMs } = await this.#thread.outline()
+    const { hasRegisters, readsAtNodes, readsAtEndpoints, timeoutMs = writeMs } = await this.#thread.outline()
     if (!hasRegisters) return undefined
     return {
       setAt: [undefined],
-      getAt: [undefined, ...(readsAtNodes ? dataNodesOf(this.#target.nodes) : [])],
+      getAt: [
+        undefined,
+        ...(readsAtNodes ? nodePlaces(this.#target) : []),
+        ...(readsAtEndpoints ? endpointPlaces(this.#target) : []),
+      ],
       set: (name, value) => this.#write({ f: 'set', argument: { name, value } }, timeoutMs),
       get: async (name, place) => {
-        const answer = await this.#thread.call({ f: 'get', argument: name, node: place?.name }, timeoutMs)
+        const answer = await this.#thread.call({ f: 'get', argument: name, place }, timeoutMs)
         if (answer.phase !== 'ok') return { phase: 'fail', error: answer.error }
         const value = answer.result ?? ''
         return typeof value === 'string' ? answerWith(value) : { phase: 'fail', error: '`get` must return a string' }

@@ -4,6 +4,7 @@ import { registerChecks } from '../../../workload/register-ops.ts'
 import { mostPerSecond, perSecond, workload } from '../../target-schema.ts'
 import type { Feature } from '../feature.ts'
 import type { DescribedTarget } from '../target.ts'
+import { sharedEndpointsOf } from './places.ts'
 
 export const workloadSchema = workload.extend({
   // The usual maximum tells the reader of the file that 2.125 does not mean 2125.
@@ -13,6 +14,7 @@ export const workloadSchema = workload.extend({
     .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')
     .optional(),
   connections: z.int().min(1).max(1000).optional(),
+  readAt: z.array(z.string()).optional(),
 })
 
 /** The client commands that a module replaces, as the target stores them and as its file names them. */
@@ -34,6 +36,9 @@ export function statedGuarantees({ promises: guarantees }: DescribedTarget): str
 
 export const validate: NonNullable<Feature['validate']> = (target, wrong) => {
   const { workload, onThisHost } = target
+  const [stranger] = workload?.readAt?.filter(name => !sharedEndpointsOf(target).some(one => one.name === name)) ?? []
+  if (stranger !== undefined)
+    wrong(['workload', 'readAt'], `${stranger} is not an endpoint whose URL has an address of its own`)
   if (workload?.module !== undefined) {
     for (const [key, instead] of replaced)
       if (key in onThisHost)

@@ -30,9 +30,11 @@ async function tryModule(target: DescribedTarget, path: string, signal: AbortSig
 
 /** Reads a register that does not exist. */
 async function tryGet(target: DescribedTarget, store: RegisterStore): Promise<string> {
-  const { values, observed } = await readEverywhere(store, `${trialPrefix}register`)
+  const { values, failed, observed } = await readEverywhere(store, `${trialPrefix}register`)
   if (values.length === 0 || values.some(value => value !== null))
     throw new Error(`expected success and no value for a name that does not exist; ${observed}`)
+  if (failed.some(place => place?.endpoint))
+    throw new Error(`${observed}. If an endpoint does not serve this data, list the others in \`workload.readAt\``)
   const unused = statedGuarantees(target).length === 0 ? '; it is not used until `guarantees` has one about reads' : ''
   return observed + unused
 }
