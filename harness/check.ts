@@ -14,7 +14,7 @@ import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
 
 /** The result of a check: pass, fail or unknown, with the reason and the times that it rests on. */
-export type Verdict = Pick<VerdictEvent, 'short' | 'undecided' | 'told' | 'tolerances'> & {
+export type Verdict = Pick<VerdictEvent, 'short' | 'details' | 'undecided' | 'told' | 'tolerances'> & {
   verdict: Outcome
   /** the reason: what was expected, what was observed, and since which fault */
   why: string
@@ -89,6 +89,8 @@ export interface Outage {
   limitName?: string
   /** the event that it is counted from, if not the first failed request: `a majority of the nodes was back` */
   countedFrom?: string
+  /** present if it began only after the fault had been healed: the longest outage before that, in ms */
+  beforeHealMs?: number
 }
 
 /** The time from the heal of a fault until the cluster was healthy. */

@@ -130,6 +130,8 @@ export interface Tally {
   unknown: number
   /** acknowledged but missing when read back; null if nothing was read back */
   lost: string[] | null
+  /** the nodes whose own copy lacks acknowledged records that clients can read; those do not count as lost */
+  staleCopies?: string[]
   /** present if the target sets `limits.dataLoss` or records were lost, unless no fault on the primary explains that */
   dataLoss?: DataLoss
 }

@@ -82,7 +82,7 @@ export interface ScenarioEnd {
   made?: Tally[]
 }
 
-export interface Failure extends Pick<VerdictEvent, 'undecided'> {
+export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   check: string
   /** the check's short name; older runs have none */
   title?: string

@@ -9,8 +9,10 @@ export function sayOutage(ms: number, errorMs: number): string {
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
-/** The suffix for an outage that is not counted from the first failed request. */
-export function sayCounted(countedFrom: string | undefined): string {
+/** The suffix for an outage that is not counted from the first failed request, or that began after the heal. */
+export function sayCounted({ countedFrom, beforeHealMs }: { countedFrom?: string; beforeHealMs?: number }): string {
+  if (beforeHealMs !== undefined)
+    return `; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`
   return countedFrom === undefined ? '' : `, counted from when ${countedFrom}`
 }
 

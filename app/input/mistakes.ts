@@ -1,7 +1,7 @@
 // Says what is wrong with a file: the line, the key, and what is expected there.
 import type { z } from 'zod'
 import { unionMembers, jsonSchemaOf, type Content, type Format, type JsonSchema, type Mistake } from './content.ts'
-import { slipsBetween } from './near.ts'
+import { nearName, slipsBetween } from './near.ts'
 import { currentKey, currentValue } from './renamed.ts'
 import { quotingAdvice } from './source.ts'
 
@@ -37,7 +37,7 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
         what: known ? `${rule}; ${suggestion(path.at(-1) ?? '', known, path.slice(0, -1), format)}` : rule,
       }
     }
-    const wanted = wantedAt(schemas, issue, format)
+    const wanted = wantedAt(schemas, issue, value, format)
     if (path.length > 0 && value === undefined) return { path, what: `is missing; it ${wanted.split(';')[0]}` }
     // `[ -f x ]` and `a: b` are a list and a map to YAML.
     const isCollection = typeof value === 'object' && value !== null
@@ -47,11 +47,15 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
   })
 }
 
-function wantedAt(schemas: JsonSchema[], issue: z.core.$ZodIssue, { aliases }: Format): string {
+function wantedAt(schemas: JsonSchema[], issue: z.core.$ZodIssue, value: unknown, { aliases }: Format): string {
   const path = issue.path.map(String)
   const words: unknown = 'values' in issue ? issue.values : 'options' in issue ? issue.options : undefined
-  if (Array.isArray(words) && issue.message.startsWith('Invalid'))
-    return `must be ${words.map(word => JSON.stringify(currentValue(word, path, aliases))).join(' or ')}`
+  if (Array.isArray(words) && issue.message.startsWith('Invalid')) {
+    const valid = words.map(word => currentValue(word, path, aliases))
+    const near = typeof value === 'string' ? nearName(value.slice(0, 100), valid.map(String)) : undefined
+    const wanted = `must be ${valid.map(word => JSON.stringify(word)).join(' or ')}`
+    return near === undefined ? wanted : `${wanted}; did you mean ${near}?`
+  }
   if (issue.code !== 'invalid_type' || !issue.message.startsWith('Invalid input')) return issue.message
   const required = schemas.flatMap(schema => schema.required ?? []).map(key => currentKey(key, path, aliases))
   if (issue.expected === 'object' && required.length > 0) return `must have the keys ${required.join(', ')}`

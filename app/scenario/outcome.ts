@@ -9,7 +9,7 @@ import { headOf, type ScenarioResult } from './result.ts'
 
 export interface EndedScenario {
   scenario: Pick<Scenario, 'id' | 'title' | 'covers' | 'onlyWith' | 'destroys'>
-  verdicts: readonly Pick<NamedVerdict, 'check' | 'verdict' | 'why' | 'short' | 'undecided'>[]
+  verdicts: readonly Pick<NamedVerdict, 'check' | 'verdict' | 'why' | 'short' | 'details' | 'undecided'>[]
   /** why the body, or one of its observers, ended early */
   error?: unknown
   /** faults that could not be healed, each with how to undo it by hand */

@@ -27,6 +27,8 @@ export interface LossFacts {
   writes: Writes
   /** The endpoints or nodes through which all records must be read back at the end. */
   readers(view: ScenarioView): string[]
+  /** The reader that clients use. A record that it lists is not called lost if a node's own copy lacks it. */
+  forClients?: string
   /** A list may name a record twice, as an at-least-once queue does: this check then leaves duplicates to another. */
   mayListTwice?: true
   /** With it, `limits.dataLoss` accepts the loss of writes around a fault on the primary. */
@@ -39,6 +41,7 @@ export function nothingAcknowledgedLost({
   statement,
   writes,
   readers,
+  forClients,
   mayListTwice,
   lossWindows,
 }: LossFacts): Check {
@@ -88,12 +91,19 @@ export function nothingAcknowledgedLost({
       const somewhere = unclear.filter(({ name }) => found.some(({ there }) => there.has(name)))
       const loss = judgeLoss(view, lostEverywhere(acknowledged, found), lossWindows)
       const windows = loss.said.map(said => `; ${said}`).join('')
+      const served = found.find(({ surface }) => surface === forClients)?.there
       const broken: Finding[] = [
         ...wrong(
-          there => acknowledged.filter(({ name }) => !there.has(name) && !loss.excused.has(name)),
+          there => acknowledged.filter(({ name }) => !there.has(name) && !served?.has(name) && !loss.excused.has(name)),
           lost =>
             `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
             `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}${windows}`,
+        ),
+        ...wrong(
+          there => acknowledged.filter(({ name }) => !there.has(name) && served?.has(name)),
+          lacking =>
+            `expected every acknowledged ${thing} in every copy; clients can read ${lacking.length} ` +
+            `that are missing here: ${names(lacking)}`,
         ),
         ...wrong(
           there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),
@@ -136,7 +146,7 @@ export function nothingAcknowledgedLost({
           ),
       })
     },
-    measure: view => ({ made: tallyOf(view, writes, readers(view), lossWindows) }),
+    measure: view => ({ made: tallyOf(view, { writes, readers, forClients, lossWindows }) }),
   }
 }
 
@@ -146,15 +156,24 @@ function lostEverywhere(acknowledged: LedgerEntry[], lists: { there: { has(name:
   return acknowledged.filter(({ name }) => !lists.some(({ there }) => there.has(name))).flatMap(one => one.acknowledged)
 }
 
-/** A record counts as lost if any final read-back lacks it. */
-function tallyOf(view: ScenarioView, writes: Writes, readers: string[], lossWindows: LossWindows | undefined): Tally[] {
+/** A record counts as lost if any final read-back lacks it, unless clients can read it. */
+function tallyOf(
+  view: ScenarioView,
+  { writes, readers, forClients, lossWindows }: Pick<LossFacts, 'writes' | 'readers' | 'forClients' | 'lossWindows'>,
+): Tally[] {
   const attempts = attemptsOf(view, writes)
   if (attempts.length === 0) return []
   const ledger = ledgerOf(view, writes)
-  const { surfaces } = finalReads(ledger, writes.thing, readers)
-  const lists = surfaces.map(({ read }) => ({ there: new Set(read.names) }))
+  const { surfaces } = finalReads(ledger, writes.thing, readers(view))
+  const lists = surfaces.map(({ surface, read }) => ({ surface, there: new Set(read.names) }))
+  const served = lists.find(({ surface }) => surface === forClients)?.there
   const acknowledged = [...ledger.made.values()].filter(one => one.acknowledged.length > 0)
-  const lost = acknowledged.map(({ name }) => name).filter(name => lists.some(({ there }) => !there.has(name)))
+  const lost = acknowledged
+    .map(({ name }) => name)
+    .filter(name => !served?.has(name) && lists.some(({ there }) => !there.has(name)))
+  const staleCopies = lists
+    .filter(({ there }) => acknowledged.some(({ name }) => served?.has(name) && !there.has(name)))
+    .map(({ surface }) => surface)
   const everywhere = lostEverywhere(acknowledged, lists)
   const { figure } = judgeLoss(view, everywhere, lossWindows)
   const isMeasured = lists.length > 0 && everywhere.length === lost.length
@@ -165,6 +184,7 @@ function tallyOf(view: ScenarioView, writes: Writes, readers: string[], lossWind
       refused: attempts.filter(({ outcome }) => outcome === 'fail').length,
       unknown: attempts.filter(({ outcome }) => outcome === 'info').length,
       lost: lists.length === 0 ? null : lost,
+      ...(staleCopies.length > 0 && { staleCopies }),
       ...(figure && isMeasured && (lost.length > 0 || isSetByTarget(view, 'dataLossMs')) && { dataLoss: figure }),
     },
   ]

@@ -17,7 +17,7 @@ import { overlapsOf, spansOf, takeoversIn, type Overlap } from './analysis/roles
 import { fromTo, listed } from './analysis/say.ts'
 import { countBelow } from './analysis/sorted.ts'
 import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
-import { recordGapMs, samplingTolerances } from './analysis/watch.ts'
+import { recordGapMs, samplingTolerances, type TimeWindow } from './analysis/watch.ts'
 
 export interface PrimaryFacts {
   name: string
@@ -64,6 +64,13 @@ export interface Deed {
 
 /** No cluster switches over and back this fast, so an answer from another node in between means that both serve. */
 const thereAndBackMs = 3000
+
+/** The usual election timeouts of Raft are shorter, so `limits.leaderOverlap` is not suggested for a longer overlap. */
+const briefOverlapMs = 5000
+
+const overlapHint =
+  '. The overlap was brief. If the former primary cannot commit without a majority, as in Raft, ' +
+  '`limits.leaderOverlap` allows for it'
 
 export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
   const { name, title = 'No split brain', statement, holder: primary, door: endpoint } = facts
@@ -131,8 +138,12 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
       ...thaws.map(thaw => ({ ...thaw, by: thawedPrimary })),
       ...(facts.writes ? deposalsOf(view, claim, facts.writes) : []).map(time => ({ ...time, by: deposedLeader })),
     ]
-    const toleranceFor = ({ a, b, from, to }: Overlap, slackMs = 0): Tolerance | undefined =>
-      allowed.find(one => [a, b].includes(one.node) && from >= one.from - slackMs && to <= one.to + slackMs)?.by
+    const toleranceFor = (overlap: Overlap, slackMs = 0): Tolerance | undefined =>
+      allowed.find(one => covers(one, overlap, slackMs))?.by
+    const hintFor = (overlap: Overlap): string =>
+      facts.writes && deposalsOf(view, claim, facts.writes, briefOverlapMs).some(one => covers(one, overlap))
+        ? overlapHint
+        : ''
     const certain = overlapsOf(held, limitMs, skewMs)
     const possible = skewMs > 0 ? overlapsOf(held, limitMs, -skewMs) : []
     return {
@@ -141,7 +152,7 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
         return by ? [{ ...overlap, by }] : []
       }),
       broken: oncePerPair(certain.filter(overlap => !toleranceFor(overlap))).map(overlap =>
-        violation(expected, sayOverlap(view, overlap, what), overlap.from, overlap.to),
+        violation(expected, sayOverlap(view, overlap, what) + hintFor(overlap), overlap.from, overlap.to),
       ),
       unclear: oncePerPair(possible.filter(overlap => !toleranceFor(overlap, skewMs))).map(overlap =>
         finding(`${doubt(skewMs)}; ${sayOverlap(view, overlap, `perhaps ${what}`)}`, overlap.from, overlap.to),
@@ -162,6 +173,10 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
         ),
     ],
   }
+}
+
+function covers(allowed: TimeWindow & { node: string }, { a, b, from, to }: Overlap, slackMs = 0): boolean {
+  return [a, b].includes(allowed.node) && from >= allowed.from - slackMs && to <= allowed.to + slackMs
 }
 
 /** Whether the role can have moved to another node and back between two times, according to the nodes' records. */

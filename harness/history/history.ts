@@ -268,6 +268,8 @@ export type VerdictEvent = WithMessages & {
   why: string
   /** a one-line version of `why`, if that is long */
   short?: string
+  /** of a failure: the lines that the console shows below `short` */
+  details?: string[]
   /** why the verdict is unknown; `told` then has the check's own reason */
   undecided?: 'ended early' | 'late host'
   told?: string
@@ -369,7 +371,7 @@ function sentencesOf(event: NewEvent): (string | undefined)[] {
     case 'power':
       return [event.detail]
     case 'verdict':
-      return [event.why, event.short, event.told]
+      return [event.why, event.short, ...(event.details ?? []), event.told]
     case 'pause':
       return [event.title, ...(event.promised ?? [])]
     case 'end':

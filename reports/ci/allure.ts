@@ -138,7 +138,7 @@ function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): 
     ...scope.caveats,
     ...outages.map(
       outage =>
-        `Outage after ${outage.title}: ${sayOutage(outage.ms, outage.errorMs)}${sayCounted(outage.countedFrom)}${outage.boundMs === undefined ? '' : `, limit ${sayMs(outage.boundMs)}`}${outage.breakdown && ` (${outage.breakdown})`}`,
+        `Outage after ${outage.title}: ${sayOutage(outage.ms, outage.errorMs)}${sayCounted(outage)}${outage.boundMs === undefined ? '' : `, limit ${sayMs(outage.boundMs)}`}${outage.breakdown && ` (${outage.breakdown})`}`,
     ),
     ...made
       .filter(tally => triedIn(tally) > 0)

@@ -82,14 +82,14 @@ ${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div
 }
 
 function outagePart(outage: OutageReport): Markup {
-  const { ms, errorMs, boundMs, countedFrom } = outage
+  const { ms, errorMs, boundMs } = outage
   const broken = boundMs !== undefined && ms > boundMs
   const unlimited = boundMs === undefined && ms > 0
   const full = Math.max(boundMs ?? 0, ms + errorMs) * 1.04 || 1
   const x = (value: number): string => ((value / full) * 1000).toFixed(1)
   const [least, most] = [x(Math.max(0, ms - errorMs)), x(ms + errorMs)]
   return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}"><b>${sayOutage(ms, errorMs)}</b>
-<span>${unlimited && 'no limit set'}${boundMs !== undefined && html`limit ${sayMs(boundMs)}${broken && html`, <b>exceeded by ${precise(ms - boundMs)}</b>`}`}${sayCounted(countedFrom)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
+<span>${unlimited && 'no limit set'}${boundMs !== undefined && html`limit ${sayMs(boundMs)}${broken && html`, <b>exceeded by ${precise(ms - boundMs)}</b>`}`}${sayCounted(outage)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
 <svg viewBox="0 0 1000 22" preserveAspectRatio="none" role="img" aria-label="${precise(ms)}, ${boundMs === undefined ? 'no limit' : `limit ${sayMs(boundMs)}`}">
 <rect class="all" x="0" y="6" width="1000" height="10"/><rect class="had" x="0" y="6" width="${x(ms)}" height="10"/>
 <path d="M${least} 3v16M${most} 3v16M${least} 11H${most}"/>

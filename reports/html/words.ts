@@ -86,8 +86,9 @@ export function sayLost({ lost, acknowledged }: Tally): string {
 }
 
 /** The results of all writes that clients attempted. */
-export function tallyPart({ thing, acknowledged, refused, unknown, lost, dataLoss }: Tally): Markup {
+export function tallyPart({ thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss }: Tally): Markup {
   const others = [
+    ...(staleCopies ? [`some that clients can read are missing on ${staleCopies.join(', ')}`] : []),
     ...(refused > 0 ? [`${refused.toLocaleString('en')} refused`] : []),
     ...(unknown > 0 ? [`${unknown.toLocaleString('en')} got no response, so they may or may not exist`] : []),
   ]

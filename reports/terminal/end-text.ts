@@ -108,10 +108,15 @@ function reasonLines(reasons: Reason[]): string[] {
 }
 
 function checkLines(reason: Reason): string[] {
-  const { check, title, verdict } = reason
-  const details = oneLine(`${check}: ${inShort(reason)}`)
-  if (title === undefined) return [details]
-  return [`${verdict === 'fail' ? signs.fail : signs.inconclusive} ${oneLine(title)}`, `  ${details}`]
+  const { check, title, verdict, details = [] } = reason
+  const more = [...details.slice(0, shownLines).map(oneLine), ...rest(details.length - shownLines, 'line')]
+  const lines = [oneLine(`${check}: ${inShort(reason)}`), ...more.map(indented)]
+  if (title === undefined) return lines
+  return [`${verdict === 'fail' ? signs.fail : signs.inconclusive} ${oneLine(title)}`, ...lines.map(indented)]
+}
+
+function indented(line: string): string {
+  return `  ${line}`
 }
 
 function rest(number: number, thing: string): string[] {
@@ -123,13 +128,13 @@ function outageLines({ outages, sightings }: RunVerdict): string[] {
   const longest = outages.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
   const few = outages.length <= 4
   return (few ? outages : longest).flatMap(outage => {
-    const { id, fault, node, alsoFaults = [], ms, errorMs, boundMs, countedFrom } = outage
+    const { id, fault, node, alsoFaults = [], ms, errorMs, boundMs } = outage
     const length = `${few || ms === 0 ? '' : 'at most '}${sayOutage(ms, errorMs)}`
     const others = alsoFaults.length > 0 ? ` and ${count(alsoFaults.length, 'simultaneous fault')}` : ''
     const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
     const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
     return [
-      oneLine(`outage: ${length} after ${fault} on ${node}${others}${sayCounted(countedFrom)}${limit}`),
+      oneLine(`outage: ${length} after ${fault} on ${node}${others}${sayCounted(outage)}${limit}`),
       ...(breakdown === '' ? [] : [`  ${breakdown}`]),
     ]
   })
@@ -141,14 +146,15 @@ function dataLossLine({ thing, lost, dataLoss }: Tally): string[] {
   return [`data loss: ${amount} (limit ${sayMs(dataLoss.limitMs)})`]
 }
 
-function tallyLine({ thing, acknowledged, refused, unknown, lost, dataLoss }: Tally): string {
+function tallyLine({ thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss }: Tally): string {
   const fate =
     lost === null
       ? 'not read back'
       : lost.length === 0
         ? 'none lost'
         : `${lost.length} ${dataLoss?.accepted ? 'lost within the limit' : 'LOST'} (${sayFirst(lost.map(oneLine), 5)})`
-  return `${thing}s: ${acknowledged} acknowledged, ${fate}; ${refused} refused, ${unknown} unknown`
+  const stale = staleCopies ? `, but some are MISSING on ${oneLine(staleCopies.join(', '))}` : ''
+  return `${thing}s: ${acknowledged} acknowledged, ${fate}${stale}; ${refused} refused, ${unknown} unknown`
 }
 
 const shownGroups = 6

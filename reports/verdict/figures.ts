@@ -50,12 +50,14 @@ export function together(all: Tally[]): Tally[] {
     const sum = (of: (tally: Tally) => number): number => tallies.reduce((total, tally) => total + of(tally), 0)
     const read = tallies.map(({ lost }) => lost)
     const lost = read.flatMap(names => names ?? [])
+    const staleCopies = [...new Set(tallies.flatMap(one => one.staleCopies ?? []))]
     return {
       thing,
       acknowledged: sum(one => one.acknowledged),
       refused: sum(one => one.refused),
       unknown: sum(one => one.unknown),
       lost: lost.length === 0 && read.includes(null) ? null : lost,
+      ...(staleCopies.length > 0 && { staleCopies }),
       ...longestLoss(tallies),
     }
   })

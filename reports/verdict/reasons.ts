@@ -17,6 +17,8 @@ export interface Reason {
   why: string
   /** in one line, if that is shorter */
   short?: string
+  /** the lines that follow `short` */
+  details?: string[]
 }
 
 export function reasonsOf(scenario: ScenarioEnd): Reason[] {
@@ -59,10 +61,20 @@ export function sayReasons(reasons: Reason[]): string {
 
 /** The checks that did not pass. */
 export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title'>)[]): Failure[] {
-  return verdicts.flatMap(({ check, title, verdict, why, short, undecided }) =>
+  return verdicts.flatMap(({ check, title, verdict, why, short, details, undecided }) =>
     verdict === 'pass'
       ? []
-      : [{ check, ...(title && { title }), verdict, why, ...(short && { short }), ...(undecided && { undecided }) }],
+      : [
+          {
+            check,
+            ...(title && { title }),
+            verdict,
+            why,
+            ...(short && { short }),
+            ...(details && { details }),
+            ...(undecided && { undecided }),
+          },
+        ],
   )
 }
 

@@ -188,6 +188,12 @@ describe('the reported outage', () => {
       alsoFaults,
     }))
 
+  test('says if it began only after the heal', () => {
+    const beforeHeal = (served: Served) => scenarioOutages(viewOf(served)).map(({ beforeHealMs }) => beforeHealMs)
+    expect(beforeHeal({ requests: [failover], writes: [{ from: 70, to: 80 }] })).toEqual([5000])
+    expect(beforeHeal({ requests: [failover], writes: [{ from: 70, to: 73 }] })).toEqual([undefined])
+  })
+
   test('includes writes that stall while reads are answered', () => {
     const served = { requests: [{ from: 10, to: 14 }], writes: [{ from: 10, to: 26 }] }
     expect(reported(served)).toEqual([{ s: 16, seenBy: 'writes', node: 'n1' }])

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { scenariosOf, type Check, type ScenarioView } from '../../harness/check.ts'
-import { linearizable, noStaleReads, readsAreDurable } from '../../harness/checks/registers/index.ts'
+import { checksOfRegisters } from '../../harness/checks/registers/index.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { fault, heal } from './literal.ts'
 
@@ -42,6 +42,7 @@ const background = [
   ...Array.from({ length: 10 }, (_, index) => get('b', index + 1, index + 1.1, { key: '2' })),
   finalGet('b', 90, 91, { key: '2' }),
 ]
+const { noStaleReads, readsAreDurable, linearizable } = checksOfRegisters()
 const checks = [noStaleReads, readsAreDurable, linearizable]
 const verdictOf = (check: Check, ops: Op[]) => check.judge(viewOf([...background, ...ops])).verdict
 

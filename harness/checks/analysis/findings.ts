@@ -7,6 +7,8 @@ export interface Finding {
   why: string
   /** a one-line version of `why`, if that is longer */
   short?: string
+  /** the few lines of `why` that prove a violation, which `short` leaves out */
+  details?: string[]
   /** what was observed, if an overloaded test host makes it inconclusive */
   told?: string
   /** set if the only problem is a missed time limit, and never for a wrong result */
@@ -49,6 +51,7 @@ function verdictOf({ broken, missing, seen }: Findings): Verdict {
     return {
       ...fail(join(broken), ...moments(broken)),
       ...inShort(broken),
+      ...detailsOf(broken),
       ...(missedLimits.length === broken.length && { missedLimits }),
     }
   }
@@ -80,6 +83,13 @@ function join(findings: Finding[]): string {
 function inShort([first, ...more]: Finding[]): Pick<Verdict, 'short'> {
   if (first?.short === undefined) return {}
   return { short: more.length === 0 ? first.short : `${first.short}; and ${more.length} more` }
+}
+
+/** What `short` leaves out: the proof of the first finding, and the other findings. */
+function detailsOf([first, ...more]: Finding[]): Pick<Verdict, 'details'> {
+  if (first?.short === undefined) return {}
+  const details = [...(first.details ?? []), ...more.map(({ why, short = why }) => short)]
+  return details.length > 0 ? { details } : {}
 }
 
 function moments(findings: Finding[]): number[] {

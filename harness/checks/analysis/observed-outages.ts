@@ -1,6 +1,7 @@
 // Assigns the interruptions that observers saw to the faults that caused them.
 import type { Outage, ScenarioView } from '../../check.ts'
 import { evidenceOf } from './evidence.ts'
+import { ended } from './faults.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
 import type { TimeWindow } from './watch.ts'
 
@@ -36,10 +37,21 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         seenBy: observer.name,
         ...(observer.affects && { affects: observer.affects }),
       }
-      const [worst] = byFault.get(faults)?.toSorted(provingMost) ?? []
+      const interruptions = byFault.get(faults)?.toSorted(provingMost) ?? []
+      const [worst] = interruptions
       if (!worst) return { ...head, ms: 0, errorMs: round(coarseness(observer, faults, view)), from: began, to: began }
       const { ms, errorMs, from, to, countedFrom } = worst
-      return { ...head, ms: round(ms), errorMs: round(errorMs), from, to, ...(countedFrom ? { countedFrom } : {}) }
+      // An outage that is counted from the return of a majority began with the fault.
+      const beforeHeal = interruptions.find(one => one.from <= ended(main) || one.countedFrom !== undefined)
+      return {
+        ...head,
+        ms: round(ms),
+        errorMs: round(errorMs),
+        from,
+        to,
+        ...(countedFrom ? { countedFrom } : {}),
+        ...(beforeHeal !== worst && { beforeHealMs: round(beforeHeal?.ms ?? 0) }),
+      }
     }),
   )
 }
@@ -48,7 +60,9 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
 export function longestOfEach(all: Outage[]): Outage[] {
   return [...Map.groupBy(all, ({ id }) => id).values()].map(ofFault => {
     const seen = ofFault.filter(({ ms }) => ms > 0)
-    return (seen.length > 0 ? seen : ofFault).toSorted(provingMost)[0] as Outage
+    const longest = (seen.length > 0 ? seen : ofFault).toSorted(provingMost)[0] as Outage
+    if (longest.beforeHealMs === undefined) return longest
+    return { ...longest, beforeHealMs: Math.max(...ofFault.map(({ ms, beforeHealMs = ms }) => beforeHealMs)) }
   })
 }
 

@@ -8,6 +8,8 @@ export interface Anomaly {
   kind: 'stale' | 'lost' | 'invented' | 'refused' | 'early' | 'unordered'
   /** the operation that made the history wrong */
   last: RegisterOperation
+  /** of a stale or lost value: the newer write that `last` did not see */
+  missed?: RegisterOperation
   /** the few operations that prove it, with `last` */
   proof: (RegisterOperation | undefined)[]
 }
@@ -32,11 +34,10 @@ export function staleReads(versions: Version[]): Anomaly[] {
       .flatMap(version =>
         version.reads
           .filter(read => isStale(read, version.storedBy))
-          .map((read): Anomaly => ({
-            kind: 'stale',
-            last: read,
-            proof: [originOf(version), newestBefore(read.invoked), read],
-          })),
+          .map((read): Anomaly => {
+            const missed = newestBefore(read.invoked)
+            return { kind: 'stale', last: read, missed, proof: [originOf(version), missed, read] }
+          }),
       )
   )
 }
@@ -46,22 +47,40 @@ export function staleReads(versions: Version[]): Anomaly[] {
  * then, an old value may be replication lag.
  */
 export function lostReads(versions: Version[]): Anomaly[] {
-  const isFinal = ({ f }: RegisterOperation): boolean => f === registerOps.finalGet
-  const finals = versions
-    .filter(({ reads }) => reads.some(isFinal))
-    .flatMap(version => version.reads.filter(isFinal).map(read => ({ version, read })))
-    .sort((a, b) => a.read.invoked - b.read.invoked)
-  const lastAtNode = new Map(finals.map(final => [final.read.node, final]))
   const newestBefore = highestBefore(
     versions.filter((version): version is Version & ReadAndWritten => !!version.write && !!version.firstRead),
     ({ firstRead }) => firstRead.completed,
     ({ write }) => write.invoked,
   )
-  return [...lastAtNode.values()].flatMap(({ version, read }): Anomaly[] => {
+  return lastFinalReads(versions).flatMap(({ version, read }): Anomaly[] => {
     const newer = newestBefore(read.invoked)
     return newer && version.storedBy < newer.write.invoked
-      ? [{ kind: 'lost', last: read, proof: [originOf(version), newer.write, newer.firstRead, read] }]
+      ? [
+          {
+            kind: 'lost',
+            last: read,
+            missed: newer.write,
+            proof: [originOf(version), newer.write, newer.firstRead, read],
+          },
+        ]
       : []
+  })
+}
+
+/** The stored versions that a later read missed by returning an older one, and that no node returns in the end. */
+export function lostVersions(versions: Version[], currentReads: 'all' | 'final'): Version[] {
+  const finals = lastFinalReads(versions)
+  const reads =
+    currentReads === 'final' ? finals : versions.flatMap(version => version.reads.map(read => ({ version, read })))
+  const oldestAfter = highestBefore(
+    reads,
+    ({ read }) => -read.invoked,
+    ({ version }) => -version.storedBy,
+  )
+  return versions.filter(version => {
+    const oldest = oldestAfter(-version.storedBy)
+    const isMissed = version.write && oldest && oldest.version.storedBy < version.write.invoked
+    return isMissed && !finals.some(final => final.version === version)
   })
 }
 
@@ -105,6 +124,16 @@ export function unorderedVersions(versions: Version[]): Anomaly[] {
     anomalies.push({ kind: 'unordered', last: other.to > to ? other.last : last, proof })
   })
   return anomalies
+}
+
+/** Each node's last read after recovery. */
+function lastFinalReads(versions: Version[]): { version: Version; read: RegisterOperation }[] {
+  const isFinal = ({ f }: RegisterOperation): boolean => f === registerOps.finalGet
+  const finals = versions
+    .filter(({ reads }) => reads.some(isFinal))
+    .flatMap(version => version.reads.filter(isFinal).map(read => ({ version, read })))
+    .sort((a, b) => a.read.invoked - b.read.invoked)
+  return [...new Map(finals.map(final => [final.read.node, final])).values()]
 }
 
 /** What proves that the version was stored. The empty register needs no proof. */

@@ -15,8 +15,8 @@ const conclusions: Record<Anomaly['kind'], string> = {
   unordered: 'and no order of these operations explains that',
 }
 
-/** Explains the earliest anomaly and counts the others. Returns nothing if there is none. */
-export function explained(view: ScenarioView, expected: string, anomalies: Anomaly[]): Finding[] {
+/** Explains the earliest anomaly and counts the others. Returns nothing if there is none. `notes` end the proof. */
+export function explained(view: ScenarioView, expected: string, anomalies: Anomaly[], notes: string[] = []): Finding[] {
   const [first] = anomalies.toSorted((a, b) => a.last.invoked - b.last.invoked)
   if (!first) return []
   const proof = [...new Set(first.proof)].filter(step => step !== undefined).sort((a, b) => a.invoked - b.invoked)
@@ -26,8 +26,9 @@ export function explained(view: ScenarioView, expected: string, anomalies: Anoma
   const short =
     `register ${read.key} returned ${sayValue(read.value)} at ${placeOf(read.node)}, ${conclusions[first.kind]}` +
     (others.size > 0 ? ` (and ${others.size} more, at ${places})` : '')
-  const why = [`expected ${expected}; ${short}, ${sinceFault(view, read.invoked)}:`, ...proof.map(sayOperation)]
-  return [{ why: why.join('\n'), short, at: proof.map(({ invoked }) => invoked) }]
+  const lines = [...proof.map(sayOperation), ...notes]
+  const why = [`expected ${expected}; ${short}, ${sinceFault(view, read.invoked)}:`, ...lines].join('\n  ')
+  return [{ why, short, details: lines, at: proof.map(({ invoked }) => invoked) }]
 }
 
 /** Times have every digit, because the order of two operations may depend on a fraction of a millisecond. */
@@ -37,8 +38,8 @@ function sayOperation(operation: RegisterOperation): string {
   const when = outcome === 'ok' ? `${seconds(invoked)} to ${seconds(completed)}` : `from ${seconds(invoked)}`
   const answer = { ok: 'acknowledged', fail: 'refused', info: 'no clear answer' }[outcome]
   return isWrite(operation)
-    ? `  ${when}: set ${sayValue(value)} at ${placeOf(node)}, ${answer}`
-    : `  ${when}: get at ${placeOf(node)} returned ${sayValue(value)}`
+    ? `${when}: set ${sayValue(value)} at ${placeOf(node)}, ${answer}`
+    : `${when}: get at ${placeOf(node)} returned ${sayValue(value)}`
 }
 
 function sayValue(value: string | null): string {

@@ -9,7 +9,7 @@ import { atTime } from '../analysis/say.ts'
 export interface RegisterOperation {
   f: string
   key: string
-  /** the node that was asked; undefined for the clients' usual endpoint */
+  /** the node or endpoint that was asked; undefined if the client connected as it usually does */
   node: string | undefined
   invoked: number
   /** Infinity unless it succeeded: an indeterminate write may take effect at any later time */

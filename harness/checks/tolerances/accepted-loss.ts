@@ -51,7 +51,7 @@ export function judgeLoss(view: ScenarioView, lost: Operation[], lossWindows: Lo
     said: [
       ...windows.map(
         ({ fault, writes, ms }) =>
-          `${named(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${writes.length} acknowledged), ` +
+          `${named(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${writes.length} ${writes.every(({ outcome }) => outcome === 'ok') ? 'acknowledged' : 'acknowledged or read'}), ` +
           `limit ${limit.said}`,
       ),
       ...(isAllowed && unexplained.length > undecided.length

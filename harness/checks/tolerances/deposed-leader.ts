@@ -22,8 +22,8 @@ export function deposalsOf(
   view: ScenarioView,
   { held, limitMs }: RoleHistory,
   writes: Writes,
+  stepDownMs = limitOf(view, 'stepDownMs')?.limit ?? 0,
 ): (TimeWindow & { node: string })[] {
-  const stepDownMs = limitOf(view, 'stepDownMs')?.limit ?? 0
   if (stepDownMs === 0) return []
   return takeoversIn(spansOf(held, limitMs)).flatMap(takeover => {
     const { from: old, to: successor } = takeover

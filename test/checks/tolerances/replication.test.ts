@@ -56,6 +56,52 @@ describe('limits.dataLoss', () => {
     expect(loss(limit, ...events).verdict).toBe('fail')
   })
 
+  test('a stale replica fails, but its records are not called lost', () => {
+    const events = [...failover, writes(1, 9, 90), stored('clients', 1, 9, 90), stored('a', 1)]
+    expect(said(loss(2000, ...events))).toBe(
+      'fail: expected every acknowledged record in every copy; clients can read 2 that are missing here: r9, r90; ' +
+        'read back through a at 101.1 s',
+    )
+    expect(made(viewWith({}, ...events))).toMatchObject([{ lost: [], staleCopies: ['a'] }])
+  })
+
+  describe.each(['no-stale-reads', 'reads-are-durable', 'linearizable'])('of register writes, in %s', check => {
+    const op = (f: string, seconds: number, value: string, key = '1'): HistoryEvent[] => [
+      { t: seconds * 1000, type: 'op', id: seconds, client: 'registers', f, key, value, phase: 'ok', tookMs: 10 },
+    ]
+    /** `old` is written at 1 s, and again read after the failover. */
+    const losingWrites = (...times: number[]): HistoryEvent[][] => [
+      op('set', 1, 'old'),
+      ...times.flatMap(t => [op('set', t, `v${t}`), op('get', t + 0.05, `v${t}`)]),
+      ...Array.from({ length: 10 }, (_, index) => op('get', 50 + index, 'old')),
+    ]
+    const verdict = (dataLossMs: number, ...events: HistoryEvent[][]): string[] =>
+      applied(judged(check, { dataLossMs }, ...events, op('final-get', 101, 'old')))
+
+    test('accepts those within the limit', () => {
+      expect(verdict(2000, ...failover, ...losingWrites(8, 9))).toEqual(['pass', 'accepted-data-loss'])
+    })
+
+    test.each<[string, number, HistoryEvent[][]]>([
+      ['an earlier one behind them', 2000, [...failover, ...losingWrites(7.9, 9)]],
+      ['one after the takeover', 60_000, [...failover, ...losingWrites(9, 20)]],
+      ['any with a limit of 0 s', 0, [...failover, ...losingWrites(9)]],
+      ['a fault on a standby', 60_000, [primary(0, 100, 'a'), hit(10, 40, 'b'), ...losingWrites(9)]],
+      [
+        'a value that one node still has',
+        2000,
+        [...failover, ...losingWrites(9), op('final-get', 100, 'v9').map(event => ({ ...event, node: 'a' }))],
+      ],
+    ])('fails %s', (_, limit, events) => {
+      expect(verdict(limit, ...events)[0]).toBe('fail')
+    })
+
+    test('a stale read before the fault counts as without the limit', () => {
+      const events = [...failover, ...losingWrites(9), op('get', 9.5, 'old')]
+      expect(verdict(2000, ...events)[0]).toBe(check === 'reads-are-durable' ? 'pass' : 'fail')
+    })
+  })
+
   test('counts what a partitioned primary acknowledged before it was replaced', () => {
     expect(said(loss(3100, ...partition, ...losing(9, 12)))).toMatch(/^pass: isolate on a at 10 s lost 3.1 s of writes/)
   })

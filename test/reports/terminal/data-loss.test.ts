@@ -4,7 +4,7 @@ import type { Tally } from '../../../harness/presentation.ts'
 import { endText } from '../../../reports/terminal/end-text.ts'
 import { begin, ended, glossary, judged, run, verdict } from '../literal.ts'
 
-function printed(tally: Pick<Tally, 'lost' | 'dataLoss'>, tolerances: string[] = []): string {
+function printed(tally: Pick<Tally, 'lost' | 'dataLoss' | 'staleCopies'>, tolerances: string[] = []): string {
   const made = [{ thing: 'record', acknowledged: 9, refused: 0, unknown: 0, ...tally }]
   const events = [...begin, verdict('no-acknowledged-record-lost', 'pass', 'kept', { tolerances }), ended]
   return endText('RUN', judged(events, run('pass'), { ...glossary, measure: () => ({ made }) }))
@@ -22,4 +22,8 @@ test('without a loss, the line appears only if the target sets the limit', () =>
     'data loss: none (limit 8 s)',
   )
   expect(printed({ lost: [] })).not.toContain('data loss:')
+})
+
+test('a stale replica is named', () => {
+  expect(printed({ lost: [], staleCopies: ['pg-3'] })).toContain('none lost, but some are MISSING on pg-3;')
 })

@@ -1,6 +1,7 @@
 // The last lines of a run lead with the real cause, and a pass says what it left out.
 import { expect, test } from 'vitest'
 import type { Outage } from '../../../harness/check.ts'
+import { conclude } from '../../../harness/checks/analysis/findings.ts'
 import type { HistoryEvent, ScenarioEvent } from '../../../harness/history/history.ts'
 import { nobodyStates } from '../../../harness/scenario.ts'
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'
@@ -49,6 +50,24 @@ test('a fault that never took effect comes before the overloaded host', () => {
     '1 check inconclusive because the scenario ended early: PID 1 cannot be killed',
     overloaded,
     outage,
+  ])
+})
+
+test('a failure is followed by the lines that prove it, and by the other findings', () => {
+  const { why, ...rest } = conclude({
+    broken: [
+      { why: 'long', short: 'register 1 is stale', details: ['set "v1"', 'get returned no value'], at: [] },
+      { why: 'long', short: 'licence: -"2026" +"2027"', at: [] },
+    ],
+    missing: [],
+    seen: () => expect.unreachable(),
+  })
+  const events = [...begin, verdict('unnamed', 'fail', why, rest), ended]
+  expect(printed(events, { verdict: 'fail' }).slice(2, 6)).toEqual([
+    '  unnamed: register 1 is stale; and 1 more',
+    '    set "v1"',
+    '    get returned no value',
+    '    licence: -"2026" +"2027"',
   ])
 })
 

@@ -6,8 +6,8 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { checksOn, unseenOn } from '../../../app/catalogue/capabilities.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
 import { scenariosOf } from '../../../harness/check.ts'
-import { linearizable, readsAreDurable } from '../../../harness/checks/registers/index.ts'
-import { HistoryWriter, readHistory } from '../../../harness/history/history.ts'
+import { checksOfRegisters } from '../../../harness/checks/registers/index.ts'
+import { HistoryWriter, readHistory, type OpEvent } from '../../../harness/history/history.ts'
 import { removeMade } from '../../../harness/leases/heal.ts'
 import { Journal } from '../../../harness/leases/journal.ts'
 import { writerOf } from '../../../harness/systems/described/registers/writer.ts'
@@ -15,6 +15,7 @@ import type { DescribedTarget } from '../../../harness/systems/described/target.
 import { startClock } from '../../../harness/time/clock.ts'
 import { Registers } from '../../../harness/workload/registers.ts'
 
+const { linearizable, readsAreDurable } = checksOfRegisters()
 const root = mkdtempSync(join(tmpdir(), 'haywire-registers-'))
 afterAll(() => rmSync(root, { recursive: true }))
 const { signal } = new AbortController()
@@ -53,6 +54,7 @@ let opened = 0
 export default defineWorkload({
   connect: () => ++opened,
   connectToNode: ({ node }) => node.name,
+  connectToEndpoint: ({ endpoint }) => endpoint.address + ':' + endpoint.port,
   write: async (connection, { name }) => fs.writeFileSync(data + name, 'by ' + connection),
   read: async (_, prefix) => names(prefix).map(name => ({ name, content: valueOf(name) })),
   remove: async (_, prefix) => names(prefix).forEach(name => fs.rmSync(data + name)),
@@ -85,17 +87,20 @@ test('a correct product passes, and the journal is enough to remove the register
   await registers.readBack(signal)
   expect([linearizable, readsAreDurable].map(check => check.judge(view()).verdict)).toEqual(['pass', 'pass'])
   const asked = new Set(view().events.map(event => event.type === 'op' && event.node))
-  expect(asked).toEqual(new Set([undefined, 'n1', 'n2']))
+  expect(asked).toEqual(new Set([undefined, 'n1', 'n2', 'endpoint web']))
   const { left } = await removeMade({ journal, writer: async () => writerOf(product.target), by: 'guardian' })
   expect([left, readdirSync(join(product.folder, 'data'))]).toEqual([[], []])
 })
 
-test('a node that keeps its first answer fails', async () => {
-  const cached = "get: async (at, name) => (at === 'n2' ? (globalThis[name] ??= valueOf(name)) : valueOf(name))"
+test.each([
+  ['n2', 'n2'],
+  ['endpoint web', '192.0.2.10:80'],
+])('%s fails if it keeps its first answer', async (place, connection) => {
+  const cached = `get: async (at, name) => (at === '${connection}' ? (globalThis[name] ??= valueOf(name)) : valueOf(name))`
   const { view } = await exercise(withModule(cached))
   expect(linearizable.judge(view())).toMatchObject({
     verdict: 'fail',
-    short: expect.stringContaining(' at n2, although'),
+    short: expect.stringContaining(` at ${place}, although`),
   })
 })
 
@@ -132,7 +137,7 @@ test('a module with mistakes is refused', async () => {
   )
 })
 
-test('commands are asked at each data node if they name one, and registers that stay are reported', async () => {
+test('commands with an address are asked at each data node and endpoint, and registers that stay are reported', async () => {
   const folder = newFolder()
   const writer = writerOf(
     targetIn(
@@ -140,7 +145,7 @@ test('commands are asked at each data node if they name one, and registers that 
       `clientCommands:
   workingDirectory: ${folder}/data
   set: echo "$HAYWIRE_VALUE" > "$HAYWIRE_NAME"
-  get: test "$HAYWIRE_ADDRESS" = 192.0.2.1 && cat "$HAYWIRE_NAME"
+  get: echo "$HAYWIRE_ADDRESS:$HAYWIRE_PORT" | grep -qx -e 192.0.2.1:'' -e 192.0.2.10:80 && cat "$HAYWIRE_NAME"
   remove: exit 0`,
     ),
   )
@@ -150,8 +155,31 @@ test('commands are asked at each data node if they name one, and registers that 
   expect(await Promise.all(store.getAt.map(place => store.get(`${prefix}0`, place)))).toEqual([
     { phase: 'ok', value: 'v0' },
     { phase: 'fail', error: 'exit code 1' },
+    { phase: 'ok', value: 'v0' },
   ])
   expect(await writer.remove(prefix, signal)).toMatchObject({ left: 1, why: expect.stringContaining('registers') })
+})
+
+test.each([
+  ['$HAYWIRE_ADDRESS', 'readAt: []'],
+  ['$HAYWIRE_NODE', ''],
+])('a command with %s and { %s } is asked only at the nodes', async (variable, more) => {
+  const rest = `clientCommands: { write: w, set: s, get: g ${variable} }
+workload: { prefix: hw, perSecond: 1, cleanUp: keep, ${more} }`
+  const store = await writerOf(targetIn(root, rest)).registers?.()
+  expect(store?.getAt.map(place => place?.name)).toEqual(['n1', 'n2'])
+})
+
+test('a value that is read although its write failed is not overwritten when writes work again', async () => {
+  const product = withModule(`async set(_, { name, value }) {
+      const number = Number(value.slice(1))
+      fs.writeFileSync(data + name, value)
+      if (number > 5 && number <= 25) throw new Error('cancelled')
+    }`)
+  const { view } = await exercise(product)
+  const writes = view().events.filter(event => event.type === 'op' && event.f === 'set') as OpEvent[]
+  const kept = [...Map.groupBy(writes, ({ key }) => key).values()].filter(all => all.at(-1)?.phase === 'info')
+  expect(kept).not.toEqual([])
 })
 
 test('only the stated guarantees are judged, and the others are not listed', () => {
@@ -167,6 +195,8 @@ guarantees: [no-stale-reads]`,
 
 test.each([
   ['clientCommands: { set: s }', 'needs `clientCommands.get`'],
+  ['guarantees: [no-stale-read]', 'did you mean no-stale-reads?'],
+  ['workload: { prefix: hw, perSecond: 1, cleanUp: keep, readAt: [vip] }', 'vip is not an endpoint'],
   ['guarantees: [linearizable]', 'linearizable needs `workload`'],
   ['workload: { prefix: hw, perSecond: 101, cleanUp: keep }', 'a higher rate needs `workload.module`'],
   ['workload: { prefix: hw, perSecond: 1, cleanUp: keep, module: none.ts }', 'none.ts, which does not exist'],

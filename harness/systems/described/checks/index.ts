@@ -33,6 +33,7 @@ import { lossWindowsOf } from '../replication/loss-windows.ts'
 import { unlessMajorityRemained } from '../quorum/majority-remained.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
 import { forEachService } from '../topology/each-service.ts'
+import { readBackBy } from '../records.ts'
 import { records } from '../writes.ts'
 import { byMajority, endpoints, endpointsIn } from './endpoints.ts'
 import { answerers, answersOf, primaries, wordProbe } from './readings.ts'
@@ -122,6 +123,7 @@ export const describedChecks: Check[] = [
       statement: 'Every acknowledged record exists at the end, and no rejected record does.',
       writes: records,
       readers,
+      forClients: readBackBy,
       mayListTwice: true,
       lossWindows: lossWindowsOf,
     }),

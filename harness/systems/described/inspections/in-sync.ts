@@ -17,7 +17,7 @@ export interface Copy {
 }
 
 /** How many changed lines a message shows. The evidence has all. */
-const shownChanges = 4
+const shownChanges = 12
 
 /** The value is the lines that all places gave. Notes the diffs, and the screenshots of pages, as evidence. */
 export async function lookAtItem(
@@ -71,7 +71,7 @@ export function differencesAmong(copies: Copy[], before: string[] | undefined): 
     const more = changes.length - shownChanges
     const shown = changes.slice(0, shownChanges).map(line => `${line[0]}${quoted(line.slice(1))}`)
     return {
-      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${more > 0 ? `, and ${more} more` : ''}`,
+      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${more > 0 ? `, and ${more} more in the report` : ''}`,
       diff: [`--- ${reference?.where}`, `+++ ${where}`, ...changes, ''].join('\n'),
     }
   })

@@ -1,11 +1,12 @@
 // Clients that overwrite and read registers, the guarantees that they test, and workload modules.
-import { linearizable, noStaleReads, readsAreDurable } from '../../../checks/registers/index.ts'
+import { checksOfRegisters } from '../../../checks/registers/index.ts'
 import { registerChecks } from '../../../workload/register-ops.ts'
 import type { Capability } from '../../capability.ts'
 import { always, ruleFor } from '../../standard-checks.ts'
 import { capabilities } from '../capabilities.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
+import { lossWindowsOf } from '../replication/loss-windows.ts'
 import type { DescribedTarget, Guarantee } from '../target.ts'
 import { validate, workloadSchema } from './schema.ts'
 import { trials } from './trials.ts'
@@ -35,7 +36,7 @@ export const registers: Feature = {
     },
   ],
   trials,
-  checks: [noStaleReads, readsAreDurable, linearizable],
+  checks: Object.values(checksOfRegisters(lossWindowsOf)),
   rules: ruleFor(guarantees, always),
 }
 
