@@ -78,9 +78,18 @@ export function acceptanceRows(system: string): AcceptanceRow[] {
 
 /** The vendor's document that a system is tested against, with all its requirements. */
 export function requirementsOf(system: string): Omit<SourceDocument, 'rows'> & { rows: AcceptanceRow[] } {
-  const { document, rows } = parse(readFileSync(join(projectRoot, 'scenarios', system, 'acceptance.yaml'), 'utf8')) as {
+  const { document, rows } = structuredClone(acceptanceFileOf(system)) as {
     document: Pick<SourceDocument, 'title' | 'parts'>
     rows: Record<string, Omit<AcceptanceRow, 'id'>>
   }
   return { system, ...document, rows: Object.entries(rows).map(([id, row]) => ({ id, ...row })) }
+}
+
+const parsed = new Map<string, unknown>()
+
+/** Each file is parsed once, because that takes a tenth of a second and every report asks for it several times. */
+function acceptanceFileOf(system: string): unknown {
+  if (!parsed.has(system))
+    parsed.set(system, parse(readFileSync(join(projectRoot, 'scenarios', system, 'acceptance.yaml'), 'utf8')))
+  return parsed.get(system)
 }

@@ -2,7 +2,7 @@
 import { Option, type Command } from 'commander'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { made, scenarioOutages } from '../../harness/systems/checks.ts'
-import { serveDashboard, type Dashboard, type Controls } from '../../reports/dashboard/serve.ts'
+import type { Controls, Dashboard } from '../../reports/dashboard/serve.ts'
 import { languages, type Language } from '../../reports/language/language.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { glossary } from '../run/glossary.ts'
@@ -26,6 +26,8 @@ export async function openDashboard(
   // A bare port means localhost.
   const address =
     dashboardAddress === undefined ? {} : { address: dashboardAddress.replace(/^(?=\d{1,5}$)/, '127.0.0.1:') }
+  // Most runs have no dashboard, and need not load its web server.
+  const { serveDashboard } = await import('../../reports/dashboard/serve.ts')
   try {
     return await serveDashboard({
       ...address,

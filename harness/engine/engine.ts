@@ -3,9 +3,10 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, readlinkSync, lstatSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import Docker from 'dockerode'
+import type Docker from 'dockerode'
 import { pack, type Pack } from 'tar-stream'
 import { readIfThere } from '../host/read-file.ts'
+import { dockerClient } from './client.ts'
 import { imageFolder, type StoreInfo } from './image-folder.ts'
 import { saying } from './progress.ts'
 import { buildByCommand, dockerBuild, type Building } from './docker-build.ts'
@@ -90,7 +91,7 @@ export class Engine {
 
   constructor(socket: string) {
     this.socket = socket
-    this.#docker = new Docker({ socketPath: socket })
+    this.#docker = dockerClient({ socketPath: socket })
   }
 
   async hasImage(tag: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 // Opens the host's container engine, or starts Haywire's own if there is none.
 import { release } from 'node:os'
-import Docker from 'dockerode'
 import { readIfThere } from '../host/read-file.ts'
+import { dockerClient } from './client.ts'
 import { Engine } from './engine.ts'
 import {
   candidates,
@@ -28,7 +28,7 @@ export async function openOwnEngine(say: (line: string) => void): Promise<Engine
   const socket = privateSocket()
   const answers = async (): Promise<boolean> => (await ask(socket)) !== undefined
   if (!(await answers())) await startPrivate(say, answers)
-  const known = await new Docker({ socketPath: socket }).listContainers({ all: true })
+  const known = await dockerClient({ socketPath: socket }).listContainers({ all: true })
   endForgottenTasks(
     known.filter(({ State }) => State === 'created' || State === 'exited' || State === 'dead').map(({ Id }) => Id),
     say,
@@ -102,7 +102,7 @@ function elsewhere({ host, from }: Candidate): EngineUnfit {
 
 /** Undefined if no engine answers. Throws `EngineUnfit` if permission is denied. */
 async function ask(socket: string): Promise<EngineInfo | undefined> {
-  const docker = new Docker({ socketPath: socket, timeout: answerLimitMs })
+  const docker = dockerClient({ socketPath: socket, timeout: answerLimitMs })
   try {
     return infoFrom((await docker.info()) as InfoAnswer)
   } catch (error) {

@@ -1,6 +1,5 @@
 // The Docker operations with which containers are powered, frozen and disconnected like machines.
-import { createRequire } from 'node:module'
-import type Docker from 'dockerode'
+import { dockerClient } from './client.ts'
 
 /** What the power driver needs from a container engine. */
 export interface Containers {
@@ -29,9 +28,7 @@ export interface Containers {
 }
 
 export function dockerContainers(socketPath: string): Containers {
-  // Load dockerode on demand, as that takes 0.2 s and most processes of a run do not need it.
-  const Client = createRequire(import.meta.url)('dockerode') as typeof Docker
-  const docker = new Client({ socketPath })
+  const docker = dockerClient({ socketPath })
   return {
     async state(name) {
       const { State } = await docker.getContainer(name).inspect()

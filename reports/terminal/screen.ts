@@ -1,6 +1,7 @@
 // Console output: permanent lines and, on a terminal, a status block below them that is redrawn in place.
+import { createRequire } from 'node:module'
 import { styleText } from 'node:util'
-import { createLogUpdate } from 'log-update'
+import type * as LogUpdate from 'log-update'
 
 /** The part of a stream that is needed; process.stderr is one. */
 export interface ScreenStream {
@@ -41,6 +42,8 @@ export function openScreen(stream: ScreenStream): Screen {
       : (_format, text) => text
   const write = (text: string): void => void stream.write(`${text}\n`)
   if (!live) return { live, paint, say: write, sayInterrupted: write, show: () => undefined }
+  // It is slow to load, and only a terminal needs it.
+  const { createLogUpdate } = createRequire(import.meta.url)('log-update') as typeof LogUpdate
   const block = createLogUpdate(stream as NodeJS.WriteStream)
   let shown = ''
   return {
