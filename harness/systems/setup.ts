@@ -12,6 +12,8 @@ export interface Setup<T extends Target = Target> {
   networks: readonly [string, ...string[]]
   /** the system's own part of a target file */
   asks: readonly SetupQuestion<T>[]
+  /** optional groups of questions, which the user chooses from a list */
+  topics?: readonly SetupTopic[]
   /** the pages whose certificates must be trusted, each with the key that names its CA */
   certificates?: { key: string; urls(target: T): string[] }
   /** What a node's console says about the cluster. Rejects if it is not this product's console. */
@@ -38,7 +40,7 @@ export interface SetupQuestion<T extends Target = Target> {
   asks: string
   /** the key of another question; this one is asked only if that was answered */
   after?: string
-  /** it is not asked if flags have already given one of these keys, or anything below one */
+  /** it is not asked if one of these keys has a value already */
   unless?: readonly string[]
   /** the default, given the answers so far */
   usual?(answered: (key: string) => string): string
@@ -46,6 +48,32 @@ export interface SetupQuestion<T extends Target = Target> {
   secret?: true
   /** Tests the answer on the cluster at once. Rejects if it does not work. */
   tried?(access: Access<T>, signal: AbortSignal): Promise<string>
+}
+
+/** The `workload` that `target new` writes. */
+export const usualWorkload = { prefix: 'hw', perSecond: 5, cleanUp: 'remove' }
+
+/** `target new` runs the tests that its answers add to `looks`. */
+export interface SetupTopic {
+  name: string
+  about: string
+  /** the key of the question that depends on its answers; by default it comes after all questions */
+  before?: string
+  ask(dialogue: Dialogue): Promise<void>
+}
+
+/** Keys are places in a target file: `onNodes.isPrimary`. Every question accepts an empty answer. */
+export interface Dialogue {
+  get(key: string): unknown
+  set(key: string, value: unknown): void
+  /** Stores the answer, unless it is empty or a flag has given the key. Returns whether the key has a value. */
+  ask(key: string, question: string, usual?: string): Promise<boolean>
+  text(question: string, usual?: string): Promise<string>
+  confirm(question: string): Promise<boolean>
+  /** Returns a reference to the secret. */
+  secret(question: string, key: string): Promise<`env:${string}`>
+  /** Lists the names with their descriptions, and returns those that the user chose. */
+  choose(heading: string, offered: Record<string, string>): Promise<string[]>
 }
 
 export interface Introduction {

@@ -2,6 +2,7 @@
 import { targetAliases } from '../../aliases.ts'
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { listed } from '../../../harness/systems/described/field-schemas.ts'
 import type { SetupQuestion } from '../../../harness/systems/setup.ts'
 import type { Asker } from './ask.ts'
 
@@ -21,7 +22,7 @@ export class Answers {
   constructor(given: string[], asker: Asker | undefined) {
     this.asker = asker
     this.#given = new Map(given.map(settingOf))
-    for (const [key, value] of this.#given) this.set(key, value)
+    for (const [key, value] of this.#given) this.set(key, key === 'guarantees' ? listed(value) : value)
   }
 
   get(key: string): unknown {
@@ -36,10 +37,16 @@ export class Answers {
     part[last] = value
   }
 
+  /** Goes back to an earlier copy of `content`. */
+  restore(saved: Content): void {
+    for (const key of Object.keys(this.content)) delete this.content[key]
+    Object.assign(this.content, structuredClone(saved))
+  }
+
   /** An empty answer leaves the key out. */
   async ask({ key, asks, usual, secret, unless = [] }: SetupQuestion, told?: string): Promise<void> {
     if (this.#given.has(key)) return
-    if (this.#given.keys().some(given => unless.some(other => `${given}.`.startsWith(`${other}.`)))) return
+    if (unless.some(other => this.get(other) !== undefined)) return
     if (secret) return this.set(key, await this.secret(asks, key))
     const likely = told ?? usual?.(key => String(this.get(key)))
     const answer = await this.text(asks, `--set ${key}=…`, likely)

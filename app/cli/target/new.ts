@@ -8,6 +8,7 @@ import { readAmount } from '../../input/amounts.ts'
 import { inspectTarget } from '../../targets/inspect.ts'
 import { readTargetContent, readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
+import { usualWorkload } from '../../../harness/systems/setup.ts'
 import type { System } from '../../../harness/systems/system.ts'
 import { collect } from '../options.ts'
 import { Answers } from './answers.ts'
@@ -16,6 +17,7 @@ import { describeFinding } from './check.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
 import { askPower } from './power.ts'
 import { findRoot } from './root.ts'
+import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
 
@@ -78,8 +80,12 @@ export async function newTarget(
   await requireRoom(path, options, asker)
   for (const [key, value] of Object.entries({ name, system: system.name, blastRadius: 'single-node' }))
     if (answers.get(key) === undefined) answers.set(key, value)
-  const askOwn = async (told: Record<string, string> = {}): Promise<void> => {
+  const askOwn = async (
+    told: Record<string, string> = {},
+    askTopics?: (before: string) => Promise<void>,
+  ): Promise<void> => {
     for (const question of system.setup.asks) {
+      await askTopics?.(question.key)
       if (question.after !== undefined && answers.get(question.after) === undefined) continue
       await answers.ask(question, told[question.key])
       await tryOut(question, answers, say)
@@ -88,14 +94,18 @@ export async function newTarget(
   // Without prompts, report all missing flags at once.
   if (!asker) await askOwn()
   const told = await meetNodes(system, answers, options, say)
-  if (asker) await askOwn(told)
+  const askTopics = await chooseTopics(system.setup, answers, say)
+  if (asker) await askOwn(told, askTopics)
   await findRoot(answers, options.root, say)
   await trustPages(system, answers, path.slice(0, -extname(path).length || undefined), say)
   await askPower(answers)
   await askLimit(answers, say)
   const { thing = 'thing' } = system.allWrites[0] ?? {}
-  const workload = { prefix: 'hw', perSecond: 5, cleanUp: 'remove' }
-  const mayAsk = asker && 'value' in readTargetContent({ ...answers.content, workload })
+  const workload = { ...usualWorkload, ...(answers.get('workload') as object) }
+  const mayAsk =
+    asker &&
+    answers.get('workload.cleanUp') === undefined &&
+    'value' in readTargetContent({ ...answers.content, workload })
   if (
     options.workload ??
     (mayAsk &&
@@ -104,6 +114,7 @@ export async function newTarget(
       )))
   )
     answers.set('workload', workload)
+  await askTopics()
   answers.requireAll()
 
   const { nodes, ...rest } = answers.content

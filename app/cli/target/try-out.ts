@@ -2,12 +2,13 @@
 import { textOf } from '../../../harness/text/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { SetupQuestion } from '../../../harness/systems/setup.ts'
+import type { Target } from '../../../harness/target.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 
 /** Timeout for testing one answer. */
-const limitMs = 30_000
+export const trialLimitMs = 30_000
 
 /** Does nothing without prompts: the whole file is tested at the end. */
 export async function tryOut(
@@ -30,15 +31,20 @@ export async function tryOut(
   }
 
   async function ask(): Promise<string | undefined> {
-    const read = readTargetContent(answers.content)
-    // The line numbers belong to a file that does not exist yet.
-    if ('mistakes' in read) throw new Error(read.mistakes.replaceAll(/^ *line \d+: /gm, ''))
+    const read = readAnswers(answers)
+    if ('mistakes' in read) throw new Error(read.mistakes.join('\n'))
     const access = accessTo(read.value)
-    using limit = limited(limitMs)
+    using limit = limited(trialLimitMs)
     try {
       return await tried?.(access, limit.signal)
     } finally {
       await access.close()
     }
   }
+}
+
+export function readAnswers(answers: Answers): { value: Target } | { mistakes: string[] } {
+  const read = readTargetContent(answers.content)
+  // The line numbers belong to a file that does not exist yet.
+  return 'mistakes' in read ? { mistakes: read.mistakes.replaceAll(/^ *line \d+: /gm, '').split('\n') } : read
 }

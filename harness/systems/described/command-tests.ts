@@ -64,7 +64,7 @@ async function readContent({ target }: Access<DescribedTarget>, signal: AbortSig
   return 'it exits 0'
 }
 
-export function readOnNodes(key: 'read' | 'readContent'): Test {
+function readOnNodes(key: 'read' | 'readContent'): Test {
   return async (access, signal) => {
     const { nodes, onNodes } = access.target
     await Promise.all(

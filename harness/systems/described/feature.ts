@@ -7,7 +7,7 @@ import type { Lane } from '../../presentation.ts'
 import type { ScenarioLimit } from '../../scenario.ts'
 import type { Capability } from '../capability.ts'
 import type { Observer, ObserverParts } from '../observer.ts'
-import type { CommandInspection, SetupQuestion } from '../setup.ts'
+import type { CommandInspection, SetupTopic } from '../setup.ts'
 import type { Rules } from '../standard-checks.ts'
 import type { SlowProbe } from '../system.ts'
 import type { DescribedTarget } from './target.ts'
@@ -22,8 +22,8 @@ export interface Feature {
   /** Reports keys that contradict each other. */
   validate?(target: DescribedTarget, wrong: (path: (string | number)[], message: string) => void): void
   capabilities?: Record<string, Capability<DescribedTarget>>
-  /** what `target new` asks */
-  questions?: SetupQuestion<DescribedTarget>[]
+  /** what `target new` offers */
+  topics?: SetupTopic[]
   /** what `target check` tries */
   trials?(target: DescribedTarget): CommandInspection<DescribedTarget>[]
   /** what the history records about the target, for checks and reports */

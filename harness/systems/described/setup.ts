@@ -5,6 +5,7 @@ import { dataNodesOf } from '../../target.ts'
 import type { SetupQuestion, Setup } from '../setup.ts'
 import { commandTests } from './command-tests.ts'
 import { features } from './features.ts'
+import { guaranteesTopic } from './guarantees-topic.ts'
 import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
 import { askNode, askNodes, sayAnswers, type NodeWord } from './on-nodes.ts'
@@ -30,12 +31,6 @@ const asks: SetupQuestion<DescribedTarget>[] = [
     asks: 'Text that every good answer contains and an error page does not (optional)',
     usual: nothing,
     tried: ({ target }) => served(target),
-  },
-  {
-    key: 'activeActive',
-    asks: 'Active-active: `true` if all nodes serve at once; a node that accepts writes counts as primary (optional)',
-    unless: ['services'],
-    usual: nothing,
   },
   {
     key: 'onNodes.isPrimary',
@@ -64,6 +59,7 @@ const asks: SetupQuestion<DescribedTarget>[] = [
   { key: 'onNodes.start', asks: 'Node command that starts its services again (optional; not run now)', usual: nothing },
   {
     key: 'clientCommands.setup',
+    unless: ['workload.module'],
     asks: 'Client command to run before the first write, for example to create a table (optional)',
     usual: nothing,
     async tried({ target }, signal) {
@@ -73,6 +69,7 @@ const asks: SetupQuestion<DescribedTarget>[] = [
   },
   {
     key: 'clientCommands.write',
+    unless: ['workload.module'],
     asks: 'Client command that writes a record named $HAYWIRE_NAME (optional; one is written now)',
     usual: nothing,
     async tried({ target }) {
@@ -115,7 +112,8 @@ export const setup: Setup<DescribedTarget> = {
   user: 'root',
   entries: [undefined],
   networks: ['public'],
-  asks: [...asks, ...features.flatMap(feature => feature.questions ?? [])],
+  asks,
+  topics: [guaranteesTopic, ...features.flatMap(feature => feature.topics ?? [])],
   looks: described => [
     ...Object.entries(described.doors).map(([name, endpoint]) => ({
       key: `endpoints.${name}` as const,

@@ -93,6 +93,10 @@ test.each([
 
 test.each([
   [{ command: 'echo a; echo on $HAYWIRE_NODE', ignore: '^on' }, '1 line with the digest D, on n1 and n2\n| a'],
+  [
+    { command: 'echo a', on: ['n1'] },
+    '1 line with the digest D, on n1; only one copy was read, so no nodes were compared with each other\n| a',
+  ],
   [{ command: 'echo a; echo on $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"on n1" +"on n2"'],
   [{ command: 'echo key=$HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"key=… (digest D)" +"key=… (digest D)"'],
   [{ command: 'echo $HAYWIRE_NODE', confidential: true }, 'FAILS n2 differed from n1: -"… (digest D)" +"… (digest D)"'],

@@ -56,7 +56,8 @@ export async function lookAtItem(
   if (problems.length > 0 || !first)
     return { value: undefined, satisfied: false, observed: problems.join('; ') || 'there is no node to ask' }
   const observed = `${sayLines(first.lines)}, on ${listed(copies.map(({ where }) => where))}`
-  return { value: first.lines, satisfied: true, observed }
+  const scope = copies.length === 1 ? '; only one copy was read, so no nodes were compared with each other' : ''
+  return { value: first.lines, satisfied: true, observed: observed + scope }
 }
 
 /** Compares each distinct copy with `before`, or else with the most common one. */

@@ -9,7 +9,7 @@ import type { Moment } from './keys.ts'
 import { Inspector } from './observer.ts'
 import { momentsOf } from './placeholders.ts'
 import { checksSchema, inSyncSchema, targetMistakes } from './schema.ts'
-import { questions, trials } from './setup.ts'
+import { trials } from './setup.ts'
 import {
   presentShownPrimary,
   sampledChecks,
@@ -17,6 +17,7 @@ import {
   shownPrimaryProbes,
   statusNamesThePrimary,
 } from './shown-primary.ts'
+import { topics } from './topics.ts'
 
 const checks = [nodesStayInSync, ...new Set(Object.values(checkByMoment)), statusNamesThePrimary]
 
@@ -38,7 +39,7 @@ export const inspections: Feature = {
       called: 'check that names the primary (add one with `primary` to `checks`)',
     },
   },
-  questions,
+  topics,
   trials,
   probes: shownPrimaryProbes,
   presenters: { [shownPrimaryProbe]: presentShownPrimary },

@@ -1,9 +1,8 @@
-// What `target new` asks about `inSync` and `checks`, and how `target check` tries each entry.
-import type { Access } from '../../../access.ts'
+// How `target check` tries each entry of `inSync` and `checks`.
 import { KeptBrowser } from '../../../access/browser.ts'
 import { NoteTaker } from '../../../steps/notes.ts'
 import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
-import type { CommandInspection, SetupQuestion } from '../../setup.ts'
+import type { CommandInspection } from '../../setup.ts'
 import type { DescribedTarget } from '../target.ts'
 import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from './keys.ts'
@@ -14,41 +13,11 @@ import { placesOf, Sources } from './sources.ts'
 
 type Trial = CommandInspection<DescribedTarget>['see']
 
-const nothing = (): string => ''
-
-export const questions: SetupQuestion<DescribedTarget>[] = [
-  {
-    key: 'inSync.configuration.command',
-    asks: 'Node command whose output must be equal on all nodes, such as a licence or a configuration (optional)',
-    usual: nothing,
-    unless: ['inSync'],
-    tried: (access, signal) => tryItem('configuration', access.target.inSync?.configuration ?? {})(access, signal),
-  },
-  {
-    key: 'checks.status.command',
-    asks: 'CLI check: node command that shows the status of the cluster (optional)',
-    usual: nothing,
-    unless: ['checks'],
-    tried: tryStatus,
-  },
-  {
-    key: 'checks.status.expect',
-    after: 'checks.status.command',
-    asks: 'Text that it must show, in which $HAYWIRE_PRIMARY is the name of the primary (optional)',
-    usual: nothing,
-    tried: tryStatus,
-  },
-]
-
 export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandInspection<DescribedTarget>[] {
   return [
     ...Object.entries(inSync).map(([name, item]) => ({ key: `inSync.${name}` as const, see: tryItem(name, item) })),
     ...Object.entries(checks).map(([name, check]) => ({ key: `checks.${name}` as const, see: tryCheck(name, check) })),
   ]
-}
-
-function tryStatus(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  return tryCheck('status', access.target.checks?.status ?? {})(access, signal)
 }
 
 function tryItem(name: string, item: SyncedItem): Trial {

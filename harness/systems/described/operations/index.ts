@@ -3,6 +3,7 @@ import { dataNodesOf } from '../../../target.ts'
 import type { Feature } from '../feature.ts'
 import { switchoverName, targetFaultNames } from './faults.ts'
 import { faultsSchema } from './schema.ts'
+import { topics } from './topics.ts'
 import { tryFault } from './trials.ts'
 
 export const operations: Feature = {
@@ -25,14 +26,7 @@ export const operations: Feature = {
       },
     },
   },
-  questions: [
-    {
-      key: 'faults.switchover.do',
-      after: 'onNodes.isPrimary',
-      asks: 'Command on the primary that hands its role to the node $HAYWIRE_CANDIDATE (optional; not run now)',
-      usual: () => '',
-    },
-  ],
+  topics,
   trials: ({ faults = {} }) =>
     Object.keys(faults).map(name => ({
       key: `faults.${name}`,

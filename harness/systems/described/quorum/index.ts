@@ -3,6 +3,7 @@ import { z } from 'zod'
 import type { Access } from '../../../access.ts'
 import { dataNodesOf } from '../../../target.ts'
 import { withNodes } from '../../capability.ts'
+import type { Dialogue } from '../../setup.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -60,21 +61,7 @@ export const quorum: Feature = {
     },
   },
 
-  questions: [
-    {
-      key: 'onNodes.isEmpty',
-      after: 'onNodes.start',
-      asks: 'Node command that exits 0 if the node has no data, to test a rejoin with an empty disk (optional)',
-      usual: () => '',
-      tried: everyNodeHasData,
-    },
-    {
-      key: 'onNodes.wipe',
-      after: 'onNodes.isEmpty',
-      asks: "Node command that deletes a stopped standby's data (optional; not run now, and never without --destroy)",
-      usual: () => '',
-    },
-  ],
+  topics: [{ name: 'empty-disk', about: 'a standby that rejoins without its data', ask: askWipe }],
   trials: ({ onNodes }) => (onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData }]),
 
   noted: ({ quorumReturnsWith }) => ({ ...(quorumReturnsWith && { quorumReturnsWith }) }),
@@ -82,6 +69,14 @@ export const quorum: Feature = {
   faults: [partitionAtPeersKind, wipeNodeKind],
   checks: [noWriteWithoutQuorum],
   rules: { [noWriteWithoutQuorum.name]: ({ affects, failure }) => affects === 'several' || failure === 'overlapping' },
+}
+
+async function askWipe(dialogue: Dialogue): Promise<void> {
+  if (await dialogue.ask('onNodes.isEmpty', 'Node command that exits 0 if the node has no data'))
+    await dialogue.ask(
+      'onNodes.wipe',
+      "Node command that deletes a stopped standby's data (not run now, and never without --destroy)",
+    )
 }
 
 async function everyNodeHasData(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {

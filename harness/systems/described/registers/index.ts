@@ -9,6 +9,7 @@ import { command } from '../field-schemas.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
 import type { DescribedTarget, Guarantee } from '../target.ts'
 import { validate, workloadSchema } from './schema.ts'
+import { topics } from './topics.ts'
 import { trials } from './trials.ts'
 
 const guarantees = Object.values(registerChecks)
@@ -21,20 +22,7 @@ export const registers: Feature = {
     ...Object.fromEntries(guarantees.map(name => [name, stating(name)])),
     ...Object.fromEntries(['workload', 'read-back', 'content'].map(name => [name, orByModule(capabilities[name])])),
   },
-  questions: [
-    {
-      key: 'clientCommands.get',
-      after: 'clientCommands.remove',
-      asks: 'To find stale reads: client command that prints the value of $HAYWIRE_NAME at $HAYWIRE_ADDRESS (optional)',
-      usual: () => '',
-    },
-    {
-      key: 'clientCommands.set',
-      after: 'clientCommands.get',
-      asks: 'Client command that stores $HAYWIRE_VALUE under $HAYWIRE_NAME, replacing any earlier value (not run now)',
-      usual: () => '',
-    },
-  ],
+  topics,
   trials,
   checks: Object.values(checksOfRegisters(lossWindowsOf)),
   rules: ruleFor(guarantees, always),

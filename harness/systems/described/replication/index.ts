@@ -6,9 +6,9 @@ import { dataNodesOf } from '../../../target.ts'
 import { now } from '../../../time/clock.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { Observer, ObserverParts } from '../../observer.ts'
+import type { Dialogue } from '../../setup.ts'
 import { always } from '../../standard-checks.ts'
 import { wordProbe } from '../checks/readings.ts'
-import { readOnNodes } from '../command-tests.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -44,21 +44,8 @@ export const replication: Feature = {
       called: "command that lists a node's own records (add `onNodes.read`)",
     },
   },
-  questions: [
-    {
-      key: 'onNodes.replicatesFrom',
-      after: 'onNodes.isPrimary',
-      asks: 'Node command that prints the name or address of the node that it replicates from, or nothing (optional)',
-      usual: () => '',
-      tried: tryDirection,
-    },
-    {
-      key: 'onNodes.read',
-      after: 'clientCommands.read',
-      asks: "Node command that prints the records starting with $HAYWIRE_PREFIX from the node's own copy (optional)",
-      usual: () => '',
-      tried: readOnNodes('read'),
-    },
+  topics: [
+    { name: 'replication', about: "its direction, each replica's copy, acceptable data loss", ask: askReplication },
   ],
   trials: ({ onNodes }) =>
     onNodes.replicatesFrom === undefined ? [] : [{ key: 'onNodes.replicatesFrom', see: tryDirection }],
@@ -75,6 +62,22 @@ export const replication: Feature = {
   checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],
   rules: { [directionCheck]: always, [replicasHaveTheSameRecords.name]: always },
   limits: { dataLossMs: stated({ limit: 0, source: 'no acknowledged write may be lost' }) },
+}
+
+async function askReplication(dialogue: Dialogue): Promise<void> {
+  await dialogue.ask(
+    'onNodes.replicatesFrom',
+    'Node command that prints the name or address of the node that it replicates from, or nothing (optional)',
+  )
+  if ((dialogue.get('clientCommands.read') ?? dialogue.get('workload.module')) !== undefined)
+    await dialogue.ask(
+      'onNodes.read',
+      "Node command that prints the records starting with $HAYWIRE_PREFIX from the node's own copy (optional)",
+    )
+  await dialogue.ask(
+    'limits.dataLoss',
+    'If it is asynchronous: the data loss that is acceptable, such as 2s (optional)',
+  )
 }
 
 async function tryDirection(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {

@@ -2,6 +2,7 @@
 import type { Feature } from '../feature.ts'
 import { oneSideServes } from './one-side-serves.ts'
 import { topologyKeys } from './schema.ts'
+import { topics } from './topics.ts'
 import { topologyTrials } from './trials.ts'
 import { validate } from './validate.ts'
 
@@ -12,6 +13,7 @@ export const topology: Feature = {
     'active-active': { has: ({ activeActive }) => activeActive === true, called: '`activeActive: true`' },
     standby: { has: ({ activeActive }) => activeActive !== true, called: 'standby (it is active-active)' },
   },
+  topics,
   trials: topologyTrials,
   noted: ({ services, activeActive }) => ({
     ...(services && { services: Object.entries(services).map(([name, { endpoints }]) => ({ name, endpoints })) }),

@@ -1,4 +1,4 @@
-// What `target check` shows of a topology: each service's primary, and the health of the witnesses.
+// What `target check` shows of a topology: each service's primary, the witnesses' health, and the sites.
 import type { Access } from '../../../access.ts'
 import { dataNodesOf } from '../../../target.ts'
 import type { CommandInspection } from '../../setup.ts'
@@ -9,6 +9,8 @@ export function topologyTrials({
   nodes,
   services = {},
   onWitnesses,
+  activeActive,
+  onNodes,
 }: DescribedTarget): CommandInspection<DescribedTarget>[] {
   const witnesses = nodes.filter(({ role }) => role === 'witness')
   return [
@@ -19,7 +21,22 @@ export function topologyTrials({
     ...(onWitnesses?.healthCheck === undefined
       ? []
       : [{ key: 'onWitnesses.healthCheck' as const, see: asking(witnesses, ({ whole }) => whole, 'every node') }]),
+    ...(activeActive && onNodes.holds !== undefined
+      ? [{ key: 'onNodes.holds' as const, see: asking(dataNodesOf(nodes), ({ holds }) => holds, 'every node') }]
+      : []),
+    ...(nodes.some(({ site }) => site !== undefined)
+      ? [{ key: 'nodes.site' as const, see: () => Promise.resolve(saySites(nodes)) }]
+      : []),
   ]
+}
+
+function saySites(nodes: DescribedTarget['nodes']): string {
+  const lines = [...Map.groupBy(nodes, ({ site }) => site)].map(([site, members]) => {
+    const names = members.map(({ name }) => name).join(', ')
+    if (site === undefined) return `no site: ${names}; scenarios about sites need one for every node`
+    return `${site}: ${names}; ${2 * members.length < nodes.length ? 'a' : 'no'} majority remains without it`
+  })
+  return lines.join('\n')
 }
 
 function asking(

@@ -1,0 +1,26 @@
+// What `target new` asks about `guarantees`.
+import type { Dialogue, SetupTopic } from '../setup.ts'
+import type { Guarantee } from './target.ts'
+
+export const guaranteesTopic: SetupTopic = {
+  name: 'guarantees',
+  about: 'quorum, fencing, failback, duplicates',
+  ask: dialogue =>
+    askGuarantees(dialogue, {
+      'minority-holds-nothing': 'a node without a majority stops serving',
+      'last-node-serves': 'the last node that runs serves, without a majority',
+      fencing: 'a lost primary is fenced, or steps down, before another takes over',
+      'always-fences': 'the same, and a partitioned or frozen primary is always fenced',
+      'no-automatic-failback': 'a node that returns does not take the primary role back',
+      'lost-nodes-are-told': 'the health check fails on the other nodes while one is down',
+      'no-record-stored-twice': 'no record is duplicated',
+      'records-keep-their-order': 'records are listed in the order in which they were written',
+    }),
+}
+
+/** Adds the chosen ones to those that are already stated. */
+export async function askGuarantees(dialogue: Dialogue, offered: Partial<Record<Guarantee, string>>): Promise<void> {
+  const chosen = await dialogue.choose('Guarantees', offered)
+  const stated = (dialogue.get('guarantees') ?? []) as string[]
+  if (chosen.length > 0) dialogue.set('guarantees', [...new Set([...stated, ...chosen])])
+}
