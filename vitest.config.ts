@@ -1,4 +1,5 @@
 // Unit tests need no containers; scenarios are run by the `haywire` command.
+import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 
 export default defineConfig({
@@ -9,8 +10,8 @@ export default defineConfig({
     isolate: false,
     // Node itself loads TypeScript, quicker than Vite transforms it.
     experimental: { viteModuleRunner: false },
-    // Many of them wait for processes of their own.
-    maxWorkers: '100%',
+    // Many tests wait for a timer or a process, so one worker for each CPU would leave CPUs idle.
+    maxWorkers: availableParallelism() + 1,
     // Only what hangs takes that long, on a slow day as well.
     testTimeout: 60_000,
     hookTimeout: 60_000,

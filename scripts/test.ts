@@ -28,23 +28,42 @@ const fencing = { target: 'pacemaker', asked: 'any/cut-from-the-others' }
 /** Chromium drops its requests when a container starts, so these contracts run with nothing beside them. */
 const withBrowser = ['expressway']
 
+/** The targets of the first stage with containers. */
+const neededFirst = [
+  ...new Set(Object.entries(contractLabs).flatMap(([name, twin]) => (withBrowser.includes(name) ? [] : twin))),
+  example.target,
+]
+const neededLater = [...new Set([...Object.values(contractLabs), ...products, fencing.target])].filter(
+  target => !neededFirst.includes(target),
+)
+
 await script(async () => {
   // Image builds use one CPU, so the tests run at the same time. Each finishes even if the other fails.
   const machine = installAll()
-  const works = [checkWithoutContainers(machine), buildAll(machine)] as const
+  const firstImages = buildAfter(machine, neededFirst)
+  const laterImages = buildAfter(firstImages, neededLater)
+  const works = [checkWithoutContainers(machine), firstImages] as const
+  // It is awaited below, but an interrupt may reject it before that.
+  laterImages.catch(() => undefined)
   await Promise.allSettled(works)
   const [checked, unfit] = await Promise.all(works)
-  if (unfit) return { code: unfit, counts: checked }
+  if (unfit) return { code: unfit, counts: sum(checked, await checkPackage()) }
   const codes: ExitCode[] = []
   const runOn = async (target: string, asked: string): Promise<Counts> => {
     const ran = await run(`scenarios on ${target}`, [asked, '--json', '--target', target], { stdout: 'pipe' })
     codes.push(codeOf(ran) as ExitCode)
     return sum(countScenarios(ran.stdout, ran.exitCode), await checkHistory(target))
   }
-  // The example's scenario mostly waits, and so do the contracts.
-  const together = [runOn(example.target, example.asked), checkLabs(name => !withBrowser.includes(name))]
+  // The example's scenario mostly waits, and so do the contracts. That leaves one CPU for the remaining work.
+  const together = [
+    runOn(example.target, example.asked),
+    checkLabs(name => !withBrowser.includes(name)),
+    laterImages.then(checkPackage),
+  ]
   await Promise.allSettled(together)
   let counts = sum(checked, ...(await Promise.all(together)))
+  const unbuilt = await laterImages
+  if (unbuilt) return { code: unbuilt, counts }
   counts = sum(counts, await checkLabs(name => withBrowser.includes(name)), await checkFleet())
   counts = sum(counts, await runOn(fencing.target, fencing.asked))
   for (const twin of products) counts = sum(counts, await runOn(twin, '--short'))
@@ -57,16 +76,13 @@ async function installAll(): Promise<number> {
   return (await fixMachine()) || installTestPrograms()
 }
 
-async function buildAll(machine: Promise<number>): Promise<number> {
-  return (
-    (await machine) ||
-    buildImages(...new Set([...Object.values(contractLabs), ...products, example.target, fencing.target]))
-  )
+async function buildAfter(earlier: Promise<number>, targets: string[]): Promise<number> {
+  return (await earlier) || buildImages(...targets)
 }
 
 /** Installs the test programs first, so that no unit test is skipped for a package that is still being installed. */
 async function checkWithoutContainers(machine: Promise<number>): Promise<Counts> {
-  const counts = sum(await checkCode(), await checkPackage())
+  const counts = await checkCode()
   return sum(counts, await checkUnits({ installed: (await machine) === 0 }))
 }
 

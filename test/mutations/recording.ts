@@ -43,11 +43,12 @@ export const recordings: Recording[] = globSync(join(import.meta.dirname, 'passi
 
 /** As `haywire judge` does it: the run's verdict, and the checks that did not pass. */
 export function judged(history: History): { verdict: string; notPassed: string[] } {
+  const views = scenariosOf(history)
   const rejudged = [
-    ...scenariosOf(history).flatMap(view => checkedIn(view, judgeScenario(view))),
-    ...judgeBetweenScenarios(history),
+    ...views.flatMap(view => checkedIn(view, judgeScenario(view))),
+    ...judgeBetweenScenarios(history, undefined, views),
   ]
-  const { verdict } = verdictOf({ history, damage: [] }, glossary(), { rejudged })
+  const { verdict } = verdictOf({ history, damage: [] }, glossary(), { rejudged, analysed: views })
   const notPassed = rejudged.filter(one => one.verdict !== 'pass')
   return { verdict, notPassed: notPassed.map(({ check, verdict, why }) => `${check}: ${verdict}: ${why}`) }
 }
