@@ -127,33 +127,44 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
   return reasons.length === 0 ? undefined : reasons.join('; ')
 }
 
+/** Like `lackingFor`, but without wording a reason: `target check` asks that hundreds of thousands of times. */
+function needsMetBy(target: Target): (need: string) => boolean {
+  const { capabilities } = systemOf(target)
+  const read = new Set(targetReadings(target).map(({ name }) => name))
+  return need =>
+    target.unwatched?.[need] === undefined &&
+    (read.has(need) || Boolean((capabilities[need] ?? general[need])?.has(target)))
+}
+
 /** The capabilities that the system's checks need and the target lacks. */
 export function lackedBy(target: Target): string[] {
   const needed = new Set(systemOf(target).checks.flatMap(({ needs = [] }) => needs))
   return [...needed].filter(need => lackingFor(target, { needs: [need] }) !== undefined)
 }
 
+type ScenarioChecks = Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>
+
 /** The scenario's checks that cannot be judged on this target, each with the reason. The others still apply. */
-export function unseenOn(
+export function unseenOn(target: Target, scenario: ScenarioChecks): Map<string, string> {
+  return new Map(obstaclesOn(target, scenario).flatMap(([check, why]) => (why ? [[check, why()] as const] : [])))
+}
+
+/** The scenario's checks that concern the target. One that cannot be judged has a function that gives the reason. */
+function obstaclesOn(
   target: Target,
-  {
-    promises: checkNames,
-    needs = [],
-    waived = {},
-  }: Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>,
-): Map<string, string> {
+  { promises: checkNames, needs = [], waived = {} }: ScenarioChecks,
+): [check: string, why?: () => string][] {
   const { checks } = systemOf(target)
   const changesNodes = upgradesForGood(target, { needs })
-  return new Map(
-    concerning(target, checkNames).flatMap(check => {
-      const lacking =
-        changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check)
-          ? 'changes made by the upgrade cannot be distinguished from state that a fault leaked'
-          : lackingForCheck(target, checks.find(({ name }) => name === check)?.needs ?? [])
-      const why = waived[check] ?? lacking
-      return why === undefined ? [] : [[check, why] as const]
-    }),
-  )
+  const meets = needsMetBy(target)
+  return concerning(target, checkNames, meets).map(check => {
+    const waiver = waived[check]
+    if (waiver !== undefined) return [check, () => waiver]
+    if (changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check))
+      return [check, () => 'changes made by the upgrade cannot be distinguished from state that a fault leaked']
+    const own = checks.find(({ name }) => name === check)?.needs ?? []
+    return own.every(meets) ? [check] : [check, () => lackingForCheck(target, own) ?? '']
+  })
 }
 
 /**
@@ -164,16 +175,14 @@ function lackingForCheck(target: Target, needs: Scenario['needs']): string | und
 }
 
 /** The scenario's checks that are judged on this target. */
-export function checksOn(target: Target, scenario: Parameters<typeof unseenOn>[1]): string[] {
-  const unseen = unseenOn(target, scenario)
-  return concerning(target, scenario.promises).filter(check => !unseen.has(check))
+export function checksOn(target: Target, scenario: ScenarioChecks): string[] {
+  return obstaclesOn(target, scenario).flatMap(([check, why]) => (why ? [] : check))
 }
 
 /** Leaves out the `optIn` checks that the target has not opted in to, and those that it rules out. */
-function concerning(target: Target, checkNames: string[]): string[] {
+function concerning(target: Target, checkNames: string[], meets: (need: string) => boolean): string[] {
   const left = systemOf(target).checks.filter(
-    ({ optIn, unless }) =>
-      (optIn && lackingFor(target, { needs: [optIn] })) || (unless && !lackingFor(target, { needs: [unless] })),
+    ({ optIn, unless }) => (optIn && !meets(optIn)) || (unless && meets(unless)),
   )
   return checkNames.filter(check => !left.some(({ name }) => name === check))
 }
