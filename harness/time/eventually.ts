@@ -7,7 +7,13 @@ import { milliseconds, sayMs, type Duration } from './duration.ts'
 import { either, limited } from './deadline.ts'
 
 /** The result of one poll: the value, whether it meets the condition, and a description for the report. */
-export type PollResult<T> = { value: T; satisfied: boolean; observed: string }
+export type PollResult<T> = {
+  value: T
+  satisfied: boolean
+  observed: string
+  /** no later poll could make up for this one, so `eventually` fails now */
+  final?: boolean
+}
 
 export interface WaitOptions {
   /** aborts the wait, which then rejects with the signal's reason */
@@ -65,6 +71,7 @@ export async function eventually<T>(
       lastError = found.error
     }
     if (found.satisfied && !late) return { value: found.value as T, tookMs, observed: found.observed }
+    if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, undefined)
     // Check both, as a timer may fire slightly early. A poll with an aborted signal would hang.
     if (limit.expired || tookMs >= limitMs)
       throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
@@ -115,7 +122,7 @@ export async function always<T>(
 async function attempt<T>(
   observe: (signal: AbortSignal) => Promise<PollResult<T>>,
   signal: AbortSignal,
-): Promise<{ value?: T; satisfied: boolean; observed: string; error?: unknown }> {
+): Promise<Omit<PollResult<T>, 'value'> & { value?: T; error?: unknown }> {
   try {
     return await observe(signal)
   } catch (error) {

@@ -19,6 +19,7 @@ import { stopNode, thoseThatRun } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
 import { askSurvivors } from './fencing/ask-survivors.ts'
 import { askNodes, holdsService, withFailures } from './on-nodes.ts'
+import { onePrimaryPoll } from './one-primary-poll.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
 import { partitionAtPeers } from './quorum/partition-at-peers.ts'
@@ -185,6 +186,7 @@ export class Described implements ClusterDriver, ServiceFaults {
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
     let returned: ClusterNode | undefined
+    const primaryAmong = onePrimaryPoll(this.timeouts.twoPrimaries)
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
         check: 'service-is-held',
@@ -195,11 +197,7 @@ export class Described implements ClusterDriver, ServiceFaults {
           const { holding, explained } = await this.holding(by, signal, this.#service, askSurvivors)
           returned = holding.length === 0 ? await this.#returnedPrimary(signal) : undefined
           if (returned) return { value: holding, satisfied: true, observed: `${returned}, which was rebooted` }
-          return {
-            value: holding,
-            satisfied: holding.length === 1,
-            observed: explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`),
-          }
+          return primaryAmong(holding, explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`))
         },
       })
     if (returned)
