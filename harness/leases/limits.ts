@@ -4,6 +4,9 @@ import type { FaultKind } from '../fault.ts'
 import type { Effect } from '../history/history.ts'
 import type { Target } from '../target.ts'
 
+/** A cluster may decide to fence a node just before a heal, and its fence agent takes time. */
+export const lateFencingMs = 30_000
+
 /**
  * The timeout from power-on until SSH answers. Containers start quickly even on a slow host. Servers run a memory test
  * first, and the products take about five minutes.

@@ -9,7 +9,7 @@ import { limited } from '../time/deadline.ts'
 import { bootProbe, powerProbe, readBoot, type Boot, type PowerSample } from './boot.ts'
 import { awaitBoot, powerOn, sayNotBack, type FencedNodes } from './fenced-nodes.ts'
 import { noted, type PowerPhase } from './journal.ts'
-import { inspectionTimeoutMs, powerEveryMs } from './limits.ts'
+import { inspectionTimeoutMs, lateFencingMs, powerEveryMs } from './limits.ts'
 
 const bootEveryMs = 1000
 /** A node that answers has power, so its power driver is asked only after this much silence. */
@@ -251,7 +251,7 @@ export class PowerWatch implements Disposable {
     const isInFault = this.#faults.some(
       fault =>
         (fault.requestedAt <= after || (fault.node === node.name && fault.provenAt !== undefined)) &&
-        (fault.closedAt ?? Infinity) >= Math.max(after, t - noticedWithinMs),
+        mayCauseFencingUntil(fault, node) >= Math.max(after, t - noticedWithinMs),
     )
     Object.assign(node, { state: 'off', since: t, confirmedAt: asked, downAt: t, isOwedPower: isInFault })
     this.#journal(node, isInFault ? 'fenced' : 'left')
@@ -327,6 +327,11 @@ function inTurn<T>({ queues }: WatchedNode, queue: keyof WatchedNode['queues'], 
 /** The last time at which a node that is not off was known to have power. */
 function lastSeen({ answeredAt, confirmedAt }: WatchedNode): number {
   return Math.max(answeredAt, confirmedAt)
+}
+
+/** A node that the fault harmed may still be fenced for it shortly after the heal. */
+function mayCauseFencingUntil({ node, effect, closedAt = Infinity }: WatchedFault, { name }: WatchedNode): number {
+  return closedAt + (node === name && effect !== 'unharmed' ? lateFencingMs : 0)
 }
 
 /** Whether the fault was proven before `from`, and nothing had begun to end it by `to`. */

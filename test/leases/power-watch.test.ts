@@ -154,6 +154,22 @@ test('a node that went off outside a fault stays off, whoever heals', async () =
 })
 
 test.each([
+  [a, 25, [`${a}: power on`]],
+  [a, 35, []],
+  [b, 25, []],
+])('%s is switched off %i s after the heal of a fault on the primary', async (node, seconds, done) => {
+  const { access, leases, told, history } = await watched()
+  await (await leases.inject(cut(a))).heal()
+  history.clock.startNs -= BigInt(seconds * 1e9)
+  await access.lookedAt()
+  await access.lookedAt()
+  access.power_[node] = 'off'
+  await until(() => told().length > done.length)
+  await leases.healAll()
+  expect(access.done).toEqual(done)
+})
+
+test.each([
   ['guardian', true, 'on'],
   ['heal', true, 'on'],
   ['guardian', false, 'on'],

@@ -1,13 +1,11 @@
 // When a node was powered off or rebooted by something other than Haywire, and which fault explains that.
 import type { ScenarioView } from '../../check.ts'
+import { lateFencingMs } from '../../leases/limits.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Span } from './roles.ts'
-
-/** A cluster may decide to fence a node just before a heal, and its fence agent takes time. */
-export const lateFencingMs = 30_000
 
 export interface Fencing {
   node: string

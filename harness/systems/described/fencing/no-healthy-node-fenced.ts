@@ -1,9 +1,10 @@
 // A node is powered off or rebooted only if a fault gave the cluster a reason.
 import type { ScenarioView } from '../../../check.ts'
 import { ended, named, sinceFault } from '../../../checks/analysis/faults.ts'
-import { fencingsOf, lateFencingMs, sayFencing } from '../../../checks/analysis/fencings.ts'
+import { fencingsOf, sayFencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
+import { lateFencingMs } from '../../../leases/limits.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { unknownBoots } from './boots.ts'
