@@ -26,6 +26,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
       logins += 1
       return void response.writeHead(302, { location: '/', 'set-cookie': 'in=1' }).end()
     }
+    if (url === '/forbidden' || (url === '/members' && !headers.cookie)) response.statusCode = 403
     if (headers.cookie) return html('<button onclick="this.outerHTML = `Active: n1`">Nodes</button><p hidden>n2')
     return html('<form action=/login><label>Password <input type=password name=word></label><button>Go</button></form>')
   })
@@ -55,6 +56,14 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     await session.close()
     const second = await session.read({}, untilEnd())
     expect([first.text, second.text, logins]).toEqual(['Active: n1', 'Active: n1', 1])
+  })
+
+  test.each([
+    ['/members', { text: 'Nodes' }],
+    ['/forbidden', { failure: 'failed (http 403)' }],
+  ])('a login form with status 403 is filled in, but %s must then load', async (path, output) => {
+    const session = sessionAt(path, { loginSteps: [{ fill: 'Password', with: { secret: password }, enter: true }] })
+    expect(await session.read({}, untilEnd())).toMatchObject(output)
   })
 
   test('a module reads a page behind HTTP authentication', async () => {

@@ -75,7 +75,11 @@ export class PageSession {
       await this.#tab.goTo(page, url, signal, readLimitS * 1000)
       await idle(page)
     }
-    await open()
+    await open().catch(async (error: unknown) => {
+      // Some products, such as Adminer, send their login form with an error status.
+      const isDenied = error instanceof NoPage && /^http 40[13]$/.test(error.message)
+      if (!isDenied || !(await this.#asksForLogin(reader, signal))) throw error
+    })
     if (this.#source.login && !this.#source.loginSteps) this.#hasLoggedIn = true
     const { returned, failure } = await (async () => {
       if (await this.#logIn(reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
@@ -97,9 +101,8 @@ export class PageSession {
   /** False if the page did not ask for a login. */
   async #logIn(reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
     const { loginSteps = [] } = this.#source
-    const [first] = loginSteps
     const lastField = loginSteps.findLast(step => 'fill' in step)
-    if (!first || !lastField || !isPossible(first, await settled(reader, signal))) return false
+    if (!lastField || !(await this.#asksForLogin(reader, signal))) return false
     for (const step of loginSteps) await take(step, reader, place, signal)
     // Counted first, because the wait may be aborted.
     this.#rejectedLogins += 1
@@ -107,6 +110,11 @@ export class PageSession {
     this.#hasLoggedIn = true
     await this.#tab.keepCookies()
     return true
+  }
+
+  async #asksForLogin(reader: PageReader, signal: AbortSignal): Promise<boolean> {
+    const [first] = this.#source.loginSteps ?? []
+    return first !== undefined && isPossible(first, await settled(reader, signal))
   }
 
   async #callModule(page: Page, { node, primary }: Place): Promise<unknown> {

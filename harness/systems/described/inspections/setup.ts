@@ -21,7 +21,7 @@ export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandIn
 }
 
 function tryItem(name: string, item: SyncedItem): Trial {
-  return withSources(async (sources, signal) => {
+  return withSources(item, async (sources, signal) => {
     const places = placesOf(item, sources.target.nodes)
     const { result } = await tryOut(item, signal => lookAtItem(name, item, { places, sources }, signal), signal)
     if (!result.satisfied) throw new Error(result.observed)
@@ -31,7 +31,7 @@ function tryItem(name: string, item: SyncedItem): Trial {
 
 /** A check that is only for faults need not hold now, but what it shows now helps to write it. */
 function tryCheck(name: string, check: NamedCheck): Trial {
-  return withSources(async (sources, signal) => {
+  return withSources(check, async (sources, signal) => {
     const reach = { intact: sources.target.nodes, impaired: [] }
     const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
     const { result, output } = await tryOut(
@@ -47,13 +47,23 @@ function tryCheck(name: string, check: NamedCheck): Trial {
   })
 }
 
-function withSources(see: (sources: Sources, signal: AbortSignal) => Promise<string>): Trial {
+/** Trials run at the same time. They share one browser, which the last of them closes. */
+let shared: { browser: KeptBrowser; trials: number } | undefined
+
+function withSources({ page }: Source, see: (sources: Sources, signal: AbortSignal) => Promise<string>): Trial {
   return async (access, signal) => {
-    const browser = new KeptBrowser()
+    const own = (shared ??= { browser: new KeptBrowser(), trials: 0 })
+    own.trials += 1
     try {
-      return await see(new Sources(access, browser), signal)
+      // Its start does not count toward the time that a page has.
+      if (page !== undefined) await own.browser.launched()
+      return await see(new Sources(access, own.browser), signal)
     } finally {
-      await browser.close()
+      own.trials -= 1
+      if (own.trials === 0) {
+        shared = undefined
+        await own.browser.close()
+      }
     }
   }
 }
