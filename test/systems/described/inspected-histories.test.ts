@@ -6,6 +6,7 @@ import { statusNamesThePrimary } from '../../../harness/systems/described/inspec
 import { situationAt } from '../../../harness/systems/described/inspections/situation.ts'
 import { heal, sample, sampleSeries } from '../../checks/literal.ts'
 import { endpoint, viewOf } from './literal.ts'
+import { write } from './minority.ts'
 
 const fault = (node: string, effect: Effect): HistoryEvent[] =>
   (['requested', 'proven'] as const).map(phase => ({
@@ -55,6 +56,14 @@ test('a short fault is not inspected, unless clients were seen to be served', ()
   }
   const views = [trio(fault('n1', 'off')), trio(fault('n1', 'off'), [served])]
   expect(views.map(view => situationAt(view, 13_000, 30_000)?.isNoticed)).toEqual([false, true])
+})
+
+test.each([
+  ['there is no workload', [], false],
+  ['a write is acknowledged during the fault', [write(5, 6, 'ok'), write(20, 21, 'ok')], false],
+  ['writes hang since the fault', [write(5, 6, 'ok'), write(20, 21, 'info')], true],
+])('whether writes stall if %s', (_, writes, expected) => {
+  expect(situationAt(trio(fault('n1', 'hurt'), ...writes), 40_000, 30_000)?.writesStall).toBe(expected)
 })
 
 /** n1 is frozen from 10 s to 60 s, and n2 takes over at 14 s. */

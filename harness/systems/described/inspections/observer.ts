@@ -41,10 +41,11 @@ export class Inspector implements Observer {
     const { target } = this.#sources
     const situation = situationAt(view, now(history.clock), milliseconds(timeoutsFor(target).noticed))
     if (!situation?.isNoticed) return
-    const { hasQuorum, wasServed, withoutQuorum } = situation
+    const { hasQuorum, wasServed, writesStall, withoutQuorum } = situation
     const nodes = (names: string[]): TargetNode[] => target.nodes.filter(({ name }) => names.includes(name))
     const reach = { intact: nodes(situation.intact), impaired: nodes(situation.impaired) }
-    const isSettled = hasQuorum && (wasServed || (await this.#isServed(reach, signal)))
+    // A hanging database may still pass `isPrimary`, and its web server still answer.
+    const isSettled = hasQuorum && (wasServed || (!writesStall && (await this.#isServed(reach, signal))))
     // An address that belongs to no node may lead to the majority.
     const ofMinority = this.#checksAt('no-quorum').filter(([, check]) =>
       isOnEachNode(check) ? withoutQuorum.length > 0 : !hasQuorum,

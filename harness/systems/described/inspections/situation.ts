@@ -3,10 +3,12 @@ import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { isDown } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
+import { records } from '../writes.ts'
 
 export interface Situation {
   /** the nodes that no fault affects, and that belong to the majority if the cluster needs one */
@@ -18,6 +20,8 @@ export interface Situation {
   hasQuorum: boolean
   /** the scenario has seen clients being served since the faults last changed */
   wasServed: boolean
+  /** clients write, but no write that was sent since then has been acknowledged */
+  writesStall: boolean
   /** the cluster has had time to notice the faults */
   isNoticed: boolean
 }
@@ -43,12 +47,14 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
   const { faults, steps } = evidenceOf(view)
   const changed = faults.at(-1)?.t ?? t
   const passed = steps.filter(step => step.t > changed && step.outcome === 'pass')
+  const writes = attemptsOf(view, records)
   return {
     intact: inMajority.filter(node => effectsOn(node).length === 0),
     impaired: inMajority.filter(node => effectsOn(node).length > 0),
     withoutQuorum: reachable.filter(node => inMinority.has(node) && effectsOn(node).every(one => one === 'cut-apart')),
     hasQuorum: !minorities.some(({ isAlone }) => isAlone),
     wasServed: passed.some(({ check }) => check === 'outage-shorter-than-bound'),
+    writesStall: writes.length > 0 && !writes.some(({ invoked, outcome }) => invoked > changed && outcome === 'ok'),
     isNoticed: t - changed >= noticeMs - recordingMs || passed.some(({ check }) => check !== undefined),
   }
 }
