@@ -6,6 +6,8 @@
         <nvpair id="stonith-action" name="stonith-action" value="off"/>
         <nvpair id="no-quorum-policy" name="no-quorum-policy" value="stop"/>
         <nvpair id="dc-deadtime" name="dc-deadtime" value="2s"/>
+        <!-- A container sees the load of its host, and Pacemaker would then run only one action at a time. -->
+        <nvpair id="load-threshold" name="load-threshold" value="0%"/>
       </cluster_property_set>
     </crm_config>
     <nodes>
