@@ -33,15 +33,29 @@ clientCommands:
   remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
 inSync:
   licence: { command: cat /etc/demo/licence }
-  configuration: { command: cibadmin --query --scope resources && cibadmin --query --scope constraints }
+  licence-page:
+    page: http://NODE/adminer?pgsql=127.0.0.1&username=admin&db=postgres&ns=public&select=licence
+    loginSteps: &adminer-login [{ fill: Password, with: 'file:page-password', enter: true }]
+    only: '(Licensee|Edition|Nodes|Key):'
+  configuration:
+    command: cibadmin --query --scope resources && cibadmin --query --scope constraints
+    ignore: cli-prefer-db-clone # a switchover adds it; the check no-move-left sees that it is removed
 checks:
   crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted: \[ (\S+) \]' }
   status-page:
     page: http://192.0.2.10/
-    login: { user: admin, password: 'file:page-password' }
+    login: &status-login { user: admin, password: 'file:page-password' }
     expect: partition with quorum
     primary: 'Promoted: \[ (\S+) \]'
+  vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
+  replication-page:
+    page: http://NODE/adminer?pgsql=127.0.0.1&username=admin&db=postgres&ns=public&select=upstream
+    loginSteps: *adminer-login
+    on: standbys
+    expect: streaming $HAYWIRE_PRIMARY
   quorum-loss: { command: crm_mon -1, expect: partition WITHOUT quorum, when: no-quorum }
+  quorum-loss-page: { page: http://NODE/, login: *status-login, expect: partition WITHOUT quorum, when: no-quorum }
+  no-move-left: { command: cibadmin --query --scope constraints, absent: cli-prefer-db-clone }
 guarantees:
   [always-fences, minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
