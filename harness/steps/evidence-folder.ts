@@ -42,7 +42,9 @@ export class EvidenceFolder {
   async keepNotes(step: number, called: string, notes: Note[], outcome: Outcome): Promise<Evidence[]> {
     const last = notes.slice(-mostNotes)
     const isPictured = outcome !== 'pass' || last.every(({ picture }) => picture)
-    const pictures = await Promise.all(last.map(async ({ picture }) => (isPictured ? picture?.() : undefined)))
+    // In turn, because they share one browser and each has a timeout.
+    const pictures: (Uint8Array | undefined)[] = []
+    for (const { picture } of isPictured ? last : []) pictures.push(await picture?.())
     return last.flatMap(({ title, text }, index) => {
       const files = [
         { title, content: Buffer.from(text()), contentType: 'text/plain', ending: 'txt', most: notesBytes },

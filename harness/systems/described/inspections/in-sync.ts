@@ -6,7 +6,7 @@ import type { SyncedItem } from './keys.ts'
 import { OnlyTimeouts } from './output.ts'
 import type { Place } from './placeholders.ts'
 import { withPipefail } from './read-command.ts'
-import { placeName, type Sources } from './sources.ts'
+import { placeName, readEach, type Sources } from './sources.ts'
 import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
 import { quoted } from './text.ts'
 
@@ -26,18 +26,16 @@ export async function lookAtItem(
   { places, before, sources }: { places: Place[]; before?: string[] | undefined; sources: Sources },
   signal: AbortSignal,
 ): Promise<PollResult<string[] | undefined>> {
-  const results = await Promise.all(
-    places.map(async place => {
-      const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
-      const read = linesOf(item, output, { place, redacted: text => sources.redacted(text) })
-      return {
-        where: placeName(item, place),
-        picture: item.confidential ? undefined : output.picture,
-        timedOut: output.timedOut,
-        ...read,
-      }
-    }),
-  )
+  const results = await readEach(item, places, async place => {
+    const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
+    const read = linesOf(item, output, { place, redacted: text => sources.redacted(text) })
+    return {
+      where: placeName(item, place),
+      picture: item.confidential ? undefined : output.picture,
+      timedOut: output.timedOut,
+      ...read,
+    }
+  })
   for (const { where, picture, ...read } of results) {
     const text = 'lines' in read ? sayLines(read.lines) : sources.redacted(read.problem)
     note(where, { title: `${name}: ${where}`, text: () => text, ...(picture && { picture }) })

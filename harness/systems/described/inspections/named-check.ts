@@ -7,7 +7,7 @@ import type { PollResult } from '../../../time/eventually.ts'
 import type { NamedCheck } from './keys.ts'
 import { OnlyTimeouts, type Output } from './output.ts'
 import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
-import { placeName, placesOf, type Sources } from './sources.ts'
+import { placeName, placesOf, readEach, type Sources } from './sources.ts'
 import { hasWords, nearestLine, primaryIn, printable, quoted } from './text.ts'
 
 /** The nodes that can be asked. */
@@ -53,14 +53,12 @@ export async function lookAtCheck(
     const observed = places ? 'there is no node to ask' : 'not exactly one node is primary (`isPrimary`)'
     return { value: undefined, satisfied: false, observed }
   }
-  const results = await Promise.all(
-    places.map(async place => {
-      const output = await sources.read(`checks.${name}`, check, place, signal)
-      const shown = asEvidence(sources.redacted(printable(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
-      const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
-      return { where: placeName(check, place), output, shown, problem }
-    }),
-  )
+  const results = await readEach(check, places, async place => {
+    const output = await sources.read(`checks.${name}`, check, place, signal)
+    const shown = asEvidence(sources.redacted(printable(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
+    const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
+    return { where: placeName(check, place), output, shown, problem }
+  })
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
   for (const { where, output, shown } of [...results.filter(result => !wrong.includes(result)), ...wrong])

@@ -11,7 +11,7 @@ import { timeoutsFor } from '../limits.ts'
 import type { DescribedTarget } from '../target.ts'
 import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
 import { lookAtItem } from './in-sync.ts'
-import type { Moment, NamedCheck } from './keys.ts'
+import type { Moment, NamedCheck, Source } from './keys.ts'
 import { expectationOf, lookAtCheck, placesFor, type Reach } from './named-check.ts'
 import { readLimitS } from './output.ts'
 import { isOnEachNode, momentsOf } from './placeholders.ts'
@@ -26,6 +26,8 @@ export class Inspector implements Observer {
   readonly #before = new Map<string, string[] | undefined>()
   /** `MOMENT NAME` of each check that was asserted */
   readonly #asserted = new Set<string>()
+  /** the last assertion on a page */
+  #lastOnPage: Promise<unknown> = Promise.resolve()
 
   constructor(parts: ObserverParts<DescribedTarget>) {
     this.#parts = parts
@@ -89,7 +91,8 @@ export class Inspector implements Observer {
         const before = this.#before.get(name)
         // Its failure before the first fault is recorded, and one copy alone has nothing to be compared with.
         if (moment !== 'before' && places.length < (before ? 1 : 2)) return
-        const lines = await this.#expect(titleAt(moment, message('step.in-sync', '{name} is in sync', { name })), {
+        const title = titleAt(moment, message('step.in-sync', '{name} is in sync', { name }))
+        const lines = await this.#expect(title, item, places.length, {
           check: nodesStayInSync.name,
           expected: before
             ? message('reason.same-lines-as-before', 'the same lines as before the first fault')
@@ -107,7 +110,7 @@ export class Inspector implements Observer {
     const places = await placesFor(check, reach, sources, this.#parts.story.signal).catch(() => undefined)
     if (places?.length === 0) return
     this.#asserted.add(`${moment} ${name}`)
-    await this.#expect(checkTitleAt(moment, name), {
+    await this.#expect(checkTitleAt(moment, name), check, places?.length ?? 1, {
       check: checkByMoment[moment].name,
       expected: expectationOf(check),
       look: signal => lookAtCheck(name, check, { reach, sources }, signal),
@@ -115,10 +118,16 @@ export class Inspector implements Observer {
   }
 
   /** The history has the outcome. A failure does not end the scenario, whose other checks still count. */
-  #expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
+  #expect<T>(title: string, { page }: Source, places: number, expectation: Expectation<T>): Promise<T | undefined> {
     const { viewsAgreeMs = statusLag.limit } = this.#sources.target.bounds
-    const within = `${viewsAgreeMs / 1000 + readLimitS}s` as const
-    return this.#parts.story.expect(title, { ...expectation, within, every: '1s' }).catch(() => undefined)
+    const within = `${viewsAgreeMs / 1000 + readLimitS * (page === undefined ? 1 : places)}s` as const
+    const assert = (): Promise<T | undefined> =>
+      this.#parts.story.expect(title, { ...expectation, within, every: '1s' }).catch(() => undefined)
+    if (page === undefined) return assert()
+    // As in `readEach`, one page is read at a time.
+    const asserted = this.#lastOnPage.then(assert)
+    this.#lastOnPage = asserted
+    return asserted
   }
 
   #checksAt(moment: Moment): [string, NamedCheck][] {

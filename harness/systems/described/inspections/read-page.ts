@@ -81,19 +81,20 @@ export class PageSession {
       if (!isDenied || !(await this.#asksForLogin(reader, signal))) throw error
     })
     if (this.#source.login && !this.#source.loginSteps) this.#hasLoggedIn = true
-    const { returned, failure } = await (async () => {
+    const { returned, failure, timedOut } = await (async () => {
       if (await this.#logIn(reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
       for (const step of this.#source.steps ?? []) await take(step, reader, place, signal)
-      return { returned: await this.#callModule(page, place), failure: undefined }
+      return { returned: await this.#callModule(page, place), failure: undefined, timedOut: false }
     })().catch((error: unknown) => {
       if (error instanceof AccessError || signal.aborted || page.isClosed() || dropped(error)) throw error
-      return { returned: undefined, failure: `failed (${messageOf(error).split('\n')[0]})` }
+      const timedOut = error instanceof Error && error.name === 'TimeoutError'
+      return { returned: undefined, failure: `failed (${messageOf(error).split('\n')[0]})`, timedOut }
     })
     const seen = await settled(reader, signal)
     requests.throwIfDropped()
     return {
       ...(typeof returned === 'string' ? { text: returned } : { text: textOf(seen), masked: wordsOf(seen) }),
-      ...(failure !== undefined && { failure }),
+      ...(failure !== undefined && { failure, timedOut }),
       picture: () => pictureOf(page),
     }
   }
@@ -102,14 +103,23 @@ export class PageSession {
   async #logIn(reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
     const { loginSteps = [] } = this.#source
     const lastField = loginSteps.findLast(step => 'fill' in step)
-    if (!lastField || !(await this.#asksForLogin(reader, signal))) return false
+    if (!lastField) return false
+    if (!(await this.#asksForLogin(reader, signal))) {
+      // A login that seemed rejected was only slow.
+      if (this.#rejectedLogins > 0 && !this.#hasLoggedIn) await this.#keepLogin()
+      return false
+    }
     for (const step of loginSteps) await take(step, reader, place, signal)
     // Counted first, because the wait may be aborted.
     this.#rejectedLogins += 1
     await reader.until('the login form is gone', seen => (isPossible(lastField, seen) ? undefined : true), signal)
+    await this.#keepLogin()
+    return true
+  }
+
+  async #keepLogin(): Promise<void> {
     this.#hasLoggedIn = true
     await this.#tab.keepCookies()
-    return true
   }
 
   async #asksForLogin(reader: PageReader, signal: AbortSignal): Promise<boolean> {

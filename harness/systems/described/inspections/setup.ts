@@ -8,7 +8,7 @@ import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from './keys.ts'
 import { lookAtCheck } from './named-check.ts'
 import { readLimitS } from './output.ts'
-import { momentsOf } from './placeholders.ts'
+import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
 
 type Trial = CommandInspection<DescribedTarget>['see']
@@ -23,7 +23,12 @@ export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandIn
 function tryItem(name: string, item: SyncedItem): Trial {
   return withSources(item, async (sources, signal) => {
     const places = placesOf(item, sources.target.nodes)
-    const { result } = await tryOut(item, signal => lookAtItem(name, item, { places, sources }, signal), signal)
+    const { result } = await tryOut(
+      item,
+      places.length,
+      signal => lookAtItem(name, item, { places, sources }, signal),
+      signal,
+    )
     if (!result.satisfied) throw new Error(result.observed)
     return withOutput(result.observed, result.value?.join('\n'))
   })
@@ -36,6 +41,7 @@ function tryCheck(name: string, check: NamedCheck): Trial {
     const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
     const { result, output } = await tryOut(
       check,
+      isOnEachNode(check) ? reach.intact.length : 1,
       signal => lookAtCheck(name, check, { reach, sources }, signal),
       signal,
     )
@@ -71,6 +77,7 @@ function withSources({ page }: Source, see: (sources: Sources, signal: AbortSign
 /** `output` is the last that was noted. A page gets time, because a browser that has just started is slow. */
 async function tryOut<T>(
   { page }: Source,
+  places: number,
   look: (signal: AbortSignal) => Promise<PollResult<T>>,
   signal: AbortSignal,
 ): Promise<{ result: PollResult<T>; output: string | undefined }> {
@@ -78,7 +85,7 @@ async function tryOut<T>(
   let result: PollResult<T> | undefined
   const noted = async (signal: AbortSignal): Promise<PollResult<T>> => (result = await taker.during(() => look(signal)))
   if (page !== undefined)
-    await eventually('the page is read', noted, { within: `${readLimitS}s`, every: '1s', signal }).catch(
+    await eventually('the page is read', noted, { within: `${readLimitS * places}s`, every: '1s', signal }).catch(
       (error: unknown) => {
         if (!result || !(error instanceof NotObserved)) throw error
       },

@@ -83,6 +83,14 @@ export function placesOf(source: NamedCheck, nodes: readonly TargetNode[], prima
   return chosen.map(node => ({ node, primary }))
 }
 
+/** Pages share one browser, and are read in turn. If all loaded at once on a small host, each would time out. */
+export async function readEach<T>({ page }: Source, places: Place[], read: (place: Place) => Promise<T>): Promise<T[]> {
+  if (page === undefined) return Promise.all(places.map(read))
+  const results: T[] = []
+  for (const place of places) results.push(await read(place))
+  return results
+}
+
 /** `node-1`, or what is read if that belongs to no node. */
 export function placeName({ url, page }: Source, place: Place): string {
   const address = url ?? page
