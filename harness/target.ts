@@ -5,12 +5,33 @@ import type { LimitValues } from './history/history.ts'
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
 
-export interface SshAccess {
+/** A host as OpenSSH's client takes it. What is absent comes from the user's SSH configuration. */
+export interface OpenSshHost {
   host: string
+  port?: number
+  user?: string
+  /** the jump hosts, as for `ssh -J` */
+  jump?: string
+  /** the SSH configuration, as for `ssh -F` */
+  config?: string
+}
+
+/** How OpenSSH's client reaches a host, according to `ssh -G`. */
+export interface SshRoute {
+  hostName: string
+  /** the jump host next to it */
+  jumpHost?: OpenSshHost
+  /** it is reached by a ProxyCommand that names no jump host */
+  proxied?: true
+}
+
+export interface SshAccess extends OpenSshHost {
   port: number
   user: string
-  /** the host key as in known_hosts: `ssh-ed25519 AAAA…`; a node with a different key is refused */
-  hostKey: string
+  /** `ssh-ed25519 AAAA…`; a node with a different key is refused. Default: the key in known_hosts */
+  hostKey?: string
+  /** present if OpenSSH's client logs in, in place of the built-in one */
+  openSsh?: SshRoute
   privateKey?: SecretRef
   /** the private key's passphrase */
   passphrase?: SecretRef
@@ -19,9 +40,11 @@ export interface SshAccess {
   password?: SecretRef
 }
 
-/** A root shell: a login as root, or, with `sudo`, as a user who has passwordless sudo. */
+/** A root shell: a login as root, or, with `sudo`, as a user who may use sudo. */
 export interface RootAccess extends SshAccess {
   sudo?: true
+  /** default: the login's password, if sudo asks for one */
+  sudoPassword?: SecretRef
 }
 
 export interface TargetNode {
@@ -32,6 +55,8 @@ export interface TargetNode {
   site?: string
   /** by network name, such as `public` or `heartbeat` */
   addresses: Record<string, string>
+  /** the file gives no address, so the node's name stands in for it until a run has discovered it */
+  discoverAddress?: true
   /** the product's console */
   ssh: SshAccess
   /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */

@@ -15,6 +15,8 @@ const packageOf = {
   pgrep: 'procps',
   python3: 'python3',
   sudo: 'sudo',
+  ssh: 'openssh-client',
+  tcsh: 'tcsh',
   ipmitool: 'ipmitool',
   ipmi_sim: 'openipmi',
   shellcheck: 'shellcheck',

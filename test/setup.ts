@@ -1,3 +1,6 @@
 // Scenarios import `haywire`, which has to be the source and not the last build. Vitest evaluates a setup file again for
 // each test file, so the hook is only imported here: that way a process registers it once.
 import '../app/catalogue/import-hook.ts'
+
+// No test may depend on the SSH configuration of whoever runs it.
+process.env.HAYWIRE_SSH_CONFIG = '/dev/null'

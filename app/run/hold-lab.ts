@@ -24,6 +24,7 @@ import {
 import { packed, unpacked, type LeftBehind } from '../fleet/left-behind.ts'
 import { person, renewEveryMs } from '../fleet/shared-lab.ts'
 import { makeTables } from '../fleet/tables.ts'
+import { withAddressesOf } from '../targets/node-addresses.ts'
 import { healingOf } from './healing.ts'
 
 interface HoldOptions {
@@ -97,8 +98,9 @@ async function healFirst(
   say(`${hold.lab}: ${left.run} on ${left.host} did not finish; healing its faults`)
   const folder = mkdtempSync(join(tmpdir(), 'haywire-left-'))
   // Use this machine's target file and secrets. Drop the epoch, because the caller renews the hold.
-  const { epoch: _, ...context } = { ...unpacked(left, folder), target }
-  const access = accessTo(target)
+  const { epoch: _, ...stored } = unpacked(left, folder)
+  const context = { ...stored, target: withAddressesOf(stored.target, target) }
+  const access = accessTo(context.target)
   try {
     const healing = healingOf(context, access, 'heal')
     const report = await healRun(healing, signal)

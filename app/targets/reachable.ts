@@ -5,6 +5,8 @@ import { hazardsOn } from '../../harness/faults/hazards.ts'
 import type { Hazard, Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
+import { requireJumpHostsOutside } from './jump-hosts.ts'
+import { nodesWithAddresses } from './node-addresses.ts'
 
 /** Timeout for one login. */
 const loginLimitMs = 20_000
@@ -14,7 +16,8 @@ export const advice: Record<AccessError['kind'], string> = {
   unreachable: 'Check the address, that the node is on, and that no firewall blocks this machine.',
   'refused-login': 'Check the user and the password or key in the target file.',
   'changed-host-key':
-    'If the node was reinstalled, put its new key in the target file. If not, the connection may be intercepted.',
+    'If the host is new or was reinstalled, verify its key, and put it in known_hosts (by running `ssh` once) or in `hostKey`. ' +
+    'If not, the connection may be intercepted.',
   timeout: 'It accepts connections but does not answer: check its console.',
   broken: 'The connection broke; check the node and the network.',
   'host-changed': 'A network interface of this host was added or removed; try again.',
@@ -42,7 +45,28 @@ export async function requireReachable(
       hazards.push(...(await reach(node.name, () => hazardsOn(node.name, access, signal), withoutRoot)))
     }
     if (power && target.power) await Promise.all(target.nodes.map(({ name }) => requirePower(access, name, signal)))
-    return withPrograms(hazards.length === 0 ? target : { ...target, hazards }, onEach(programs))
+    const located = await reach('a node', () => withNodesLocated(access, signal))
+    return withPrograms(hazards.length === 0 ? located : { ...located, hazards }, onEach(programs))
+  } finally {
+    await access.close()
+  }
+}
+
+/** The target with the IP addresses of its nodes. Throws ExitError 3 if one is unknown, or is that of a jump host. */
+export async function withNodesLocated(access: Access, signal: AbortSignal): Promise<Target> {
+  const nodes = await nodesWithAddresses(access, signal)
+  await requireJumpHostsOutside(nodes, access, signal)
+  return { ...access.target, nodes }
+}
+
+/** The same. If a node does not answer, returns the target as it is, and leaves the report to `inspectTarget`. */
+export async function locatedIfReachable(target: Target): Promise<Target> {
+  const access = accessTo(target)
+  try {
+    return await withNodesLocated(access, new AbortController().signal)
+  } catch (error) {
+    if (error instanceof AccessError) return target
+    throw error
   } finally {
     await access.close()
   }

@@ -13,7 +13,10 @@ import {
 import { note } from '../steps/notes.ts'
 import type { SshAccess, Target, TargetNode } from '../target.ts'
 import { commandPorts } from './ports.ts'
+import { withAnyLoginShell } from './login-shell.ts'
 import { notedShell } from './noted-shell.ts'
+import { isIndirect } from './openssh/host.ts'
+import { knockByProxy, knockFrom } from './openssh/knock.ts'
 import { openPower } from './power/index.ts'
 import { completionsAtPrompt, plainShell, promptShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh.ts'
@@ -28,11 +31,14 @@ export function openAccess<T extends Target>(
   {
     machines = {},
     answersEnd,
+    unixLogin,
   }: {
     /** machines outside the cluster, by name */
     machines?: Record<string, Peripheral>
     /** if the product's console needs a terminal session: matches the last line of each answer */
     answersEnd?: RegExp | undefined
+    /** a login without a console `entry` gives a Unix shell */
+    unixLogin?: true | undefined
   } = {},
 ): Access<T> {
   const connections = new Map<string, Transport>()
@@ -75,9 +81,9 @@ export function openAccess<T extends Target>(
       const { entry, prompt } = console
       return shell('console', name, () => {
         if (answersEnd) return terminalShell(connection(name, ssh), answersEnd)
-        return entry === undefined
-          ? plainShell(connection(name, ssh))
-          : promptShell(connection(name, ssh), { entry, prompt })
+        if (entry !== undefined) return promptShell(connection(name, ssh), { entry, prompt })
+        const plain = plainShell(connection(name, ssh))
+        return unixLogin ? withAnyLoginShell(plain) : plain
       })
     },
     async completions(name, text, { entry, signal }) {
@@ -124,10 +130,13 @@ export function openAccess<T extends Target>(
         found.login === 'root' ? rootShell(connection(name, found.ssh)) : plainShell(connection(name, found.ssh)),
       )
     },
-    sendPacket,
+    async sendPacket(address) {
+      // Behind a jump host, the same address may belong to another machine on this host's network.
+      const owner = target.nodes.find(({ addresses }) => Object.values(addresses).includes(address))
+      if (!isIndirect(owner?.ssh?.openSsh)) await sendPacket(address)
+    },
     knock(name, { withinMs, signal, address }) {
-      const { host, port } = node(name).ssh
-      return knock(address ?? host, port, withinMs, signal)
+      return knockAt(node(name).ssh, address, { withinMs, signal })
     },
     close() {
       for (const kept of connections.values()) kept.close()
@@ -174,6 +183,20 @@ function sendPacket(address: string): Promise<void> {
       socket.close(() => reject(error))
     }
   })
+}
+
+/** Knocks by the way that the login takes. */
+function knockAt(
+  ssh: SshAccess,
+  address: string | undefined,
+  options: { withinMs: number; signal: AbortSignal },
+): Promise<Knock> {
+  const { hostName = ssh.host, jumpHost, proxied } = ssh.openSsh ?? {}
+  const host = address ?? hostName
+  if (jumpHost) return knockFrom(jumpHost, { host, port: ssh.port }, options)
+  // A ProxyCommand leads to one address only.
+  if (proxied) return address === undefined ? knockByProxy(ssh, options) : Promise.resolve('silent')
+  return knock(host, ssh.port, options.withinMs, options.signal)
 }
 
 function knock(host: string, port: number, withinMs: number, signal: AbortSignal): Promise<Knock> {

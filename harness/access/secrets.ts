@@ -32,7 +32,7 @@ export function readSecret(ref: SecretRef): string {
 }
 
 /** The keys that hold secrets, at any depth of a target. */
-const secretKeys = new Set(['password', 'privateKey', 'passphrase', 'secret', 'token'])
+const secretKeys = new Set(['password', 'sudoPassword', 'privateKey', 'passphrase', 'secret', 'token'])
 
 /** Every readable secret of a target, so that reports can redact them. */
 export function secretsOf(target: Target): string[] {

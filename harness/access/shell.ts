@@ -14,6 +14,8 @@ import { short } from './ssh.ts'
 import type { Channel, Transport } from './transport.ts'
 import { either, limited } from '../time/deadline.ts'
 import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './login-output.ts'
+import { forAnyShell } from './login-shell.ts'
+import { answeringSudo, askingSudo } from './sudo-password.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 
 /** The default timeout of a command, so that nothing waits forever for a node that hangs. */
@@ -62,11 +64,17 @@ async function runAnswering(
  * subshell, so it cannot exit or change that shell. While the shell is busy, other commands get their own sessions.
  * With `sudo`, it logs in as another user and becomes root.
  */
-export function rootShell(connection: Transport, { sudo }: Pick<RootAccess, 'sudo'> = {}): Shell {
-  const become = sudo ? bySudo : (script: string): string => `exec sh -c ${quote(script)}`
+export function rootShell(
+  login: Transport,
+  { sudo, password, sudoPassword = password }: Pick<RootAccess, 'sudo' | 'password' | 'sudoPassword'> = {},
+): Shell {
+  const secret = sudo && sudoPassword
+  const connection = secret ? answeringSudo(login, secret) : login
+  const become = (script: string): string =>
+    forAnyShell(sudo ? bySudo(script, secret ? askingSudo : undefined) : `exec sh -c ${quote(script)}`)
   const asRoot = (command: string): string => become(`${endOfLoginNoise}; ${rootEnvironment}\n${command}`)
   const kept = new KeptShell(connection, become)
-  let allowed = !sudo
+  let allowed = !sudo || secret !== undefined
   const ready = async (signal: AbortSignal): Promise<void> => {
     if (!allowed) await requireSudo(connection, signal)
     allowed = true
@@ -89,20 +97,21 @@ export function rootShell(connection: Transport, { sudo }: Pick<RootAccess, 'sud
 }
 
 /** Passes on SSH_CONNECTION, which sudo would drop, and keeps sudo's messages in English. */
-function bySudo(script: string): string {
-  return `exec env LC_ALL=C sudo -n sh -c ${quote(`SSH_CONNECTION=$1; export SSH_CONNECTION\n${script}`)} sh "$SSH_CONNECTION"`
+function bySudo(script: string, { options, firstLine } = { options: '-n', firstLine: ':' }): string {
+  const asRoot = `${firstLine}; SSH_CONNECTION=$1; export SSH_CONNECTION\n${script}`
+  return `exec env LC_ALL=C sudo ${options} sh -c ${quote(asRoot)} sh "$SSH_CONNECTION"`
 }
 
 /** Checks sudo once, so that a refusal gives one clear error instead of a different one for each command. */
 async function requireSudo(connection: Transport, signal: AbortSignal): Promise<void> {
-  const { code, stderr } = await runOnce(connection, bySudo(':'), undefined, signal)
+  const { code, stderr } = await runOnce(connection, forAnyShell(bySudo(':')), undefined, signal)
   if (code === 0) return
   const said = stderr.trim()
   throw new AccessError(
     'refused-login',
     `${connection.name} cannot become root with sudo: ${
       said.includes('password is required')
-        ? 'it asks for a password. Allow passwordless sudo with NOPASSWD in the sudoers file'
+        ? 'it asks for a password. Add `sudoPassword: env:NAME` to `root`, or allow NOPASSWD in the sudoers file'
         : said || `it exited with ${code}`
     }`,
   )

@@ -1,4 +1,5 @@
 // Chooses the SSH authentication methods for a login, and explains a refusal.
+import { existsSync } from 'node:fs'
 import type { AnyAuthMethod } from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
@@ -49,13 +50,25 @@ function agentHere(name: string): string {
   )
 }
 
+/** A login with a `hostKey` is made by the built-in client, which knows nothing of the user's `ssh`. */
+const byOpenSsh = 'To log in as your own `ssh` does, remove `hostKey` or add `config: ~/.ssh/config`'
+
+export const tooManyKeys = `the SSH agent has more keys than the node lets it try. Name the right one in \`privateKey\``
+
+/** What to add to the error of a connection, if the host may be a name from the user's SSH configuration. */
+export function adviceOnName({ syscall }: NodeJS.ErrnoException, host: string): string {
+  return syscall === 'getaddrinfo' ? `. This login does not look up ${host} in ~/.ssh/config. ${byOpenSsh}` : ''
+}
+
 /** Explains a refused login. `taken` lists the authentication methods that the node offered. */
 export function whyRefused({ user, privateKey, agent, password }: SshAccess, taken: readonly string[]): string {
   const takes = (...methods: string[]): boolean => taken.length === 0 || methods.some(method => taken.includes(method))
-  const keys = [privateKey && 'key', agent && 'key of the SSH agent'].filter(Boolean)
+  const keys = [privateKey && 'key', agent && 'key of the SSH agent (its certificates are not used)'].filter(Boolean)
   if (keys.length === 0 && !takes('password', 'keyboard-interactive'))
     return `it takes no password, only ${taken.join(' or ')}: log in with a key`
   if (!password && !takes('publickey')) return `it takes no key, only ${taken.join(' or ')}: log in with a password`
+  if (privateKey?.startsWith('file:') && existsSync(`${privateKey.slice('file:'.length)}-cert.pub`))
+    return `this login does not use the certificate beside the key. ${byOpenSsh}`
   const wrong = `wrong ${[...keys, password && 'password'].filter(Boolean).join(' and ')}`
   // This is OpenSSH's default, and its refusal looks the same as for a wrong password.
   return user === 'root' && password

@@ -3,9 +3,12 @@ import { connect, type Socket } from 'node:net'
 import ssh2, { type AuthHandlerMiddleware, type Client, type ClientChannel, type ServerHostKeyAlgorithm } from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
+import { openSshLogin } from './openssh/sessions.ts'
 import { unexpected } from './questions.ts'
 import { readSecret } from './secrets.ts'
-import { waysIn, whyRefused } from './ssh-login.ts'
+import { adviceOnName, tooManyKeys, waysIn, whyRefused } from './ssh-login.ts'
+import { terminal, type Login, type Opened } from './ssh-session.ts'
+import type { Channel } from './transport.ts'
 
 /** The timeouts for the TCP handshake, and then for the SSH handshake with login. */
 const connectLimitMs = 5000
@@ -17,7 +20,7 @@ export class SshConnection {
   readonly name: string
   readonly #node: string
   readonly #to: SshAccess
-  #client: Promise<Client> | undefined
+  #client: Promise<Login> | undefined
   /** the number of channels that are open or opening */
   #inUse = 0
   /** an overflow connection, for when this one reaches MaxSessions in sshd_config */
@@ -41,7 +44,7 @@ export class SshConnection {
   async channel(
     command: string | undefined,
     { pty = false, signal }: { pty?: boolean; signal: AbortSignal },
-  ): Promise<ClientChannel> {
+  ): Promise<Channel> {
     const kept = this.#client
     const opened = await this.#open(kept ?? this.#connect(), command, pty, signal)
     if ('channel' in opened) return opened.channel
@@ -64,21 +67,21 @@ export class SshConnection {
     this.#closed.abort(new AccessError('broken', `${this.name}: the connection was closed`))
     this.#closed = new AbortController()
     void client?.then(
-      open => open.destroy(),
+      open => open.close(),
       () => undefined,
     )
     this.#further?.close()
   }
 
   async #open(
-    connection: Promise<Client>,
+    connection: Promise<Login>,
     command: string | undefined,
     pty: boolean,
     signal: AbortSignal,
   ): Promise<Opened> {
     const client = await unlessAborted(connection, signal)
     this.#inUse += 1
-    const opening = exec(client, command, pty).then(opened => {
+    const opening = client.start(command, pty).then(opened => {
       const over = (): void => {
         this.#inUse -= 1
       }
@@ -96,17 +99,17 @@ export class SshConnection {
     return new AccessError('broken', `${this.name}: ${what} could not be started: ${cause.message}`, { cause })
   }
 
-  #connect(): Promise<Client> {
-    const dialling = dial(this.name, this.#to, this.#closed.signal)
+  #connect(): Promise<Login> {
+    const dialling = (this.#to.openSsh ? openSshLogin : builtInLogin)(this.name, this.#to, this.#closed.signal)
     this.#client = dialling
     dialling.then(
-      client => client.once('close', () => this.#forget(dialling)),
+      client => client.closed.then(() => this.#forget(dialling)),
       () => this.#forget(dialling),
     )
     return dialling
   }
 
-  #forget(client: Promise<Client>): void {
+  #forget(client: Promise<Login>): void {
     if (this.#client === client) this.#client = undefined
   }
 }
@@ -116,8 +119,19 @@ export function short(command: string): string {
   return first.length < command.trim().length || first.length > 80 ? `${first.slice(0, 80)}…` : first
 }
 
+async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal): Promise<Login> {
+  const client = await dial(name, to, closed)
+  return {
+    start: (command, pty) => exec(client, command, pty),
+    close: () => client.destroy(),
+    closed: new Promise(resolve => {
+      client.once('close', resolve)
+    }),
+  }
+}
+
 async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<Client> {
-  const [type = '', key = ''] = to.hostKey.split(/\s+/)
+  const [type = '', key = ''] = to.hostKey?.split(/\s+/) ?? []
   const client = new ssh2.Client()
   const asks = (question: string): void => {
     client.emit('error', unexpected(`${name}: the login`, question))
@@ -183,6 +197,8 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
       })
     if (cause.level === 'client-authentication')
       return new AccessError('refused-login', `${where} refuses the login: ${whyRefused(to, taken)}`, { cause })
+    if (to.agent && /too many authentication failures/i.test(cause.message))
+      return new AccessError('refused-login', `${where} refuses the login: ${tooManyKeys}`, { cause })
     if (cause.level === 'agent')
       return new AccessError('missing', `${where}: the SSH agent at ${process.env.SSH_AUTH_SOCK}: ${cause.message}`, {
         cause,
@@ -223,21 +239,15 @@ function tcp(name: string, { host, port }: SshAccess, closed: AbortSignal): Prom
       socket.destroy()
       if (closed.aborted) return reject(cause)
       reject(
-        new AccessError('unreachable', `${name} cannot be reached at ${host}:${port}: ${cause.message}`, { cause }),
+        new AccessError(
+          'unreachable',
+          `${name} cannot be reached at ${host}:${port}: ${cause.message}${adviceOnName(cause, host)}`,
+          { cause },
+        ),
       )
     }
   })
 }
-
-type Opened =
-  | { channel: ClientChannel }
-  | {
-      /** has a `reason` if the node refused the channel */ error: Error
-      /** the peer no longer knows this connection */ nobodyThere: boolean
-    }
-
-/** 500 columns: an interactive console must not wrap its tables. */
-const terminal = { cols: 500, rows: 100, term: 'dumb' }
 
 function exec(client: Client, command: string | undefined, pty: boolean): Promise<Opened> {
   return new Promise(resolve => {

@@ -16,6 +16,7 @@ const wording = {
   'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
   'status-only': ['only the HTTP status is checked', 'add `expect`'],
   'any-reply': ['any reply counts as service', 'add `expect`'],
+  'through-jump-host': ['probed through the jump host', 'add `via: direct` if this host can reach it'],
   'new-connections-only': ['keep-alive connections are not checked', 'set `keepAlive: true`'],
 } as const
 
@@ -37,12 +38,17 @@ export function endpointCaveats({ run }: Pick<ScenarioView, 'run'>): EndpointCav
 export function endpointCaveatsOf(endpoints: NotedEndpoint[]): EndpointCaveat[] {
   return [...new Map(endpoints.map(one => [one.name, one]))].flatMap(([endpoint, noted]) => {
     // Older runs do not record their evidence, and checked no content.
-    const { http, request, kept, evidence = http ? 'status' : 'connection' } = noted
+    const { http, request, kept, via, evidence = http ? 'status' : 'connection' } = noted
     const weak = weakEvidence[evidence]
     const couldKeep = http !== undefined || request === 'reply'
-    return [...(weak ? [weak] : []), ...(couldKeep && !kept ? (['new-connections-only'] as const) : [])].map(name => {
+    return [
+      ...(weak ? [weak] : []),
+      ...(couldKeep && !kept ? (['new-connections-only'] as const) : []),
+      ...(via === undefined ? [] : (['through-jump-host'] as const)),
+    ].map(name => {
       const [says, remedy] = wording[name]
-      return { name, endpoint, says: `endpoint ${endpoint}: ${says}`, remedy }
+      const where = name === 'through-jump-host' ? ` ${via}` : ''
+      return { name, endpoint, says: `endpoint ${endpoint}: ${says}${where}`, remedy }
     })
   })
 }

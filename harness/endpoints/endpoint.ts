@@ -1,5 +1,6 @@
 // Describes endpoints, where clients connect and outages are measured, and classifies their answers.
 import { ownerOf } from '../host/neighbours.ts'
+import type { OpenSshHost } from '../target.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
@@ -15,6 +16,8 @@ export interface Endpoint {
   node?: string
   host: string
   port: number
+  /** the jump host from which this host's probes connect */
+  via?: OpenSshHost
   /** the interval between connection attempts, which is the margin of error of a measured outage */
   everyMs: number
   http?: EndpointHttp
@@ -102,6 +105,8 @@ export interface NotedEndpoint {
   kept?: true
   /** its requests are sent only from this host, never from the client machine */
   harnessOnly?: true
+  /** the jump host through which it is probed */
+  via?: string
   evidence?: EndpointEvidence
 }
 

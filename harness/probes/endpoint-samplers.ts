@@ -2,6 +2,7 @@
 import { isServed, type Endpoint, type EndpointExchange, type HttpAnswer, type Reply } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
+import { unlessJumpHostFailed } from './connect.ts'
 import { http, keptHttp } from './http.ts'
 import { behindOneConnection } from './kept.ts'
 import { keptTcp, tcpRequest } from './tcp-request.ts'
@@ -14,7 +15,8 @@ export interface Scheduled {
 }
 
 /** Aborting `signal` closes the keep-alive connection. */
-export function samplersOf(endpoint: Endpoint, recording: Recording, signal: AbortSignal): Scheduled[] {
+export function samplersOf(endpoint: Endpoint, history: Recording, signal: AbortSignal): Scheduled[] {
+  const recording = unlessJumpHostFailed(endpoint.via, history)
   const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
   const connection =
     endpoint.exchange?.over === 'udp' ? [] : [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }]

@@ -38,7 +38,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
 }
 
 /** The part of an endpoint that the client machine probes: TCP and HTTP. It goes on a command line, so no secrets. */
-export function forClientMachine({ http, exchange, kept: _, ...endpoint }: Endpoint): Endpoint[] {
+export function forClientMachine({ http, exchange, kept: _, via: _via, ...endpoint }: Endpoint): Endpoint[] {
   if (exchange?.over === 'udp') return []
   return [http && !http.confidential ? { ...endpoint, http } : endpoint]
 }

@@ -1,13 +1,13 @@
 // Probes an endpoint over HTTP: whether it answers, which server does, and whether its certificate is valid.
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
+import { jumpHostAt } from '../access/openssh/jump-host.ts'
 import { tlsContext } from '../access/tls-context.ts'
 import { answerIn, isElsewhere, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
+import { routed, type Place } from './connect.ts'
 import { send, type Request, type Response } from './http-request.ts'
-
-type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
@@ -18,7 +18,7 @@ export function http(
   request: EndpointHttp,
   recording: Recording & { onHeaders?: (headers: IncomingHttpHeaders, askedAt: number) => void },
 ): Sampler {
-  const agent = agentFor(request, { keepAlive: false })
+  const agent = agentFor(endpoint, request, { keepAlive: false })
   const ask = asking(endpoint, request, async request => {
     const askedAt = now(recording.clock)
     const response = await send(request, { agent, limitMs: answerMs, keep: false })
@@ -30,7 +30,7 @@ export function http(
 
 /** Like any pool, it repeats a request on a new connection if the old one turns out to be closed. */
 export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number): KeptClient {
-  const agent = agentFor(request, { keepAlive: true })
+  const agent = agentFor(place, request, { keepAlive: true })
   const way = { agent, limitMs: timeoutMs, keep: true }
   let closed = false
   const ask = asking(place, request, async request => {
@@ -50,7 +50,8 @@ export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number)
 
 /** Sends one request on a new connection, and returns the last response with up to 1 MiB of its body. */
 export async function responseAt(place: Place, request: EndpointHttp, limitMs: number): Promise<Response> {
-  const way = { agent: agentFor(request, { keepAlive: false }), limitMs, keep: false }
+  if (place.via) await jumpHostAt(place.via).ready()
+  const way = { agent: agentFor(place, request, { keepAlive: false }), limitMs, keep: false }
   let last: Response = { error: 'no response' }
   // With an expected text and a pattern, the body is read to its end.
   await asking(place, { ...request, expect: '', server: { pattern: '' } }, async one => (last = await send(one, way)))()
@@ -58,10 +59,11 @@ export async function responseAt(place: Place, request: EndpointHttp, limitMs: n
 }
 
 /** No TLS session is resumed, so every new connection verifies the certificate. */
-function agentFor(request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
-  return request.secure
+function agentFor(place: Place, request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
+  const agent = request.secure
     ? new HttpsAgent({ keepAlive, maxCachedSessions: 0, secureContext: tlsContext(request) })
     : new HttpAgent({ keepAlive })
+  return routed(agent, place, request)
 }
 
 function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Request) => Promise<Response>): Ask {

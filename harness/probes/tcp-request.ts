@@ -1,21 +1,20 @@
 // A request over plain TCP: sends the endpoint's bytes and waits for the expected ones.
-import { connect, type Socket } from 'node:net'
-import { closedAtOnce, type Endpoint, type EndpointExchange } from '../endpoints/endpoint.ts'
+import type { Socket } from 'node:net'
+import { closedAtOnce, type EndpointExchange } from '../endpoints/endpoint.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import { answerMs, replied, wrongReply, type Ask, type KeptClient, type RequestOutcome } from './client.ts'
+import { connectTo, type Place } from './connect.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs, drop } from './tcp.ts'
-
-type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** How much of a reply is searched, in bytes. */
 const replyMax = 64 * 1024
 /** TCP keepalive as Node's HTTP pool has it: without it, a client never learns that a silent peer is gone. */
 const keepAliveMs = 1000
 
-export function tcpRequest({ host, port }: Place, exchange: EndpointExchange): Ask {
+export function tcpRequest(place: Place, exchange: EndpointExchange): Ask {
   return async () => {
-    const socket = connect({ host, port })
+    const socket = connectTo(place)
     const outcome = await request(socket, exchange, answerMs)
     drop(socket)
     return outcome
@@ -23,12 +22,12 @@ export function tcpRequest({ host, port }: Place, exchange: EndpointExchange): A
 }
 
 /** Like any pool, it repeats a request on a new connection if the old one turns out to be closed. */
-export function keptTcp({ host, port }: Place, exchange: EndpointExchange, timeoutMs: number): KeptClient {
+export function keptTcp(place: Place, exchange: EndpointExchange, timeoutMs: number): KeptClient {
   let socket: Socket | undefined
   let closed = false
   const ask = async (): Promise<RequestOutcome> => {
     const old = socket?.readyState === 'open' ? socket : undefined
-    socket = old ?? connect({ host, port, keepAlive: true, keepAliveInitialDelay: keepAliveMs })
+    socket = old ?? connectTo(place, { keepAlive: true, keepAliveInitialDelay: keepAliveMs })
     const outcome = await request(socket, exchange, timeoutMs)
     if (outcome === replied) return outcome
     const stale = old !== undefined && old.readyState !== 'open'

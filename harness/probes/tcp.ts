@@ -1,10 +1,11 @@
 // Probes whether an endpoint accepts TCP connections. This is the most precise measure of an outage, because attempts
 // start on schedule even while earlier ones hang.
-import { connect, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { closedAtOnce, type Endpoint } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import type { Sampler, Recording } from './client.ts'
+import { connectTo, type Place } from './connect.ts'
 import { rounded } from './samples.ts'
 import { giveUpAfter } from './schedule.ts'
 
@@ -23,13 +24,13 @@ const staysOpenMs = { usually: 75, inDoubt: 500 }
 
 /** Makes one attempt per tick, each on a new socket. */
 export function tcp(
-  { name, node, host, port, mustStayOpen }: Pick<Endpoint, 'name' | 'node' | 'host' | 'port' | 'mustStayOpen'>,
+  { name, node, mustStayOpen, ...place }: Place & Pick<Endpoint, 'name' | 'node' | 'mustStayOpen'>,
   { clock, emit }: Recording,
 ): Sampler {
   const who = { probe: `${name}-tcp`, ...(node === undefined ? {} : { node }) }
   let inDoubt = true
   return ({ t, slipMs }, settled) => {
-    const socket = connect({ host, port })
+    const socket = connectTo(place)
     let connectedMs: number | undefined
     let stopWaiting = giveUpAfter(connectMs, () => end('timeout'))
     const end = (error?: string): void => {

@@ -45,8 +45,8 @@ export async function writerFor(target: Target, access: Access): Promise<Writer>
 
 /** Access to the target's nodes and to the machines around them. */
 export function accessTo(target: Target): Access {
-  const { machines, answersEnd } = systemOf(target)
-  return openAccess(target, { machines: machines(target), answersEnd })
+  const { machines, answersEnd, unixLogin } = systemOf(target)
+  return openAccess(target, { machines: machines(target), answersEnd, unixLogin })
 }
 
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(

@@ -100,6 +100,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   commands: readonly string[]
   /** the last line of each response, if the console is an interactive terminal session */
   answersEnd?: RegExp
+  /** the login gives a Unix shell, not a product's console */
+  unixLogin?: true
   doors(target: T): Endpoint[]
   /** its own slow probes; a run waits only for those that ask for it */
   watch(target: T): SlowProbe<T>[]

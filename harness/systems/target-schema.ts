@@ -7,42 +7,25 @@ import { folder } from '../access/power/own-command.ts'
 import { secretRef } from '../access/secrets.ts'
 import { longestMs, tooLong } from '../time/duration.ts'
 import type { Target, TargetNode } from '../target.ts'
+import { hostKey, rootAccess, ssh, withRootLogin } from './ssh-schema.ts'
 
-export { secretRef }
+export { hostKey, secretRef, ssh }
 export const address = z.union([z.ipv4(), z.ipv6()], { error: 'must be an IP address' })
+// The last part has a letter, so a mistyped address is no host name.
+const addressOrName = z.union(
+  [
+    z.ipv4(),
+    z.ipv6(),
+    z.string().regex(/^(?:\w[\w-]*\.)*(?=[\w-]*[a-zA-Z])\w[\w-]*\.?$/, 'must be an IP address or a host name'),
+  ],
+  {
+    error: 'must be an IP address or a host name',
+  },
+)
 export const absolutePath = z
   .string()
   .regex(/^\/[\w./-]*$/, 'must be an absolute path of letters, digits, dots, dashes')
 export const name = z.string().regex(/^[a-zA-Z0-9][a-zA-Z0-9._-]*$/, 'must be a name of letters, digits, dots, dashes')
-
-export const hostKey = z
-  .string()
-  // A line copied from known_hosts starts with the host name.
-  .overwrite(text => text.trim().replace(/^\S+\s+(?=(?:ssh|ecdsa|sk)-\S+\s)/, ''))
-  .regex(/^(ssh-|ecdsa-|sk-)\S+\s+[A-Za-z0-9+/=]+/, 'must be a host key as in known_hosts: ssh-ed25519 AAAA…')
-  .refine(text => /^(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d+)\s/.test(text), {
-    error: ({ input }) =>
-      `host keys of type ${String(input).split(/\s/)[0]} are not supported: ` +
-      "use another of the node's keys, which `ssh-keyscan HOST` lists",
-  })
-
-export const ssh = z
-  .strictObject({
-    host: z.string().min(1),
-    port: z.int().min(1).max(65535).default(22),
-    user: z.string().min(1),
-    hostKey,
-    privateKey: secretRef.optional(),
-    passphrase: secretRef.optional(),
-    agent: z.literal(true).optional(),
-    password: secretRef.optional(),
-  })
-  .refine(
-    ({ privateKey, agent, password }) => privateKey !== undefined || agent || password !== undefined,
-    'needs a privateKey or a password, or `agent: true`',
-  )
-
-const rootAccess = ssh.safeExtend({ sudo: z.literal(true).optional() })
 
 export const serviceClock = z.strictObject({
   set: z.string().min(1),
@@ -52,24 +35,28 @@ export const serviceClock = z.strictObject({
 
 /**
  * The schema of `nodes`, given how many the cluster may have, the default console prompt, and the network on which
- * each node needs an address. `own` holds the keys that the system adds to a node.
+ * each node needs an address. `own` holds the keys that the system adds to a node. With `byName`, an address may be a
+ * host name, or be omitted.
  */
 export function nodes({
   count,
   prompt,
   network = 'public',
   own = {},
+  byName = false,
 }: {
   count: { min: number; max: number; else: string }
   prompt: string
   network?: string
   own?: object
+  byName?: boolean
 }) {
-  const node = z.strictObject({
+  const addresses = z
+    .record(z.string().toLowerCase(), byName ? addressOrName : address)
+    .refine(addresses => network in addresses, `needs an address on the network "${network}"`)
+  const keys = z.strictObject({
     name,
-    addresses: z
-      .record(z.string().toLowerCase(), address)
-      .refine(addresses => network in addresses, `needs an address on the network "${network}"`),
+    addresses: byName ? addresses.optional() : addresses,
     ssh,
     console: z
       .strictObject({ entry: z.string().min(1).optional(), prompt: z.string().min(1).default(prompt) })
@@ -77,6 +64,13 @@ export function nodes({
     root: rootAccess.optional(),
     ...own,
   })
+  // Not a transform: that is skipped after a mistake, but the rules below still run.
+  const node = z.preprocess(
+    withRootLogin,
+    keys.overwrite(node =>
+      node.addresses ? node : { ...node, addresses: { [network]: node.name }, discoverAddress: true },
+    ),
+  ) as unknown as z.ZodType<Node>
   return z
     .array(node)
     .min(count.min, count.else)

@@ -1,7 +1,7 @@
 // An SSH server of this process, whose commands run on this host: to be refused by, hung up on and kept waiting.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import type { AddressInfo, Server, Socket } from 'node:net'
+import { connect, type AddressInfo, type Server, type Socket } from 'node:net'
 import ssh2, { type PublicKeyAuthContext } from 'ssh2'
 import type { SshAccess } from '../../harness/target.ts'
 
@@ -13,6 +13,8 @@ export interface TestServer extends AsyncDisposable {
   logins(): number
   /** ends every connection, as a node does that loses its memory */
   hangUp(): void
+  /** stops reading from every connection, as a host does that hangs */
+  freeze(): void
 }
 
 const { private: privateKey, public: publicKey } = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 })
@@ -31,7 +33,10 @@ export async function startSshServer({
   answers = {},
   rcFile = '',
   launcher = [],
+  forwards,
 }: {
+  /** as a jump host: the port on loopback to which it forwards a destination, or undefined if that is silent */
+  forwards?: (host: string, port: number) => number | undefined
   /** words before each command's shell, to run it in a sandbox */
   launcher?: string[]
   /** of this machine's own */
@@ -82,6 +87,18 @@ export async function startSshServer({
     client.on('ready', () => {
       logins += 1
     })
+    if (forwards)
+      client.on('tcpip', (accept, reject, { destIP, destPort }) => {
+        const port = forwards(destIP, destPort)
+        if (port === undefined) return
+        const socket = connect(port, '127.0.0.1').once('error', reject)
+        socket.once('connect', () => {
+          const channel = accept().on('error', () => undefined)
+          socket.off('error', reject).on('error', () => channel.close())
+          socket.pipe(channel).pipe(socket)
+          channel.once('close', () => socket.destroy())
+        })
+      })
     let open = 0
     client.on('session', (accept, reject) => {
       if (open >= mostSessions) return reject()
@@ -191,6 +208,7 @@ export async function startSshServer({
     typed: typedLines,
     logins: () => logins,
     hangUp,
+    freeze: () => sockets.forEach(socket => socket.pause()),
     async [Symbol.asyncDispose]() {
       hangUp()
       await new Promise<void>(resolve => {

@@ -107,7 +107,10 @@ test.skipIf(noSudo)(
 )
 
 test.each([
-  ['sudo: a password is required', 'it asks for a password. Allow passwordless sudo with NOPASSWD in the sudoers file'],
+  [
+    'sudo: a password is required',
+    'it asks for a password. Add `sudoPassword: env:NAME` to `root`, or allow NOPASSWD in the sudoers file',
+  ],
   ['sudo: sorry, you must have a tty to run sudo', 'sudo: sorry, you must have a tty to run sudo'],
 ])('a refusal by sudo is reported: %s', async (said, why) => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sudo-'))

@@ -9,6 +9,7 @@ import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { currentPath } from '../../input/renamed.ts'
 import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
+import { locatedIfReachable } from '../../targets/reachable.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
 import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
 import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
@@ -34,7 +35,7 @@ async function check(
   file: string,
   { json = false, accept = false }: { json?: boolean; accept?: boolean },
 ): Promise<void> {
-  const target = readTargetFile(file)
+  const target = await locatedIfReachable(readTargetFile(file))
   await requireKnownLimits(Object.keys(target.bounds), target.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const findings = await inspectTarget(target, {

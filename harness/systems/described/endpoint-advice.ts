@@ -1,4 +1,5 @@
 // What to write in the target file if an endpoint fails in a way that its description may cause.
+import { notForwarded } from '../../access/openssh/forwarded-socket.ts'
 import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
 
 /** By the codes of Node and OpenSSL; the first that matches applies. */
@@ -27,9 +28,13 @@ const byError: [code: RegExp, advice: string][] = [
   [/^ERR_INVALID_CHAR$/, 'A value in `headers` has a line break or a character that is not ASCII'],
 ]
 
-export function adviceOnError(error: string, { mustStayOpen }: Endpoint): string | undefined {
+export function adviceOnError(error: string, { mustStayOpen, via }: Endpoint): string | undefined {
   if (error === closedAtOnce && mustStayOpen) return 'A load balancer does that when it has no healthy backend'
-  return byError.find(([code]) => code.test(error))?.[1]
+  const advice = byError.find(([code]) => code.test(error))?.[1]
+  if (advice !== undefined || !via) return advice
+  return error === notForwarded
+    ? `The jump host ${via.host} does not allow connections to it: see AllowTcpForwarding and PermitOpen in its sshd_config`
+    : `It is probed from the jump host ${via.host}; to probe it from this host, add \`via: direct\``
 }
 
 export function adviceOnStatus(status: number, { http }: Endpoint): string | undefined {

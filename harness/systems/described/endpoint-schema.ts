@@ -1,6 +1,7 @@
 // The `endpoints` of a target file: which keys each kind of endpoint takes.
 import { isIP } from 'node:net'
 import { z } from 'zod'
+import { jumpPattern } from '../../access/openssh/host.ts'
 import { secretRef } from '../../access/secrets.ts'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { eachNode, type DescribedEndpoint } from './endpoint.ts'
@@ -34,6 +35,7 @@ const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host na
 
 /** The keys that shape an HTTP request. */
 export const httpFields = {
+  via: z.string().regex(jumpPattern, 'must be `direct`, or a jump host as for `ssh -J`').optional(),
   method: z.string().regex(token, 'must be an HTTP method: POST').toUpperCase().optional(),
   body: maybeSecret.optional(),
   headers: z.record(z.string(), maybeSecret).optional(),
@@ -83,12 +85,12 @@ export const endpointsSchema = z
 
 const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
 /** Older target files may have these on any URL. */
-const urlKeys = ['url', 'expect', 'serves', 'answeredBy', 'ca']
+const urlKeys = ['url', 'via', 'expect', 'serves', 'answeredBy', 'ca']
 const keysByKind: Record<string, string[]> = {
   http: [...urlKeys, ...httpKeys],
   https: [...urlKeys, ...httpKeys, 'clientCertificate'],
   tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
-  udp: ['url', 'expect', 'send', 'lookup'],
+  udp: ['url', 'via', 'expect', 'send', 'lookup'],
   command: ['command', 'expect'],
 }
 

@@ -1,10 +1,12 @@
 // Asks each endpoint once, as its probe does, and says why an answer is not a good one.
+import { jumpHostAt } from '../../access/openssh/jump-host.ts'
 import { readReply } from '../../checks/analysis/answers.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import type { Sampler, Recording } from '../../probes/client.ts'
 import { requestAt } from '../../probes/endpoint-samplers.ts'
 import type { Sample } from '../../probes/samples.ts'
 import { tcp } from '../../probes/tcp.ts'
+import { messageOf } from '../../text/error-text.ts'
 import { startClock } from '../../time/clock.ts'
 import { commandSampler, commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
@@ -38,6 +40,8 @@ function trial(
     name,
     node,
     async whyClosed() {
+      const noLogin = endpoint?.via && (await jumpHostAt(endpoint.via).ready().catch(messageOf))
+      if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)
       const { value, error } = await new Promise<Sample>(emit =>
         samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }),
       )

@@ -8,6 +8,8 @@ export interface NetworkEndpoint {
   url: string
   /** the nodes that have this endpoint; default: all except the witnesses */
   nodes?: string[]
+  /** the jump host to probe it from, or `direct`; default: the jump host of the nodes */
+  via?: string
   /** what a good answer contains */
   expect?: Payload
   /** HTTP statuses that are good answers, in addition to 2xx */

@@ -28,7 +28,7 @@ export function sayEndpoint(endpoint: DescribedEndpoint): string {
 }
 
 function noted(endpoint: Endpoint): NotedEndpoint {
-  const { name, host, port, node, http, exchange, kept } = endpoint
+  const { name, host, port, node, http, exchange, kept, via } = endpoint
   return {
     name,
     address: `${inUrl(host)}:${port}`,
@@ -37,6 +37,7 @@ function noted(endpoint: Endpoint): NotedEndpoint {
     ...(exchange ? { request: exchange.over === 'udp' ? 'udp' : 'reply' } : {}),
     ...(kept ? { kept: true } : {}),
     ...(exchange || http?.confidential ? { harnessOnly: true } : {}),
+    ...(via ? { via: via.host } : {}),
     evidence: evidenceAt(endpoint),
   }
 }

@@ -5,7 +5,8 @@ import { tlsContext } from '../../access/tls-context.ts'
 import type { Endpoint, EndpointHttp, EndpointExchange } from '../../endpoints/endpoint.ts'
 import { longestMs } from '../../time/duration.ts'
 import { messageOf } from '../../text/error-text.ts'
-import { addressOf } from '../../target.ts'
+import { addressOf, dataNodesOf, type TargetNode } from '../../target.ts'
+import { jumpHostOf } from './endpoint-route.ts'
 import { eachNode, isOnEachNode, nodesWith, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -28,13 +29,18 @@ export function probedEndpointsOf({
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []
     const endpoint = { clientTimeoutMs, ...written }
-    if (!isOnEachNode(endpoint)) return [endpointAt(name, endpoint)]
+    const routeTo = (serving: readonly TargetNode[]): Pick<Endpoint, 'via'> => {
+      const via = jumpHostOf(endpoint, serving)
+      return via ? { via } : {}
+    }
+    if (!isOnEachNode(endpoint)) return [{ ...endpointAt(name, endpoint), ...routeTo(dataNodesOf(nodes)) }]
     return nodesWith(endpoint, nodes).map(node => ({
       ...endpointAt(name, {
         ...endpoint,
         url: endpoint.url.replace(eachNode, `$1${inUrl(addressOf(node))}`),
         ...(endpoint.serverName ? { serverName: endpoint.serverName.replace(/\bNODE\b/, node.name) } : {}),
       }),
+      ...routeTo([node]),
       node: node.name,
     }))
   })

@@ -32,6 +32,7 @@ export const described = systemWith<Described, DescribedTarget>({
   targetSchema: describedTargetSchema,
   setup,
   consoleLook: ':',
+  unixLogin: true,
   doors: probedEndpointsOf,
   watch: target => [
     ...slowProbes(target),

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, name, nodes, targetSchema } from '../target-schema.ts'
+import { jumpHostOf } from './endpoint-route.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
 import { command, listed, pattern } from './field-schemas.ts'
@@ -31,6 +32,7 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
   nodes: nodes({
     count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
     prompt: '$',
+    byName: true,
     own: {
       role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
       site: name.optional(),
@@ -88,6 +90,9 @@ export const describedTargetSchema = targetSchema<DescribedTarget>([], {
     const wrong = (path: (string | number)[], message: string): void =>
       context.addIssue({ code: 'custom', path, message })
     for (const feature of features) feature.validate?.(target, wrong)
+    for (const [name, endpoint] of Object.entries(target.doors))
+      if ('url' in endpoint && endpoint.url.startsWith('udp:') && jumpHostOf(endpoint, target.nodes))
+        wrong(['doors', name], 'SSH cannot carry UDP through a jump host: add `via: direct`, or use a `command`')
     if (remove !== undefined && read === undefined && removesOne(remove))
       wrong(
         ['onThisHost', 'remove'],

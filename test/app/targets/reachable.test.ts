@@ -31,7 +31,7 @@ test.each([
     ssh: { ...node.ssh, ...to[index], user: 'admin' },
   }))
   const target = { ...memoryTarget, nodes, power: { driver: 'commands', on: 'true', folder, ...power } }
-  await expect(requireReachable(target, { power: false, signal: untilEnd() })).resolves.toBe(target)
+  await expect(requireReachable(target, { power: false, signal: untilEnd() })).resolves.toEqual(target)
   await expect(requireReachable(target, { power: true, signal: untilEnd() })).rejects.toMatchObject({
     code: 3,
     message: expect.stringMatching(says),

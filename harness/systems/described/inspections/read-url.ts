@@ -1,11 +1,12 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
 import { responseAt } from '../../../probes/http.ts'
+import type { TargetNode } from '../../../target.ts'
 import { probedEndpointsOf } from '../probed-endpoints.ts'
 import type { Source } from './keys.ts'
 import { readLimitS, type Output } from './output.ts'
 import { urlAt, type Place } from './placeholders.ts'
 
-export async function readUrl(source: Source, place: Place): Promise<Output> {
+export async function readUrl(source: Source, place: Place, nodes: TargetNode[]): Promise<Output> {
   const { url = '', acceptStatus = [], serverName, expect: _, ...request } = source
   const written = {
     ...request,
@@ -13,7 +14,7 @@ export async function readUrl(source: Source, place: Place): Promise<Output> {
     serves: acceptStatus,
     ...(serverName && { serverName: serverName.replace(/\bNODE\b/, place.node?.name ?? 'NODE') }),
   }
-  const [endpoint] = probedEndpointsOf({ doors: { [url]: written }, nodes: [] })
+  const [endpoint] = probedEndpointsOf({ doors: { [url]: written }, nodes: place.node ? [place.node] : nodes })
   if (!endpoint?.http) throw new Error(`${url} is not an http or https URL`)
   const response = await responseAt(endpoint, endpoint.http, readLimitS * 1000)
   if ('error' in response)

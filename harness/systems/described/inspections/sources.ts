@@ -63,7 +63,7 @@ export class Sources {
   #read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
     if (source.command !== undefined) return readOnNode(source, place, this.#access, signal)
     if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, signal)
-    if (source.url !== undefined) return readUrl(source, place)
+    if (source.url !== undefined) return readUrl(source, place, this.target.nodes)
     const url = urlAt(source.page ?? '', place)
     const id = `${key} ${url}`
     const { folder } = this.target.onThisHost
