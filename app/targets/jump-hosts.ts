@@ -1,4 +1,4 @@
-// Refuses a cluster whose jump host is one of its own nodes: a fault on that node would cut Haywire off from the others.
+// Refuses a cluster whose jump host is one of its nodes: a fault there would cut Haywire off from the others.
 import type { Access } from '../../harness/access.ts'
 import { isIndirect, routeTo } from '../../harness/access/openssh/host.ts'
 import { systemOf } from '../../harness/systems/index.ts'

@@ -16,8 +16,8 @@ export const advice: Record<AccessError['kind'], string> = {
   unreachable: 'Check the address, that the node is on, and that no firewall blocks this machine.',
   'refused-login': 'Check the user and the password or key in the target file.',
   'changed-host-key':
-    'If the host is new or was reinstalled, verify its key, and put it in known_hosts (by running `ssh` once) or in `hostKey`. ' +
-    'If not, the connection may be intercepted.',
+    'If the host is new or was reinstalled, verify its key, and put it in `hostKey` or in known_hosts ' +
+    '(by running `ssh` once). If not, the connection may be intercepted.',
   timeout: 'It accepts connections but does not answer: check its console.',
   broken: 'The connection broke; check the node and the network.',
   'host-changed': 'A network interface of this host was added or removed; try again.',

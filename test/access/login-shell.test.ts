@@ -51,7 +51,8 @@ test('a login that is no shell gets its commands unchanged', async () => {
 function sudoTaking(password: string | undefined): () => string {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sudo-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const ask = `until [ "$typed" = ${password} ]; do printf %s "$3" >&2; read -r typed || exit 1; echo "$typed" >>${folder}/typed; done`
+  const ask = `until [ "$typed" = ${password} ]; do printf %s "$3" >&2
+    read -r typed || exit 1; echo "$typed" >>${folder}/typed; done`
   writeFileSync(join(folder, 'typed'), '')
   writeFileSync(join(folder, 'sudo'), `#!/bin/sh\n${password ? ask : ''}\nshift 3; exec "$@"\n`, { mode: 0o755 })
   vi.stubEnv('PATH', `${folder}:${process.env.PATH}`)

@@ -39,7 +39,8 @@ export const needs: Prerequisite[] = [
   {
     name: 'ssh',
     without:
-      '`ssh: HOST` and jump hosts do not work, and no test data is written to container clusters that a folder describes, such as Redis and Patroni',
+      '`ssh: HOST` and jump hosts do not work, ' +
+      'and no test data is written to container clusters that a folder describes, such as Redis and Patroni',
     check: async () => program('ssh', ['-V'], ['openssh-client']),
   },
   ...kernelNeeds,

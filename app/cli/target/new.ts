@@ -14,6 +14,7 @@ import { collect } from '../options.ts'
 import { Answers } from './answers.ts'
 import { askAt, type Asker } from './ask.ts'
 import { describeFinding } from './check.ts'
+import { meetInventory, type InventoryOptions } from './inventory.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
 import { askPower } from './power.ts'
 import { findRoot } from './root.ts'
@@ -21,10 +22,9 @@ import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
 
-interface NewOptions extends NodeOptions {
+interface NewOptions extends NodeOptions, InventoryOptions {
   system?: string
   name?: string
-  root?: string
   set: string[]
   workload?: boolean
   yes?: boolean
@@ -43,6 +43,8 @@ export function newCommand(): Command {
       collect,
       [],
     )
+    .option('--inventory <path>', 'take the nodes and their logins from an Ansible inventory')
+    .option('--group <name>', 'take only this group of the inventory')
     .option('--user <user>', 'the SSH user')
     .option('--login <how>', 'the SSH login: env:VARIABLE with a password, the path of a private key, or agent')
     .option('--root <how>', 'the root login: as for --login, or sudo, or none')
@@ -73,7 +75,14 @@ export async function newTarget(
   say: (line: string) => void,
 ): Promise<void> {
   const answers = new Answers(options.set, asker)
-  const system = await askSystem(answers, options.system)
+  const { inventory } = options
+  const ofNodes = options.node.length + options.hostKey.length > 0 || (options.login ?? options.console) !== undefined
+  if (inventory === undefined ? options.group !== undefined : ofNodes)
+    throw new ExitError(
+      exitCodes.usage,
+      '--group needs --inventory, which replaces --node, --host-key, --login and --console',
+    )
+  const system = await askSystem(answers, options.system ?? (inventory && 'described'))
   const usual = file === undefined ? `my-${system.name}` : basename(file, extname(file))
   const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
   const path = file ?? `${name}.yaml`
@@ -93,10 +102,11 @@ export async function newTarget(
   }
   // Without prompts, report all missing flags at once.
   if (!asker) await askOwn()
-  const told = await meetNodes(system, answers, options, say)
+  if (inventory !== undefined) await meetInventory(inventory, answers, options, say)
+  const told = inventory === undefined ? await meetNodes(system, answers, options, say) : {}
   const askTopics = await chooseTopics(system.setup, answers, say)
   if (asker) await askOwn(told, askTopics)
-  await findRoot(answers, options.root, say)
+  if (inventory === undefined) await findRoot(answers, options.root, say)
   await trustPages(system, answers, path.slice(0, -extname(path).length || undefined), say)
   await askPower(answers)
   await askLimit(answers, say)

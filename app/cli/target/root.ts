@@ -27,17 +27,26 @@ export async function findRoot(
       return { ...node, root: { host, port, hostKey, ...way } }
     })
     try {
-      const found = await foundOn(answers, withRoot)
+      await detectCapabilities(answers, withRoot, say)
       answers.set('nodes', withRoot)
-      countOn(answers, [...found.values()])
-      for (const [node, what] of found)
-        say(`${node}: a root shell${way.sudo ? ' by sudo' : ''}, ${describePrograms(what)}`)
       return
     } catch (error) {
       if (asked !== undefined) throw new ExitError(exitCodes.unfit, explainError(error), { cause: error })
     }
   }
   say('No root shell was found. Scenarios that need one will be skipped.')
+}
+
+/** Rejects if the root shell of one of these nodes does not work. */
+export async function detectCapabilities(
+  answers: Answers,
+  nodes: TargetNode[],
+  say: (line: string) => void,
+): Promise<void> {
+  const found = await foundOn(answers, nodes)
+  countOn(answers, [...found.values()])
+  for (const { name, root } of nodes)
+    say(`${name}: a root shell${root?.sudo ? ' by sudo' : ''}, ${describePrograms(found.get(name) ?? [])}`)
 }
 
 async function* waysToRoot(answers: Answers, asked: string | undefined): AsyncGenerator<Way> {

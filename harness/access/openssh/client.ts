@@ -78,7 +78,9 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
     ...(secrets ? ['BatchMode=no', 'NumberOfPasswordPrompts=1'] : []),
   ]
   const words = [
-    ...['-F', file('config', config), ...options.flatMap(option => ['-o', option])],
+    '-F',
+    file('config', config),
+    ...options.flatMap(option => ['-o', option]),
     ...(to.privateKey === undefined ? [] : ['-i', to.privateKey.replace(/^file:/, ''), '-o', 'IdentitiesOnly=yes']),
     ...optionsIn(folder),
     ...destination,

@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, type Knock } from '../../access.ts'
 import type { OpenSshHost, SshAccess } from '../../target.ts'
+import { either } from '../../time/deadline.ts'
 import { startClient } from './client.ts'
 import { notForwarded } from './forwarded-socket.ts'
 import { jumpHostAt } from './jump-host.ts'
@@ -38,7 +39,7 @@ export async function knockFrom(
     if (!(await jumpHost.isUpSince(began, detourMs)))
       throw new AccessError('unreachable', `${jumpHost.name} does not answer, so the state of ${place.host} is unknown`)
     // An answer that was on its way has arrived before the jump host's own.
-    return await Promise.race([answer, knock])
+    return await Promise.race([answer, Promise.resolve(knock)])
   } finally {
     socket.destroy()
   }
@@ -53,8 +54,9 @@ export async function knockByProxy(to: SshAccess, { withinMs, signal }: KnockOpt
     client.process.once('close', () => resolve(/connection refused/i.test(client.said()) ? 'refuses' : 'silent'))
   })
   const over = new AbortController()
+  using until = either(signal, over.signal)
   try {
-    const late = pause<Knock>(withinMs + detourMs, 'silent', { signal: AbortSignal.any([signal, over.signal]) })
+    const late = pause<Knock>(withinMs + detourMs, 'silent', { signal: until.signal })
     return await Promise.race([answer, late])
   } finally {
     over.abort()

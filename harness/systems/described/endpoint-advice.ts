@@ -33,7 +33,7 @@ export function adviceOnError(error: string, { mustStayOpen, via }: Endpoint): s
   const advice = byError.find(([code]) => code.test(error))?.[1]
   if (advice !== undefined || !via) return advice
   return error === notForwarded
-    ? `The jump host ${via.host} does not allow connections to it: see AllowTcpForwarding and PermitOpen in its sshd_config`
+    ? `The jump host ${via.host} does not forward to it: see AllowTcpForwarding and PermitOpen in sshd_config`
     : `It is probed from the jump host ${via.host}; to probe it from this host, add \`via: direct\``
 }
 
