@@ -18,9 +18,12 @@ export const guaranteesTopic: SetupTopic = {
     }),
 }
 
-/** Adds the chosen ones to those that are already stated. */
 export async function askGuarantees(dialogue: Dialogue, offered: Partial<Record<Guarantee, string>>): Promise<void> {
-  const chosen = await dialogue.choose('Guarantees', offered)
+  addGuarantees(dialogue, await dialogue.choose('Guarantees', offered))
+}
+
+/** Adds the chosen ones to those that are already stated. */
+export function addGuarantees(dialogue: Dialogue, chosen: string[]): void {
   const stated = (dialogue.get('guarantees') ?? []) as string[]
   if (chosen.length > 0) dialogue.set('guarantees', [...new Set([...stated, ...chosen])])
 }

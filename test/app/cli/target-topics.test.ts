@@ -59,6 +59,7 @@ test.each([
     { onNodes: { replicatesFrom: 'upstream' }, limits: { dataLoss: '2s' } },
     ['onNodes.replicatesFrom'],
   ],
+  [['all-members'], { quorumReturnsWith: 'all-members', guarantees: ['minority-holds-nothing'] }, []],
   [['empty-disk', 'empty', 'wipe'], { onNodes: { isEmpty: 'empty', wipe: 'wipe' } }, ['onNodes.isEmpty']],
   [
     ['in-sync', '', 'licctl', true, '', '', '^Checked', true, ''],

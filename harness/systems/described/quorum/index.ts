@@ -6,6 +6,7 @@ import { withNodes } from '../../capability.ts'
 import type { Dialogue } from '../../setup.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
+import { addGuarantees } from '../guarantees-topic.ts'
 import type { DescribedTarget } from '../target.ts'
 import { noWriteWithoutQuorum } from './no-write-without-quorum.ts'
 import { partitionAtPeersKind } from './partition-at-peers.ts'
@@ -61,7 +62,10 @@ export const quorum: Feature = {
     },
   },
 
-  topics: [{ name: 'empty-disk', about: 'a standby that rejoins without its data', ask: askWipe }],
+  topics: [
+    { name: 'all-members', about: 'lost quorum returns only with all members, as in Galera', ask: waitForAllMembers },
+    { name: 'empty-disk', about: 'a standby that rejoins without its data', ask: askWipe },
+  ],
   trials: ({ onNodes }) => (onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData }]),
 
   noted: ({ quorumReturnsWith }) => ({ ...(quorumReturnsWith && { quorumReturnsWith }) }),
@@ -69,6 +73,12 @@ export const quorum: Feature = {
   faults: [partitionAtPeersKind, wipeNodeKind],
   checks: [noWriteWithoutQuorum],
   rules: { [noWriteWithoutQuorum.name]: ({ affects, failure }) => affects === 'several' || failure === 'overlapping' },
+}
+
+function waitForAllMembers(dialogue: Dialogue): Promise<void> {
+  dialogue.set('quorumReturnsWith', 'all-members')
+  addGuarantees(dialogue, ['minority-holds-nothing'])
+  return Promise.resolve()
 }
 
 async function askWipe(dialogue: Dialogue): Promise<void> {
