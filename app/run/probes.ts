@@ -13,8 +13,8 @@ export interface ProbeProcess {
   stop(): Promise<void>
 }
 
-/** Loading the code takes half a second, or a few seconds on an overloaded machine. */
-const readyLimitMs = 20_000
+/** The same as for the guardian, which loads the same code at the same time. On a busy host that takes over 20 s. */
+const readyLimitMs = 60_000
 /** The process exits within 5 s unless it is stuck. */
 const stopLimitMs = 10_000
 
