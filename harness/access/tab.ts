@@ -3,6 +3,7 @@ import type { BrowserContext, BrowserContextOptions, Page, Response } from 'play
 import { AccessError } from '../access.ts'
 import { giveUpPage } from '../steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
+import { markScriptedLinks } from './scripted-links.ts'
 
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
@@ -123,6 +124,7 @@ export class Tab {
       reducedMotion: 'reduce',
     })
     await this.#context.addInitScript(preventRefresh)
+    await this.#context.addInitScript(markScriptedLinks)
     await this.#context.addCookies(this.#cookies)
     this.#page = await this.#context.newPage()
     return this.#page

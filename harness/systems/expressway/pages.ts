@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Cookie, Locator, Page } from 'playwright-core'
 import type { KeptBrowser } from '../../access/browser.ts'
 import { PageReader } from '../../access/page-reader.ts'
+import { markScriptedLinks } from '../../access/scripted-links.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { fields } from '../../access/phrases.ts'
 import type { Seen } from '../../access/seen.ts'
@@ -368,6 +369,7 @@ export class PeerPages {
     const browser = await this.#browser.launched()
     // The endpoint probe verifies the peer's certificate. The browser does not know the twin's CA.
     const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1280, height: 900 } })
+    await context.addInitScript(markScriptedLinks)
     const page = await context.newPage()
     // The page may ask for confirmation in a browser dialog. Accept only one that follows a deliberate button press.
     page.on('dialog', dialog => {

@@ -43,8 +43,6 @@ export class SsmGui {
   #sentStatus = 0
 
   readonly #timeoutFactor: number
-  /** The page that runs `markScriptedLinks` at each load. */
-  #prepared: Page | undefined
 
   constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
     this.#timeoutFactor = timeoutFactor
@@ -252,8 +250,6 @@ export class SsmGui {
 
   async #load(signal: AbortSignal): Promise<PageReader> {
     const page = await this.#tab.page()
-    if (page !== this.#prepared) await page.addInitScript(markScriptedLinks)
-    this.#prepared = page
     const url = new URL(this.#target.gui.url)
     await this.#tab.goTo(page, url.pathname === '/' ? new URL(workspaceUrl, url).href : url.href, signal)
     return this.#reader(page)
@@ -327,18 +323,6 @@ export class SsmGui {
     this.#refused = `the product refuses the login of ${this.#target.gui.username}: ${why}`
     throw new NoPage(this.#refused)
   }
-}
-
-/**
- * Runs in the browser. Playwright's snapshot shows two kinds of clickable element as plain text: an anchor without an
- * address, and the only entry of a menu. This gives them a role, so that they can be pressed.
- */
-function markScriptedLinks(): void {
-  const hasHand = (element: Element): boolean => getComputedStyle(element).cursor === 'pointer'
-  new MutationObserver(() => {
-    for (const element of document.querySelectorAll(':is(a:not([href]), div:only-child):not([role], :has(*))'))
-      if (hasHand(element) && !hasHand(element.parentElement ?? element)) element.setAttribute('role', 'link')
-  }).observe(document, { childList: true, subtree: true })
 }
 
 /** Adds the action's name to a NoPage error. */
