@@ -42,7 +42,7 @@ export const ssm: Twin = {
   },
   around: lab => [
     client(),
-    ...(lab.wants('surroundings') ? [central(), ...products.map(product => productMachine(lab, product))] : []),
+    ...(isSurrounded(lab) ? [central(), ...products.map(product => productMachine(lab, product))] : []),
   ],
   /** Stops both servers gracefully and at the same time, so that neither triggers a failover. */
   async rest(lab) {
@@ -135,7 +135,7 @@ function target(lab: Lab): SsmTarget {
       ca: `file:${join(dir, 'ca.crt')}`,
     },
     client: { ssh: ssh('client', 'root'), address: address('client') },
-    ...(wants('surroundings') ? { surroundings: surroundings(lab) } : {}),
+    ...(isSurrounded(lab) ? { surroundings: surroundings(lab) } : {}),
     ...(wants('database-disk') ? { databaseDisk } : {}),
     clocks,
     upgrade: upgradeOf(lab),
@@ -143,6 +143,11 @@ function target(lab: Lab): SsmTarget {
     bounds: {},
     workload: { prefix: 'hw', perSecond: 10, cleanUp: 'keep' },
   }
+}
+
+/** A twin starts without accounts, so only its simulated products can put licences in use. */
+function isSurrounded({ wants }: Lab): boolean {
+  return wants('surroundings') || wants('licences-in-use')
 }
 
 function surroundings({ dir, address, ssh }: Lab): NonNullable<SsmTarget['surroundings']> {

@@ -19,7 +19,7 @@ export default ssmScenario(
     limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
     limit: '8min',
     needs: ['licences-in-use'],
-    uses: ['surroundings', 'recorder'],
+    uses: ['recorder'],
   },
   async ssm => {
     const { cluster, story, licensing } = ssm
