@@ -1,5 +1,5 @@
 // Plans a partition: finds a node's links, the one that Haywire connects through, and the peers on each.
-import { isIPv6, SocketAddress } from 'node:net'
+import { normalized } from '../../text/ip-address.ts'
 import { quote, type Access } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
 import type { TargetNode } from '../../target.ts'
@@ -65,7 +65,7 @@ export async function survey({ from, peers }: PartitionScope, node: string, cont
       throw new Error(
         `${node} has no address on the network ${network}; it has: ${Object.keys(own.addresses).join(', ')}`,
       )
-    const device = facts.deviceOf.get(asTheKernelSays(address))
+    const device = facts.deviceOf.get(normalized(address))
     if (!device) throw new Error(`no link of ${node} has the address ${address} (${network})`)
     const there = others.flatMap(({ name, addresses }) =>
       addresses[network] ? [{ node: name, address: addresses[network] }] : [],
@@ -194,11 +194,6 @@ export function parseSurvey(text: string, node: string): Survey {
       ports.map(({ bridge }) => [bridge, ports.filter(port => port.bridge === bridge).map(({ card }) => card)]),
     ),
   }
-}
-
-/** IPv6 addresses can be written in several ways. */
-function asTheKernelSays(address: string): string {
-  return isIPv6(address) ? new SocketAddress({ address, family: 'ipv6' }).address : address
 }
 
 /** Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked. */

@@ -11,6 +11,7 @@ import { milliseconds, type Duration } from '../../time/duration.ts'
 import { giveUpPage } from '../../steps/notes.ts'
 import { limited } from '../../time/deadline.ts'
 import { choose } from './menus.ts'
+import { bracketed } from '../../text/ip-address.ts'
 import { webAddress, type ExpresswayTarget } from './target.ts'
 import { clusterDigest } from './wire.ts'
 import { anyOf, labelled, peerLabels, wordingFor, type ExpresswayWording } from './words.ts'
@@ -80,7 +81,7 @@ export class PeerPages {
     const address = webAddress(node, target)
     this.#target = target
     this.#node = node
-    this.url = `https://${address.includes(':') ? `[${address}]` : address}:${target.web.port}/`
+    this.url = `https://${bracketed(address)}:${target.web.port}/`
     this.#browser = browser
     this.#words = wordingFor(target)
     this.#timeoutFactor = timeoutFactor
@@ -465,7 +466,7 @@ export function readClustering(seen: Seen, words: ExpresswayWording = wordingFor
   })
   if (database === undefined || fields[1] === undefined) return undefined
   const lines = Object.values(fields).flatMap((text = '') => {
-    const address = /[\w-]+(?:[.:][\w-]+)+/.exec(text)?.[0]
+    const address = /[\w-]+(?:(?:\.|::?)[\w-]+)+/.exec(text)?.[0]
     const state = /Clustering:\s*(.*)$/s.exec(text)?.[1]
     // An icon separates the certificate status from the state.
     const certificate = /Certificate:\s*(\w+(?:\s*\([^)]*\))?)/.exec(text)?.[1]

@@ -1,4 +1,5 @@
 // Interprets what a peer reports about the cluster: its alarms, and which peers are connected.
+import { normalized } from '../../text/ip-address.ts'
 import type { XStatus } from './parse/xstatus.ts'
 import { certifiedName, type ExpresswayTarget } from './target.ts'
 import { wordingFor, type ExpresswayWording } from './words.ts'
@@ -72,7 +73,7 @@ export function peersIn(status: XStatus, words: ExpresswayWording = wordingFor({
         keys.map(key => value[key]).find((one): one is string => typeof one === 'string' && one !== '')
       const [address, state] = [firstOf(words.peerOf), firstOf(words.peerState)]
       return address !== undefined && state !== undefined
-        ? [[address.replace(/^([^:]+):\d+$/, '$1'), state]]
+        ? [[address.replace(/^([^:]+):\d+$|^\[(.+)\](?::\d+)?$/, '$1$2'), state]]
         : Object.entries(peersIn(value, words))
     }),
   )
@@ -84,7 +85,7 @@ export function nodeAt(address: string, target: Pick<ExpresswayTarget, 'nodes' |
   return target.nodes.find(
     ({ name, addresses }) =>
       [name, certifiedName(name, target)].some(known => known?.toLowerCase() === wanted) ||
-      Object.values(addresses).includes(wanted),
+      Object.values(addresses).some(own => normalized(own) === normalized(wanted)),
   )?.name
 }
 
@@ -99,12 +100,17 @@ export function inTouchBy(
 ): Record<string, boolean> {
   return Object.fromEntries(
     Object.entries(peers).map(([address, state]) => {
-      const resolved = /\bas '([^']+)'\)/.exec(state)?.[1]
+      const resolved = resolvedIn(state)
       const isOwn = /^This ?system\b/i.test(state)
       const node = isOwn ? own : (nodeAt(address, target) ?? (resolved && nodeAt(resolved, target)))
       return [node ?? address, isInTouch(state)]
     }),
   )
+}
+
+/** The address in a state such as `Active as expc01 (Resolved 'expc01.example.com' as '10.15.13.15')`. */
+export function resolvedIn(state: string): string | undefined {
+  return /\bas '([^']+)'\)/.exec(state)?.[1]
 }
 
 /** Whether a state from the Clustering page or the console means connected. */

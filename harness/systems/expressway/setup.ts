@@ -1,5 +1,6 @@
 // The questions and lookups with which `target new` creates an Expressway target file.
 import { isIP } from 'node:net'
+import { bracketed } from '../../text/ip-address.ts'
 import { shownAt } from '../../access/tab.ts'
 import type { Acquaintance, Setup } from '../setup.ts'
 import { ExpresswayConsole } from './console.ts'
@@ -27,7 +28,8 @@ export const setup: Setup<ExpresswayTarget> = {
   ],
   certificates: {
     key: 'web.ca',
-    urls: ({ nodes, web }) => nodes.map(({ addresses }) => `https://${addresses.public}:${web.port ?? 443}`),
+    urls: ({ nodes, web }) =>
+      nodes.map(({ addresses }) => `https://${bracketed(addresses.public ?? '')}:${web.port ?? 443}`),
   },
   async introduce(access, node, signal) {
     const console = new ExpresswayConsole(access)

@@ -53,6 +53,13 @@ test.each([
   })
 })
 
+test('IPv6 addresses of peers are read whole', { timeout: 60_000 }, async () => {
+  const html = `<p>Peer 1 address <input value="2001:db8::15"> ${own}
+    <p>Peer 2 address <input value="2001:db8::16"> ${own}
+    <p>Cluster database status: Active`
+  expect(Object.keys(readClustering(await seen(html)).peers)).toEqual(['2001:db8::15', '2001:db8::16'])
+})
+
 test('which states mean that a peer is connected', () => {
   expect(['This system', 'Active as expc01', 'Failed', 'Unknown', 'Inactive', 'not told'].map(isInTouch)).toEqual([
     true,

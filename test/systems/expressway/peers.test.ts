@@ -27,6 +27,12 @@ test('alarms by XML', () => {
   )
 })
 
+test('a peer is recognized by its IPv6 address, however that is written', () => {
+  const status = '*s Alternates: /\n  Peer 1:\n    Status: "Active"\n    Address: "[2001:DB8:0::15]:1719"\n*s/end\nOK\n'
+  const target = { nodes: [{ name: 'expc01', addresses: { public: '2001:db8::15' } }], web: {} }
+  expect(inTouchBy(peersIn(parseXStatus(status)), 'expc02', target)).toEqual({ expc01: true })
+})
+
 test('the state of each peer by its address', () => {
   const status = `*s Alternates: /
     Peer 1:
