@@ -86,6 +86,7 @@ const ssm = [
 ] as const
 
 const zstack = [
+  'address-per-node',
   'business-vms',
   'business-vms-by-api',
   'consul-unit',

@@ -13,7 +13,9 @@ interface AcceptanceRow {
   id: string
   statement: string
   source: string
-  /** why a twin cannot prove it */
+  /** the clusters that can prove it, if no twin can */
+  onlyOn?: string
+  /** why no scenario covers it */
   notProvable?: string
 }
 
@@ -43,6 +45,7 @@ export function coverageOf(
     (event): event is StepEvent =>
       event.type === 'step' && event.phase === 'end' && event.outcome !== undefined && event.check !== undefined,
   )
+  const isTwin = history?.some(event => event.type === 'run' && event.target?.twin === true) ?? false
   return rows.map(row => {
     const proofs = ended.filter(step => step.rows?.includes(row.id))
     const evidence = proofs.map(({ step, title, check, outcome, expected, observed, evidence }) => ({
@@ -55,13 +58,17 @@ export function coverageOf(
       files: (evidence ?? []).map(({ path }) => path),
     }))
     const covering = scenarios.filter(scenario => scenario.covers.includes(row.id)).map(scenario => scenario.id)
+    const ran = ended.filter(({ step }) => covering.includes(step.split('#')[0] ?? step))
+    // A scenario that stopped early may not have reached the requirement's step.
+    const wasTried = isTwin || (ran.length > 0 && ran.every(({ outcome }) => outcome === 'pass'))
+    const obstacle = row.notProvable ?? (row.onlyOn && wasTried ? `it needs ${row.onlyOn}` : undefined)
     const state =
       proofs.length > 0
         ? stateOf[worst(proofs.map(step => step.outcome ?? 'unknown'))]
-        : row.notProvable
+        : obstacle
           ? 'not provable here'
           : 'not run'
-    const why = state === 'not provable here' ? row.notProvable : undefined
+    const why = state === 'not provable here' ? obstacle : undefined
     return { ...row, state, ...(why ? { why } : {}), scenarios: covering, evidence }
   })
 }

@@ -60,6 +60,8 @@ export { setting } from '../systems/expressway/faults/setting.ts'
 export { expectFollowing, unseenMs } from '../systems/expressway/following.ts'
 export { expectLogged, logsFrom } from '../systems/expressway/logged.ts'
 export { lostPeers } from '../systems/expressway/lost-peers.ts'
+export { expectAddressing } from '../systems/expressway/peer-addressing.ts'
+export { expectPeersAlike } from '../systems/expressway/peers-alike.ts'
 export {
   followingAlarms,
   lostPeerAlarms,

@@ -62,11 +62,13 @@ export {
   storageNetwork,
   vitalNetworks,
 } from '../systems/zstack/networks.ts'
+export { expectLacp, expectNodeSetup } from '../systems/zstack/node-setup.ts'
 export { parseUninstall } from '../systems/zstack/parse/install.ts'
 export { parseCheck, parseReset, parseVersion, parseWritten } from '../systems/zstack/parse/sayings.ts'
 export { parseStatus } from '../systems/zstack/parse/status.ts'
 export { agentRead, consulUnitRead, daemonRead, hostsAgent } from '../systems/zstack/readings.ts'
 export { plainScenario, servedOtherwise, zstackScenario } from '../systems/zstack/scenario.ts'
+export { expectServedFrom, vmAddresses, type VmAddresses } from '../systems/zstack/subnets.ts'
 export {
   currentConfiguration,
   expectConfiguration,

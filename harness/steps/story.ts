@@ -16,6 +16,8 @@ export interface Expectation<T> {
   rows?: string[]
   /** the readings that it depends on; if one is unavailable on this cluster, the step is reported as not checked */
   needs?: string[]
+  /** why this cluster does not show it; the step is then reported as not checked */
+  unreadable?: string
   /** the expected state in words, for the report */
   expected: string
   look(signal: AbortSignal): Promise<PollResult<T>>
@@ -134,7 +136,7 @@ export class Story {
       ...(action && { action }),
     }
     const takenOut = this.#without.has(check)
-    const unwatched = takenOut ? undefined : this.#unchecked(needs)
+    const unwatched = takenOut ? undefined : (expectation.unreadable ?? this.#unchecked(needs))
     if (takenOut || unwatched !== undefined) {
       if (action) this.#history.append({ type: 'step', step, phase: 'begin', title, stage: this.#stage, action })
       if (expectation.acts) await expectation.look(this.signal).catch(() => undefined)

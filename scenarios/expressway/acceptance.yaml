@@ -1,5 +1,7 @@
 # The requirements in Cisco's document on Expressway clusters, in our own words. `source` is the document's section;
 # "derived" means inferred from it, not stated. Each scenario lists the requirements that it proves in `covers`.
+# `onlyOn` names the clusters that can prove a requirement, if no twin can. `notProvable` says why no scenario
+# covers one.
 document:
   title: 'Cisco, “Che cos’è il cluster Expressway e come funziona” (What an Expressway cluster is and how it works)'
 rows:
@@ -37,8 +39,7 @@ rows:
   EXP-11:
     statement: 'All peers have the same option keys, except for licence keys'
     source: 'Requirements'
-    notProvable: >-
-      the document requires it but does not say what a peer with different keys does, so there is nothing to check
+    onlyOn: 'a real cluster with option keys'
   EXP-12:
     statement: 'There is no NAT between peers'
     source: 'Requirements'
@@ -46,7 +47,7 @@ rows:
   EXP-13:
     statement: 'An Expressway-E with one network card is clustered by its public address'
     source: 'Requirements'
-    notProvable: 'a twin has no public address'
+    onlyOn: 'real Expressway-E peers with one network card and a public address'
   EXP-14:
     statement: 'An Expressway-E with two network cards is clustered by its internal address'
     source: 'Requirements'
@@ -154,7 +155,7 @@ rows:
   EXP-47:
     statement: 'An Expressway-E with one network card, no NAT and a public address can be clustered using DNS'
     source: 'Clusters with one network card'
-    notProvable: 'a twin has no public address'
+    onlyOn: 'real Expressway-E peers with one network card and a public address, listed by name'
   EXP-48:
     statement: 'A peer whose addresses are all cleared announces a factory reset'
     source: 'What triggers a factory reset'
@@ -255,9 +256,9 @@ rows:
     statement: 'If one peer can route a call to a destination, all peers can'
     source: 'Specifications'
   EXP-78:
-    statement: 'Peers share bandwidth usage, zones, routing rules and FindMe'
+    statement: 'Peers share zones, routing rules and FindMe settings'
     source: 'Background information, capacity'
-    notProvable: 'a twin has none of these; other settings show that peers share their configuration'
+    onlyOn: 'a real cluster with a zone and a search rule'
   EXP-79:
     statement: 'If certificates are not verified, a cluster can use private addresses without a mapping'
     source: 'Cluster address mapping, note'
@@ -269,11 +270,26 @@ rows:
     statement: 'The request to a lost peer’s gatekeeper is retransmitted before it times out'
     source: 'Log details, a peer disconnects'
   EXP-82:
-    statement: 'Peer names that DNS could not resolve are queried again after 300 s'
+    statement: 'A peer logs that it will query names that DNS could not resolve again after 300 s'
     source: 'Log details, a peer disconnects'
-    notProvable: >-
-      the interval appears only in one log line; a twin queries every 10 s, as it also replicates more often
+    onlyOn: 'a real cluster with a root shell, whose developer log has that line'
   EXP-83:
-    statement: 'A cluster of four has the RMS licences, MRA registrations and TURN relays that the capacity table gives'
+    statement: >-
+      A cluster of four has the RMS licences, MRA registrations and TURN relays that the capacity table gives
     source: 'Capacity, table'
-    notProvable: 'a twin has no licences, remote access or relays, and no document says where a peer reports them'
+    notProvable: >-
+      these are upper limits that no documented page or command reports, and reaching them takes up to 2000 purchased
+      licences, and a Unified CM with up to 20,000 remote clients
+  EXP-84:
+    statement: 'Peers share bandwidth usage'
+    source: 'Background information, capacity'
+    onlyOn: 'a real Expressway-C cluster with a call in progress'
+  EXP-85:
+    statement: 'A cluster can use IPv6 instead of IPv4'
+    source: 'Create a cluster 3'
+    onlyOn: 'a cluster whose IP version is IPv6'
+  EXP-86:
+    statement: 'A peer that cannot find its own or the primary’s configuration file raises a replication error alarm'
+    source: 'Alarms and warnings'
+    notProvable: >-
+      no document says which file that is or how it gets lost, so neither Haywire nor an operator can cause the alarm

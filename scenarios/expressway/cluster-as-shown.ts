@@ -1,7 +1,9 @@
 // Reads a healthy cluster's status from the web UI, the REST API and the console. Changes nothing.
 import { message } from 'haywire'
 import {
+  expectAddressing,
   expectClusteringPage,
+  expectPeersAlike,
   expectPeersByRest,
   expectSameFields,
   expectStars,
@@ -12,7 +14,22 @@ export default plainScenario(
   'expressway/cluster-as-shown',
   {
     title: 'Healthy cluster: every peer lists up to six peers, each with its certificate and state',
-    covers: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-26', 'EXP-29', 'EXP-70', 'EXP-75'],
+    covers: [
+      'EXP-02',
+      'EXP-11',
+      'EXP-13',
+      'EXP-16',
+      'EXP-21',
+      'EXP-26',
+      'EXP-29',
+      'EXP-47',
+      'EXP-70',
+      'EXP-75',
+      'EXP-78',
+      'EXP-82',
+      'EXP-84',
+      'EXP-85',
+    ],
     checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     limit: '10min',
     needs: ['second-peer'],
@@ -44,5 +61,7 @@ export default plainScenario(
         },
       },
     )
+    await expectPeersAlike(expressway, primary)
+    await expectAddressing(expressway)
   },
 )

@@ -1,6 +1,7 @@
 # The requirements in ZStack's document on management-node HA with a shared file system, in our own words.
 # `source` is the document's section; "derived" means that the requirement follows from it but is not stated there.
-# Each scenario lists the requirements that it proves in `covers`.
+# Each scenario lists the requirements that it proves in `covers`. `onlyOn` names the clusters that can prove a
+# requirement, if no twin can. `notProvable` says why no scenario covers one.
 document:
   title: 'ZStack 3.0.0, “Management Node VM High Availability (Shared File System)”, in Chinese'
 rows:
@@ -18,20 +19,20 @@ rows:
     {
       statement: 'On each node, the storage network uses two network cards, bonded with LACP under a bridge',
       source: '1.2.2',
-      notProvable: "A twin uses its host's kernel, and the reference host's kernel has no bonding driver",
+      notProvable: 'Haywire has no step or fault for the links of a bond',
     }
   ZST-04:
     {
       statement: 'The management network is bonded the same way under a bridge; the data network is bonded without a bridge',
       source: '1.2.3, 1.2.4',
-      notProvable: "A twin uses its host's kernel, and the reference host's kernel has no bonding driver",
+      notProvable: 'Haywire has no step or fault for the links of a bond',
     }
   ZST-05: { statement: 'Every node reaches every other node on each network', source: '1.2.2, 1.2.3' }
   ZST-06:
     {
-      statement: 'If the switch ports are not configured for LACP, the nodes do not reach each other reliably',
+      statement: 'The switch ports of each bond are configured for LACP; otherwise the nodes do not reach each other reliably',
       source: '1.2.2',
-      notProvable: 'It needs bonded network cards and a switch with LACP, and a twin has neither',
+      onlyOn: 'nodes with LACP bonds',
     }
   ZST-07:
     {
@@ -49,7 +50,7 @@ rows:
     {
       statement: 'The virtualization packages are installed on every node',
       source: '1.2.6.1',
-      notProvable: "The twin's nodes run Debian, whose packages have different names",
+      onlyOn: 'a real cluster',
     }
   ZST-11: { statement: "The management VM's image is stored on the shared volume as mnvm.img", source: '1.2.6.2' }
   ZST-12: { statement: 'zsha config-sample FileConf writes a sample for a shared file system', source: '1.2.6.2, 3.7' }
@@ -70,13 +71,13 @@ rows:
     {
       statement: 'If the nodes are in several subnets, the VM gets the address configured for the node that it starts on',
       source: '1.2.6.2',
-      notProvable: "All of the twin's nodes are in one subnet, and clients reach the VM at one address",
+      onlyOn: 'a real cluster whose management VM has an address for each node',
     }
   ZST-22:
     {
       statement: 'A node that is a time server does not synchronize with itself',
       source: '1.2.6.2',
-      notProvable: "The twin's nodes use their host's clock and have no chrony",
+      onlyOn: 'a real cluster with a node in ChronyServers',
     }
   ZST-23:
     {
@@ -160,12 +161,7 @@ rows:
       statement: 'After zsha stop, zsha uninstall with its long option removes the HA suite and its services from all nodes, and leaves the image',
       source: '3.6, 1.3.1',
     }
-  ZST-50:
-    {
-      statement: 'Logs are in /var/log/z, and are rotated daily and at a certain size',
-      source: '1.3.2',
-      notProvable: 'A run would have to last for days',
-    }
+  ZST-50: { statement: 'Logs are in /var/log/z', source: '1.3.2' }
   ZST-51:
     {
       statement: 'A node without the management VM is put into maintenance mode, shut down and powered off; the VM stays where it is',
@@ -243,7 +239,7 @@ rows:
     {
       statement: 'Losing one link of a bonded pair has no effect',
       source: '2.2.1.2',
-      notProvable: "A twin uses its host's kernel, and the reference host's kernel has no bonding driver",
+      notProvable: 'Haywire has no step or fault for the links of a bond',
     }
   ZST-72:
     {
@@ -307,5 +303,11 @@ rows:
     {
       statement: 'The folders for images and for business VM disks are also mounted on each node',
       source: '1.2.5',
-      notProvable: 'The twin has no image server and keeps its disks on a volume of the container engine; a real platform chooses its own mount points',
+      onlyOn: 'a real cluster that keeps both on a shared file system',
+    }
+  ZST-88:
+    {
+      statement: 'Logs are rotated daily and at a certain size',
+      source: '1.3.2',
+      notProvable: 'A run would have to last for days, and the manual gives neither the size nor the names of rotated files',
     }

@@ -1,10 +1,12 @@
-// Tests what zsha prints and what it refuses on a healthy cluster. Injects no faults and changes nothing.
+// Tests what zsha prints and what it refuses on a healthy cluster, and that the nodes are set up as the manual says.
+// Injects no faults and changes nothing.
 import { message } from 'haywire'
 import {
   currentConfiguration,
   diskGrowth,
   expectConfiguration,
   expectImage,
+  expectNodeSetup,
   expectRefused,
   expectSaid,
   hostLate,
@@ -30,6 +32,7 @@ export default plainScenario(
     covers: [
       'ZST-01',
       'ZST-08',
+      'ZST-10',
       'ZST-11',
       'ZST-12',
       'ZST-13',
@@ -40,6 +43,7 @@ export default plainScenario(
       'ZST-18',
       'ZST-19',
       'ZST-20',
+      'ZST-22',
       'ZST-28',
       'ZST-30',
       'ZST-31',
@@ -48,7 +52,9 @@ export default plainScenario(
       'ZST-43',
       'ZST-47',
       'ZST-48',
+      'ZST-50',
       'ZST-82',
+      'ZST-87',
     ],
     checks: [
       'one-management-vm-at-a-time',
@@ -194,6 +200,7 @@ export default plainScenario(
       rows: ['ZST-30', 'ZST-42', ...(cluster.target.twin ? ['ZST-43'] : [])],
     })
     await zstack.expectHealthy(primary, { by: node, rows: ['ZST-48'] })
+    await expectNodeSetup(zstack, present)
   },
 )
 

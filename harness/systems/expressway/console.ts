@@ -50,19 +50,20 @@ export class ExpresswayConsole {
 
   /** The ids of the peer's own alarms. */
   async alarms(node: NodeLike, signal?: AbortSignal): Promise<string[]> {
-    return alarmsIn(await this.#statusOrNone(node, 'Alarm', signal))
+    return alarmsIn(await this.statusOrNone(node, 'Alarm', signal))
   }
 
   /** The state of each peer by address, according to the gatekeepers or, if none is listed, the cluster database. */
   async peers(node: NodeLike, signal?: AbortSignal): Promise<Record<string, string>> {
     const words = wordingFor(this.#access.target ?? {})
-    const gatekeepers = peersIn(await this.#statusOrNone(node, 'Alternates', signal), words)
+    const gatekeepers = peersIn(await this.statusOrNone(node, 'Alternates', signal), words)
     return Object.keys(gatekeepers).length > 0
       ? gatekeepers
-      : peersIn(await this.#statusOrNone(node, 'Cluster', signal), words)
+      : peersIn(await this.statusOrNone(node, 'Cluster', signal), words)
   }
 
-  async #statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
+  /** `xStatus ELEMENT`; empty if the peer has no such element. */
+  async statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
     const answer = await this.enter(node, `xStatus ${element}`, signal).catch(async (error: unknown) => {
       if (!(error instanceof Refused)) throw error
       // A console may reject an empty element. If it rejects this command too, it is not ready.

@@ -1,4 +1,5 @@
 // Asserts that documented lines appear in a peer's log, in order.
+import { quote } from '../../access.ts'
 import type { ClusterNode } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import type { ExpectOptions } from '../expectations.ts'
@@ -66,6 +67,17 @@ export function firstMissing(seen: string[], lines: RegExp[]): RegExp | undefine
     if (found >= 0) from = found + 1
     return found < 0
   })
+}
+
+/** The lines of a peer's developer log that contain `text`, oldest first. Needs a root shell. */
+export async function developerLines(
+  expressway: Expressway,
+  node: ClusterNode,
+  text: string,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const command = `${parts.developer} | grep -F ${quote(text)} | tail -n ${most}`
+  return (await expressway.enterAsRoot(node, command, signal)).match(/^\d{4}-.*/gm) ?? []
 }
 
 const parts = {

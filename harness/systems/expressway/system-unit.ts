@@ -1,10 +1,10 @@
-// Reads a peer's version and uptime from `xStatus SystemUnit`.
+// Reads a peer's version, uptime and options from `xStatus SystemUnit`.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from './parse/xstatus.ts'
 
-/** The software version, such as X14.2.5, or the seconds since the start. */
-type Field = 'Version' | 'Uptime'
+/** The software version, such as X14.2.5, the seconds since the start, or an option that is `True` or `False`. */
+type Field = 'Version' | 'Uptime' | 'Expressway' | 'DualNetworkInterfaces'
 
 /** Reads one value of `xStatus SystemUnit` from a peer's console. */
 export async function systemUnit(

@@ -15,6 +15,7 @@ export interface Host {
 /** The fields of the API's host inventory that Haywire uses. */
 export interface HostInventory {
   uuid: string
+  clusterUuid?: string
   managementIp: string
   state: Host['state']
   status: Host['status']

@@ -28,6 +28,14 @@ function apart(network: string): Capability<ZstackTarget> {
 export const networkCapabilities: Record<string, Capability<ZstackTarget>> = {
   'data-network': apart(dataNetwork),
   'storage-network': apart(storageNetwork),
+  'address-per-node': {
+    has: ({ managementVm }) => managementVm.addressPerNode === true,
+    called: 'management VM with an address for each node (`managementVm.addressPerNode`)',
+    remedy: {
+      name: 'nodes in several subnets, with a VM address for each (`managementVm.addressPerNode`)',
+      apply: target => ({ ...target, managementVm: { ...target.managementVm, addressPerNode: true } }),
+    },
+  },
   'three-nodes': { has: ({ nodes }) => nodes.length === 3, called: 'three-node cluster' },
   'five-nodes': {
     has: ({ nodes }) => nodes.length >= 5,

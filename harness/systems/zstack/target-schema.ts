@@ -19,6 +19,7 @@ export const zstackTargetSchema = targetSchema<ZstackTarget>(['managementVm', 'a
     username: z.string().min(1).default('admin'),
     password: secretRef,
     ssh: ssh.optional(),
+    addressPerNode: z.boolean().optional(),
   }),
   businessVms: z
     .union([z.literal('all'), z.array(z.string().min(1)).min(1)], {

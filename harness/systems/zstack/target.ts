@@ -12,6 +12,8 @@ export interface ZstackTarget extends Target {
     password: SecretRef
     /** The root login to the VM itself. */
     ssh?: SshAccess
+    /** The VM's address depends on the node that it starts on. `address` is the one that it has now. */
+    addressPerNode?: boolean
   }
   /** The business VMs that tests may stop, migrate and start: a list of names, or `all`. Defaults to none. */
   businessVms?: 'all' | string[]

@@ -82,6 +82,9 @@ export const words = {
   uiReadyPath: { is: '/health', source: `${utility}, zstackctl/ctl.py, 1081` },
   apiPrefix: { is: '/zstack/v1', source: `${zstack}, rest/…/RestConstants.java` },
 
+  // the nodes' packages, as arguments of `rpm -q`
+  virtualizationPackages: { is: 'libvirt qemu-kvm-ev qemu-img-ev', source: `${manual}, 1.2.6.1` },
+
   // log files
   haLogs: { is: '/var/log/z/*.log', source: `${manual}, 1.3.2` },
   agentLog: { is: '/var/log/zstack/zstack-kvmagent.log', source: `${utility}, kvmagent/kdaemon.py` },

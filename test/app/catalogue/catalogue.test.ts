@@ -36,7 +36,7 @@ const able = {
   })),
   power: { driver: 'engine' as const, socket: '', containers: {} },
   client: { ssh: memoryTarget.nodes[0]?.ssh as never, address: '10.10.10.20' },
-  managementVm: { ssh: login },
+  managementVm: { ssh: login, addressPerNode: true },
   suite: { file: '/root/suite.bin', password: 'env:PASSWORD' },
   workload: { prefix: 'hw', perSecond: 10, cleanUp: 'keep' as const },
   businessVms: 'all',

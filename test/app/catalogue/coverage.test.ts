@@ -56,6 +56,16 @@ test('what a twin cannot prove says why, unless it was proven all the same', () 
   expect(coverageOf([here], scenarios, [step('pass')])).toMatchObject([{ state: 'proven' }])
 })
 
+test.each<[string, HistoryEvent[], string]>([
+  ['its scenario did not run', [], 'not run'],
+  ['its scenario stopped early', [step('fail', [])], 'not run'],
+  ['its scenario passed without it', [step('pass', [])], 'not provable here'],
+  ['the cluster is a twin', [{ t: 0, type: 'run', target: { twin: true } } as HistoryEvent], 'not provable here'],
+  ['it was asserted', [step('pass')], 'proven'],
+])('a row for some clusters only, if %s', (_, history, state) => {
+  expect(coverageOf([{ ...row, onlyOn: 'bonds' }], scenarios, history)).toMatchObject([{ state }])
+})
+
 test.each(acceptedSystems())(
   'each row of %s is covered by a scenario or says why not, and each scenario covers rows that there are',
   async system => {

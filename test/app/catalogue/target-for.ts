@@ -3,6 +3,7 @@ import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { variantFor } from '../../../app/targets/variant.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
+import type { ZstackTarget } from '../../../harness/systems/zstack/target.ts'
 import type { Target } from '../../../harness/target.ts'
 import { clusterOf, pair } from '../../systems/described/pair.ts'
 
@@ -19,5 +20,8 @@ export const complete = {
 export function targetFor(scenario: CatalogueEntry): Target {
   if (scenario.system === pair.system) return complete
   const twin = twinOf(scenario.system)
-  return twin.described(variantFor(twin, [scenario]))
+  const target = twin.described(variantFor(twin, [scenario]))
+  if (!scenario.needs.includes('address-per-node')) return target
+  // Every twin has a single subnet.
+  return { ...target, managementVm: { ...(target as ZstackTarget).managementVm, addressPerNode: true } } as ZstackTarget
 }

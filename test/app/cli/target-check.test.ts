@@ -177,6 +177,7 @@ test('a cluster that can do the most is told what it still lacks, by the keys of
       "business VMs that may be stopped (\`businessVms\`)",
       "commands that upgrade a node and print its version (\`upgrade\`)",
       "five nodes (\`nodes\`)",
+      "nodes in several subnets, with a VM address for each (\`managementVm.addressPerNode\`)",
       "the HA suite's installer on each node (\`suite\`)",
     ]
   `)
