@@ -1,5 +1,6 @@
 // Measures how long it takes to isolate a node and prove it, compared with plain nft and the same rules.
 import type { FaultContext } from '../harness/fault.ts'
+import type { Cut } from '../harness/faults/cut/firewall.ts'
 import { ruleset, nftTable } from '../harness/faults/cut/nft.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
 import { roles, type Bench } from './bench.ts'
@@ -27,6 +28,21 @@ export async function cut(bench: Bench, times = 20): Promise<Figure> {
 }
 
 async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ provenMs: number; nftMs: number }> {
+  const { provenMs, cut } = await isolateOnce(node, lease, bench)
+  const { asked, inForce } = await tableOn(
+    node,
+    { name: nftTable(lease, 'drop'), rules: ruleset(cut), lengthMs: 0 },
+    bench,
+  )
+  return { provenMs, nftMs: Number(inForce - asked) / 1e6 }
+}
+
+/** Isolates the node and heals it. The times start when its undo is armed. */
+export async function isolateOnce(
+  node: string,
+  lease: string,
+  bench: Bench,
+): Promise<{ injectedMs: number; provenMs: number; cut: Cut }> {
   let armedAt = 0
   const context: FaultContext = {
     ...bench,
@@ -38,6 +54,7 @@ async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ pro
   }
   const prepared = (await isolateKind.prepare?.(isolate(node).parameters, node, context)) ?? isolate(node).parameters
   await isolateKind.inject(prepared, node, context)
+  const injectedMs = performance.now() - armedAt
   const proof = await isolateKind.prove(prepared, node, context)
   const provenMs = performance.now() - armedAt
   await isolateKind.heal(prepared, node, context)
@@ -47,10 +64,5 @@ async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ pro
   if (!healed.proven) throw new Error(healed.why)
   const { direction, plan } = prepared
   if (!plan) throw new Error(`the links of ${node} are not known`)
-  const { asked, inForce } = await tableOn(
-    node,
-    { name: nftTable(lease, 'drop'), rules: ruleset({ lease, direction, manner: 'drop', plan }), lengthMs: 0 },
-    bench,
-  )
-  return { provenMs, nftMs: Number(inForce - asked) / 1e6 }
+  return { injectedMs, provenMs, cut: { lease, direction, manner: 'drop', plan } }
 }

@@ -6,6 +6,7 @@ import { listenForInterrupts } from '../app/run/interrupts.ts'
 import { twinOf } from '../app/targets/twins.ts'
 import { accessTo } from '../harness/systems/index.ts'
 import type { Bench } from './bench.ts'
+import { containerCut } from './container-cut.ts'
 import { cut } from './cut.ts'
 import { failover } from './failover.ts'
 import { figureTable, measured, type Figure, type Measured } from './figure.ts'
@@ -34,6 +35,7 @@ const parts: Record<string, () => Promise<Figure[]>> = {
     const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
     return [...(await onOneTwin()), ...own]
   },
+  containers: () => saying('partitions of a container', say, () => containerCut(say, signal)),
   workload: async () => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
   checker: () => saying('a million operations', say, () => millionOperations(signal)),
 }

@@ -1,4 +1,5 @@
 // The interfaces through which Haywire reaches a cluster: shells and consoles over SSH, power control and switch ports.
+import type { ProcessIdentity } from './host/process-identity.ts'
 import type { SshAccess, Target } from './target.ts'
 
 export interface CommandResult {
@@ -97,6 +98,34 @@ export interface Ports {
   mend(network: string, signal: AbortSignal): Promise<void>
 }
 
+/** What the container engine can do to a node beyond power control. */
+export interface Container {
+  /** Its PID 1 as this host knows it; undefined if it does not run. */
+  mainProcess(): Promise<ProcessIdentity | undefined>
+  /** Signals its PID 1. The restart policy stays in force. */
+  signalMain(signal: 'KILL' | 'STOP'): Promise<void>
+  /** Stops it as `docker stop` does. */
+  stop(): Promise<void>
+  cpuLimit(): Promise<CpuLimit>
+  limitCpu(limit: CpuLimit): Promise<void>
+  /** Counts a process of its sidecar against its own memory limit. */
+  adoptMemoryOf(pid: number): Promise<void>
+  /** What it has printed since that time, in ms since 1970. */
+  output(sinceMs: number): Promise<OutputLine[]>
+}
+
+/** As the engine stores it, with 0 for what is not set. The quota and its period are in µs. */
+export interface CpuLimit {
+  nanoCpus: number
+  quota: number
+  period: number
+}
+
+export interface OutputLine {
+  wallMs: number
+  text: string
+}
+
 export type Knock = 'accepts' | 'refuses' | 'silent'
 
 /** A machine that is not a node of the cluster: a service that it depends on, a client or a SIP endpoint. */
@@ -116,6 +145,8 @@ export interface Access<T extends Target = Target> {
   /** A root shell. Throws an AccessError of kind `missing` if the target has none. */
   root(node: string): Shell
   power(node: string): Power
+  /** Undefined unless the node is one of the user's containers. */
+  container?(node: string): Container | undefined
   /** The node's switch ports. Throws an AccessError of kind `missing` if the target has none. */
   ports(node: string): Ports
   /** A shell on a machine outside the cluster. Throws an AccessError of kind `missing` for an unknown name. */

@@ -1,7 +1,7 @@
 // Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
 import { quote, type Access, type Shell } from './access.ts'
 import { runHere, sayEnded } from './host/commands.ts'
-import { addressOf, type OwnCommand, type Target, type TargetNode } from './target.ts'
+import { dataNodesOf, hasContainers, addressOf, type OwnCommand, type Target, type TargetNode } from './target.ts'
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 const usualLimitMs = 180_000
@@ -49,6 +49,11 @@ export function introduced(node: Pick<TargetNode, 'name' | 'addresses'> | undefi
 /** The variables that tell a user's command which node it is for. */
 export function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Record<string, string> {
   return { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }
+}
+
+/** The variable that tells a client command where the nodes are, if they are containers: the file cannot say it. */
+export function clientVariables({ nodes }: Pick<Target, 'nodes'>): Record<string, string> {
+  return hasContainers({ nodes }) ? { HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') } : {}
 }
 
 export function nodeOf({ nodes }: Pick<Target, 'nodes'>, name: string): TargetNode | undefined {

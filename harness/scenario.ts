@@ -59,6 +59,12 @@ export const hostCrowded: ScenarioLimit = {
   real: { limit: 50, source: 'a remote cluster uses no CPU on the test host, so a wait means that probes run late' },
 }
 
+/** The same if the nodes are a user's containers, which run on this host as a twin's do. */
+export const hostCrowdedByContainers: ScenarioLimit = {
+  ...hostCrowded,
+  real: { limit: hostCrowded.limit, source: 'the containers put load on the test host' },
+}
+
 export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   /** its path without the extension: `system/file-name` */
   id: string

@@ -47,6 +47,27 @@ export interface RootAccess extends SshAccess {
   sudoPassword?: SecretRef
 }
 
+/** A node that is a container, once Haywire has attached to it. */
+export interface ContainerAccess {
+  /** the engine's socket */
+  socket: string
+  /** the container's full id; names and addresses may pass to other containers */
+  id: string
+  /** the main network comes first */
+  networks: ContainerNetwork[]
+  /** the image of Haywire's sidecars, and the id that labels them */
+  image: string
+  attachment: string
+}
+
+export interface ContainerNetwork {
+  name: string
+  address: string
+  gateway: string
+  /** the container asks for this address; otherwise the engine chooses one at each start */
+  fixed: boolean
+}
+
 export interface TargetNode {
   name: string
   /** a witness votes, but never serves and has no data */
@@ -57,13 +78,17 @@ export interface TargetNode {
   addresses: Record<string, string>
   /** the file gives no address, so the node's name stands in for it until a run has discovered it */
   discoverAddress?: true
-  /** the product's console */
-  ssh: SshAccess
+  /** the product's console; absent for a container */
+  ssh?: SshAccess
+  /** as the target file names it, until Haywire has attached to it. Its sidecar is its console and its root shell */
+  container?: { name: string } | { service: string } | ContainerAccess
   /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
   console: { entry?: string; prompt: string }
   /** a root shell; without one, scenarios that need it are skipped */
   root?: RootAccess
 }
+
+export type SshNode = TargetNode & { ssh: SshAccess }
 
 /** A driver from `harness/access/power/`, with its settings. */
 export interface PowerDriver {
@@ -128,6 +153,8 @@ export interface Target {
   /** true for a twin, which Haywire may break freely; a real cluster needs `--yes NAME` */
   twin: boolean
   nodes: TargetNode[]
+  /** the absolute path of the compose file whose services are the nodes */
+  compose?: string
   /** `blastRadius`: how much may be broken at once; unrestricted if absent */
   mayLose?: 'one node' | 'the service'
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
@@ -179,6 +206,19 @@ export interface Target {
 /** A node's main address: the one on the public network, or else its first. */
 export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
   return addresses.public ?? Object.values(addresses)[0] ?? ''
+}
+
+export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'container'>): boolean {
+  return root !== undefined || container !== undefined
+}
+
+/** Whether the nodes are a user's containers, which have sidecars instead of SSH. */
+export function hasContainers({ nodes }: Pick<Target, 'nodes'>): boolean {
+  return nodes.some(({ container }) => container !== undefined)
+}
+
+export function attachedContainerOf({ container }: Pick<TargetNode, 'container'>): ContainerAccess | undefined {
+  return container && 'id' in container ? container : undefined
 }
 
 /** The nodes that have data and may serve: all except the witnesses. */

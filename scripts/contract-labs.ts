@@ -1,5 +1,8 @@
-// Maps each test/on-cluster/NAME.contract.ts to the cluster that it runs on, fastest build first.
+// Maps each test/on-cluster/NAME.contract.ts to the cluster that it runs on, fastest build first. Those without
+// one start their own containers.
 export const contractLabs = {
+  containers: undefined,
+  vitest: undefined,
   plain: 'test/on-cluster/plain',
   systemd: 'test/on-cluster/plain',
   ssm: 'ssm-twin',

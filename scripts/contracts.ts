@@ -1,7 +1,7 @@
 // `npm run contracts`: runs the contract tests that need a cluster. `npm run contracts -- ssm` selects one cluster.
 import { contractLabs } from './contract-labs.ts'
 import { script } from './stages.ts'
-import { checkContracts, setUp } from './steps.ts'
+import { checkContracts, installTestPrograms, setUp } from './steps.ts'
 import { sum } from './summary.ts'
 
 const asked = process.argv.slice(2)
@@ -12,7 +12,7 @@ await script(async () => {
     process.stderr.write(`The contract tests run on: ${Object.keys(contractLabs).join(', ')}\n`)
     return { code: 2 }
   }
-  const unfit = await setUp(...labs.map(([, twin]) => twin))
+  const unfit = (await setUp(...labs.map(([, twin = contractLabs.plain]) => twin))) || (await installTestPrograms())
   if (unfit) return { code: unfit }
   let counts = sum()
   for (const [name, twin] of labs) counts = sum(counts, await checkContracts(name, twin))

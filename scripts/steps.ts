@@ -54,9 +54,12 @@ export async function checkUnits({ installed }: { installed: boolean }): Promise
 }
 
 /** Runs test/on-cluster/NAME.contract.ts on a new lab of that twin. */
-export function checkContracts(name: string, twin: string): Promise<Counts> {
+export function checkContracts(name: string, twin: string | undefined): Promise<Counts> {
   const vitest = ['vitest', 'run', '--config', 'test/on-cluster/vitest.config.ts', `${name}.contract.ts`]
-  return unitTests(`contracts of faults on ${name}`, ['node', 'scripts/with-lab.ts', twin, ...vitest])
+  return unitTests(`contracts of faults on ${name}`, [
+    ...(twin ? ['node', 'scripts/with-lab.ts', twin] : []),
+    ...vitest,
+  ])
 }
 
 /** The fleet's tests need PostgreSQL. If this machine has none, they use the one in the SSM twin's image. */

@@ -20,6 +20,7 @@ const packageOf = {
   ipmitool: 'ipmitool',
   ipmi_sim: 'openipmi',
   shellcheck: 'shellcheck',
+  'docker-compose': 'docker-compose',
 }
 
 /** Set by `npm test` once it has installed all of them. */

@@ -30,12 +30,12 @@ const withBrowser = ['expressway']
 
 /** The targets of the first stage with containers. */
 const neededFirst = [
-  ...new Set(Object.entries(contractLabs).flatMap(([name, twin]) => (withBrowser.includes(name) ? [] : twin))),
+  ...new Set(Object.entries(contractLabs).flatMap(([name, twin]) => (withBrowser.includes(name) ? [] : (twin ?? [])))),
   example.target,
 ]
-const neededLater = [...new Set([...Object.values(contractLabs), ...products, fencing.target])].filter(
-  target => !neededFirst.includes(target),
-)
+const neededLater = [
+  ...new Set([...Object.values(contractLabs).flatMap(twin => twin ?? []), ...products, fencing.target]),
+].filter(target => !neededFirst.includes(target))
 
 await script(async () => {
   // Image builds use one CPU, so the tests run at the same time. Each finishes even if the other fails.

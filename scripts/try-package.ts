@@ -40,7 +40,7 @@ try {
   await there`${installed} run ./scenarios/ssm/failover-and-failback.ts --plan`
 
   // Plain Node and TypeScript find every entry point and released path by the package's `exports`, with no hook.
-  const entries = Object.keys(entryPoints).map(name => `import '${name}'\n`)
+  const entries = [...Object.keys(entryPoints), 'haywire/vitest'].map(name => `import '${name}'\n`)
   await writeFile(join(folder, 'values.mjs'), entries.join('') + importsOfReleases({ withTypes: false }))
   await there`${process.execPath} values.mjs`
   await writeFile(join(folder, 'types.mts'), importsOfReleases({ withTypes: true }))

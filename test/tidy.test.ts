@@ -65,6 +65,7 @@ const mayImport: Record<string, string[]> = {
   'app/targets': ['app/input', 'app/catalogue', 'app/fleet', ...underApp],
   'app/scenario': ['app/catalogue', 'app/fleet', ...underApp],
   'app/run': ['app/scenario', 'app/targets', 'app/catalogue', 'app/fleet', ...underApp],
+  'app/vitest': ['app/run', 'app/scenario', 'app/targets', 'app/catalogue', ...underApp],
   'app/explore': ['app/run', 'app/scenario', 'app/targets', 'app/catalogue', ...underApp],
   'app/cli': [
     'app/input',

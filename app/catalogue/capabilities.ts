@@ -7,11 +7,11 @@ import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { targetReadings, systemOf } from '../../harness/systems/index.ts'
 import type { Capability } from '../../harness/systems/capability.ts'
-import type { Target } from '../../harness/target.ts'
+import { hasContainers, hasRootShell, type Target } from '../../harness/target.ts'
 
 const general: Record<string, Capability> = {
   'root-shell': {
-    has: target => target.nodes.every(node => node.root !== undefined),
+    has: target => target.nodes.every(hasRootShell),
     called: message('reason.root-shell-on-its-nodes', 'root shell (add `root` to each node)'),
   },
   nft: { has: target => target.capabilities.nft, called: 'nftables (add `capabilities.nft`)' },
@@ -25,8 +25,7 @@ const general: Record<string, Capability> = {
   },
   'impaired-links': {
     has: target =>
-      target.nodes.every(node => node.root !== undefined) &&
-      (target.netem === true || (target.capabilities.nft && hasPython(target))),
+      target.nodes.every(hasRootShell) && (target.netem === true || (target.capabilities.nft && hasPython(target))),
     called: 'way to add latency or packet loss (needs a root shell with netem, or with nft and Python)',
   },
   freezer: {
@@ -37,10 +36,13 @@ const general: Record<string, Capability> = {
   clocks: { has: target => target.clocks !== undefined, called: 'way to shift clocks (add `clocks`)' },
   'network-cards': { has: canTakeCards, called: 'removable network cards (twins only)' },
   python: { has: hasPython, called: 'Python 2.7 or newer on every node' },
-  quotas: { has: ({ quotas }) => quotas !== false, called: 'systemd resource limits on its nodes' },
+  quotas: {
+    has: target => target.quotas !== false || hasContainers(target),
+    called: 'systemd resource limits on its nodes',
+  },
   'own-memory': {
     has: ({ twin, ownMemory = !twin }) => ownMemory,
-    called: 'separate memory for each node',
+    called: target => (hasContainers(target) ? 'memory limit on each container' : 'separate memory for each node'),
   },
   recorder: {
     has: target => target.capabilities.recorder && hasPython(target),

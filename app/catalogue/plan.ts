@@ -43,7 +43,7 @@ function printTarget(target: Target, say: Say): void {
   const { name, twin, nodes, workload } = target
   const { described, allWrites } = systemOf(target)
   say(`target: ${name}, ${twin ? 'a test cluster in containers' : 'a real cluster'} (${described(target)})`)
-  say(`nodes: ${nodes.map(node => `${node.name} (${addressOf(node)})`).join(', ')}`)
+  say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
   if (!workload) return say('workload: none')
   const things = `${workload.perSecond} ${allWrites[0]?.thing ?? 'record'}s`
   const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'

@@ -19,6 +19,7 @@ import { healingOf } from '../run/healing.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { readTargetFile } from '../targets/target-file.ts'
 import { abandonedLabs, labDir, removeLab } from '../targets/twins.ts'
+import { readyForHealing, releaseAbandoned } from '../targets/containers/heal-containers.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -74,6 +75,7 @@ export async function healRuns(target: string | undefined, say: (line: string) =
       }),
     )
   for (const run of runs) reports.push(await healOne(run, say))
+  reports.push(...(await releaseAbandoned(name, say)))
   // Once a twin has no active fault, it is simply removed.
   const labs = (await abandonedLabs()).filter(lab => name === undefined || lab === name)
   for (const lab of labs) {
@@ -139,6 +141,10 @@ async function healFromFolder({ run, contextPath }: RegisteredRun, say: (line: s
     for (const text of await endOwners(journal)) say(`${run}: ${text}`)
     if (context.target.twin && !existsSync(labDir(context.target.name))) {
       say(`${run}: its twin ${context.target.name} was removed, so its faults are gone too`)
+      return await endProcesses({ journal, access, by: 'heal' }, { only: ({ node }) => node === undefined })
+    }
+    if (!(await readyForHealing(context.target))) {
+      say(`${run}: the containers of ${context.target.name} were removed, so their faults are gone too`)
       return await endProcesses({ journal, access, by: 'heal' }, { only: ({ node }) => node === undefined })
     }
     say(`${run}: healing the active faults in ${context.journalPath}`)

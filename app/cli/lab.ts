@@ -81,7 +81,7 @@ async function up(
       exitCodes.usage,
       `lab ${lab} already exists. Remove it with \`haywire lab down ${lab}\`, or choose another --name.`,
     )
-  if (options.asAppliance && twin.described().nodes.some(({ ssh }) => ssh.user === 'root'))
+  if (options.asAppliance && twin.described().nodes.some(({ ssh }) => ssh?.user === 'root'))
     throw new ExitError(exitCodes.usage, `--as-appliance does not work with ${name}: its administrator is root`)
   const { power = twin.powers[0] ?? 'engine' } = options
   if (!twin.powers.includes(power))

@@ -1,11 +1,7 @@
 // Performs one run with its lock, guardian, probes, scenarios and reports, and cleans up however it ends.
 import { messageOf } from '../../harness/text/error-text.ts'
-import { spawn, type ChildProcess } from 'node:child_process'
-import { once } from 'node:events'
-import { closeSync, openSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { codeEnding } from '../../harness/host/code-ending.ts'
 import type { Dashboard } from '../../reports/dashboard/serve.ts'
 import { writeReports } from '../../reports/index.ts'
 import { followLive } from '../../reports/terminal/live.ts'
@@ -19,19 +15,21 @@ import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
 import type { GoneOn } from '../../harness/history/history.ts'
 import { Journal, openLeases, type JournalLease } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
+import type { RunContext } from '../../harness/run-context.ts'
 import type { Target } from '../../harness/target.ts'
 import { beginRun, type BegunRun } from './begin.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
-import { projectRoot, versions } from '../project.ts'
+import { versions } from '../project.ts'
 import { endRun } from './end.ts'
 import { glossary } from './glossary.ts'
 import { guardianProgram } from './healing.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
-import type { FromRunner, ToRunner, WhileRunning } from './runner.ts'
+import type { FromRunner } from './runner.ts'
+import { startRunner, type Runner } from './start-runner.ts'
 import { headOf, unfinished, type RunResult, type ScenarioResult } from '../scenario/result.ts'
 
 export interface RunOptions {
@@ -64,6 +62,8 @@ export interface RunOptions {
   presenter?: Presenter
   /** the live dashboard */
   dashboard?: Dashboard
+  /** conducts the scenarios; the default is a child process that loads them from their files */
+  runner?(context: RunContext): Runner
   /** aborted by the first Ctrl-C: heal and stop */
   interrupted: AbortSignal
   /** aborted by the second: stop healing */
@@ -118,9 +118,9 @@ export async function runOnce(options: RunOptions): Promise<{
 
   const access = accessTo(target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
-  const runner = startRunner(contextPath, runDir)
+  const runner = options.runner?.(context) ?? startRunner(contextPath, runDir)
   const unused = (error: unknown): never => {
-    runner.process.kill('SIGKILL')
+    runner.kill()
     throw error
   }
   await using _lock = await holdCluster(context, access).catch(unused)
@@ -134,9 +134,8 @@ export async function runOnce(options: RunOptions): Promise<{
   })
   const shown = dashboard?.show({ runDir, clock, secrets: secretsOf(target), lasts: true })
   let left = scenarios.length
-  runner.process.on('message', (message: WhileRunning | FromRunner) => {
-    if (!('ended' in message)) return
-    live.ended(message.ended)
+  runner.onEnded(result => {
+    live.ended(result)
     left -= 1
     // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
@@ -260,38 +259,6 @@ function withRunProblems(
   return spoiled === undefined ? result : { ...result, spoiled }
 }
 
-interface Runner {
-  process: ChildProcess
-  ended: Promise<FromRunner>
-}
-
-/** The runner loads its code at once, but waits for `begin` until the guardian and the probes are ready. */
-function startRunner(contextPath: string, runDir: string): Runner {
-  const logPath = join(runDir, 'evidence', 'runner.log')
-  const log = openSync(logPath, 'a')
-  // In its own process group, the runner does not get the terminal's Ctrl-C. This process asks it to heal and stop.
-  const runner = spawn(process.execPath, [join(import.meta.dirname, `runner${codeEnding}`), contextPath], {
-    cwd: projectRoot,
-    detached: true,
-    stdio: ['ignore', log, log, 'ipc'],
-  })
-  closeSync(log)
-  let answer: FromRunner | undefined
-  runner.on('message', (message: WhileRunning | FromRunner) => {
-    if ('results' in message) answer = message
-  })
-  const ended = once(runner, 'exit').then(
-    ([code, killedBy]) =>
-      answer ?? {
-        results: [],
-        errors: [
-          `the runner exited with ${(killedBy as string | null) ?? `exit code ${String(code)}`}; its log: ${logPath}`,
-        ],
-      },
-  )
-  return { process: runner, ended }
-}
-
 /** Starts the guardian and the probes. If one fails to start, the other is stopped. */
 async function startWatchers(
   contextPath: string,
@@ -310,12 +277,10 @@ async function startWatchers(
 }
 
 async function runScenarios(
-  { process: runner, ended }: Runner,
+  { tell, kill: abandon, ended }: Runner,
   { presenter, interrupted, abandoned }: Pick<RunOptions, 'presenter' | 'interrupted' | 'abandoned'>,
 ): Promise<FromRunner> {
-  const tell = (message: ToRunner): void => void (runner.connected && runner.send(message))
   const interrupt = (): void => tell('interrupt')
-  const abandon = (): void => void runner.kill('SIGKILL')
   const goOn = (by: GoneOn): void => tell({ goOn: by })
   presenter?.on('go on', goOn)
   interrupted.addEventListener('abort', interrupt, { once: true })

@@ -2,7 +2,8 @@
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
-import { limitsFor, hostCrowded, type Scenario } from '../../harness/scenario.ts'
+import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario.ts'
+import { hasContainers } from '../../harness/target.ts'
 import { checksOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
@@ -14,7 +15,8 @@ export function announce(
   steadyMs: number,
 ): { promises: string[]; bounds: LimitValues } {
   const { target, without } = context
-  const common = { hostCrowdedMs: hostCrowded, ...recoveryWatchOf(target, scenario)?.limits }
+  const hostCrowdedMs = hasContainers(target) ? hostCrowdedByContainers : hostCrowded
+  const common = { hostCrowdedMs, ...recoveryWatchOf(target, scenario)?.limits }
   const { bounds, boundSources } = limitsFor({ bounds: { ...common, ...scenario.bounds } }, target)
   const unseen = unseenOn(target, scenario)
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))

@@ -64,9 +64,11 @@ export async function inspectTarget(
   }
   try {
     const findings = await Promise.all([
-      ...target.nodes.flatMap(({ name: node, root }) => [
+      ...target.nodes.flatMap(({ name: node, root, container }) => [
         inspect({ what: 'console', node }, async signal => (await introduce(access, node, signal)).role),
-        ...(root ? [inspect({ what: 'root', node }, signal => inspectRoot(target, access, node, signal))] : []),
+        ...((root ?? container)
+          ? [inspect({ what: 'root', node }, signal => inspectRoot(target, access, node, signal))]
+          : []),
         ...(target.power ? [inspect({ what: 'power', node }, signal => inspectPower(access.power(node), signal))] : []),
       ]),
       ...(page ? [inspect({ what: 'pages' }, signal => page(target, browser, signal))] : []),

@@ -18,7 +18,7 @@ export function runsOnLab(lab: string): RegisteredRun[] {
   const key = hostKeyOf(labDir(lab))
   return registeredRuns().filter(
     ({ contextPath }) =>
-      existsSync(contextPath) && readRunContext(contextPath).target.nodes.every(({ ssh }) => ssh.hostKey === key),
+      existsSync(contextPath) && readRunContext(contextPath).target.nodes.every(({ ssh }) => ssh?.hostKey === key),
   )
 }
 

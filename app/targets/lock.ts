@@ -8,6 +8,7 @@ import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { hasRootShell } from '../../harness/target.ts'
 
 interface Holder {
   run: string
@@ -64,7 +65,7 @@ export async function holdCluster(
     rmSync(path, { force: true })
   }
   try {
-    for (const node of target.nodes.filter(({ root }) => root))
+    for (const node of target.nodes.filter(hasRootShell))
       await holdNode(
         access.root(node.name),
         node.name,

@@ -1,4 +1,5 @@
 // Opens a target: starts a twin on this machine, or connects to a real cluster.
+import { stringify } from 'yaml'
 import { joinEngine } from '../../harness/engine/share.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import type { Target } from '../../harness/target.ts'
@@ -6,11 +7,12 @@ import type { Defect } from '../catalogue/defect.ts'
 import { withFullPowerControl } from '../catalogue/capabilities.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { heldEpoch } from '../fleet/held.ts'
-import { readTargetFile } from './target-file.ts'
+import { readTargetFile, readTargetText } from './target-file.ts'
 import { variantFor } from './variant.ts'
 import { findTwin, twinOf } from './twins.ts'
 import { requireFree } from './lock.ts'
 import { requireReachable } from './reachable.ts'
+import { attach } from './containers/attach.ts'
 
 export interface UpOptions {
   defects: Defect[]
@@ -54,22 +56,36 @@ export function openTarget(name: string, demonstration?: string): OpenTarget {
       described: twin.described(demonstration),
       up: options => twin.up({ ...options, demonstration }),
     }
-  const real = withFullPowerControl(readTargetFile(name))
+  const real = readTargetFile(name)
   if (demonstration !== undefined)
     throw new ExitError(exitCodes.usage, '--variant applies only to twins, not to a target file')
+  return openReal(name, real)
+}
+
+/** Opens what a target file at `path` would describe if it had this content. */
+export function openContent(content: object, path: string): OpenTarget {
+  const real = readTargetText(Buffer.from(stringify(content)), path)
+  return openReal(real.name, real)
+}
+
+function openReal(name: string, written: Target): OpenTarget {
+  const real = withFullPowerControl(written)
   return {
     name,
     system: real.system,
     real,
     described: real,
-    async up({ signal, wanted = [] }) {
+    async up({ say, signal, wanted = [] }) {
       joinEngine()
       requireFree(real.name, heldEpoch(real.name))
-      return {
-        target: await requireReachable(real, { power: wanted.includes('power'), signal }),
-        async down() {
-          /* a real cluster stays as it is */
-        },
+      // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
+      const attached = await attach(real, { say, signal })
+      const down = async (): Promise<void> => attached[Symbol.asyncDispose]()
+      try {
+        return { target: await requireReachable(attached.target, { power: wanted.includes('power'), signal }), down }
+      } catch (error) {
+        await down()
+        throw error
       }
     },
   }

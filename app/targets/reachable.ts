@@ -2,7 +2,7 @@
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
-import type { Hazard, Target } from '../../harness/target.ts'
+import { hasRootShell, type Hazard, type Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 import { requireJumpHostsOutside } from './jump-hosts.ts'
@@ -40,7 +40,7 @@ export async function requireReachable(
   try {
     for (const node of target.nodes) {
       await reach(node.name, () => access.console(node.name).run(consoleLook, { timeoutMs: loginLimitMs, signal }))
-      if (!node.root) continue
+      if (!hasRootShell(node)) continue
       programs.push(await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot))
       hazards.push(...(await reach(node.name, () => hazardsOn(node.name, access, signal), withoutRoot)))
     }

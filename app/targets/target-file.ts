@@ -4,6 +4,8 @@ import { dirname, resolve } from 'node:path'
 import { stringify } from 'yaml'
 import { z } from 'zod'
 import { allTwins } from '../../containers/index.ts'
+import { namesContainers } from '../../harness/systems/described/container-schema.ts'
+import { containerTargetSchema } from '../../harness/systems/described/target-schema.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
@@ -43,7 +45,15 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   const { value: outline } = documentContentOf(source, outlineFormat)
   const read = readAs(source, formatFor(outline), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
-  return withModuleFound(read.value, path)
+  return withModuleFound(withComposeFound(read.value, path), path)
+}
+
+/** The path of a compose file is relative to the target file. */
+function withComposeFound(target: Target, path: string): Target {
+  if (target.compose === undefined) return target
+  const compose = resolve(dirname(path), target.compose)
+  if (statSync(compose, { throwIfNoEntry: false })?.isFile()) return { ...target, compose }
+  throw new ExitError(exitCodes.usage, `${path}: \`compose\` is ${compose}, which is not a file`)
 }
 
 /** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */
@@ -79,7 +89,8 @@ function formatFor(content: unknown): Format<Target> {
   const labels = Object.keys(words)
   // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
   // have lost that reading, for example together with its root shell.
-  const schema = targetSchema.superRefine((target, context) => {
+  const isOfContainers = name === 'described' && namesContainers(content)
+  const schema = (isOfContainers ? containerTargetSchema : targetSchema).superRefine((target, context) => {
     for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
       context.addIssue({
         code: 'custom',

@@ -72,7 +72,7 @@ export function clusterTwin(
         ({ name, host, port, node }) =>
           `endpoint ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
       ),
-      ...up.nodes.map(({ name, ssh }) => `shell    ssh -i ${key} ${ssh.user}@${ssh.host}   # ${name}`),
+      ...up.nodes.map(({ name, ssh }) => `shell    ssh -i ${key} ${ssh?.user}@${ssh?.host}   # ${name}`),
       ...fence.describe(address => readdressed(address, target, addressesOf(up))),
     ],
   }

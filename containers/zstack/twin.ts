@@ -106,7 +106,7 @@ function describeTarget(target: ZstackTarget, { key, password }: { key: string; 
   return [
     `web UI   ${managementVm.ui}   user ${managementVm.username}, password ${password}`,
     `API      ${managementVm.api}/zstack/v1`,
-    ...nodes.map(({ name, ssh }) => `console  ssh -i ${key} root@${ssh.host}   # ${name}: zsha status`),
+    ...nodes.map(({ name, ssh }) => `console  ssh -i ${key} root@${ssh?.host}   # ${name}: zsha status`),
     ...describeBmcs(target),
   ]
 }

@@ -11,7 +11,7 @@ import {
   type Shell,
 } from '../access.ts'
 import { note } from '../steps/notes.ts'
-import type { SshAccess, Target, TargetNode } from '../target.ts'
+import type { SshAccess, SshNode, Target } from '../target.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './login-shell.ts'
 import { notedShell } from './noted-shell.ts'
@@ -45,7 +45,7 @@ export function openAccess<T extends Target>(
   const shells = new Map<string, Shell>()
   const powers = new Map<string, Power>()
 
-  function node(name: string): TargetNode {
+  function node(name: string): SshNode {
     const found = target.nodes.find(candidate => candidate.name === name)
     if (!found)
       throw new AccessError(
@@ -53,7 +53,8 @@ export function openAccess<T extends Target>(
         `the target ${target.name} has no node ${name}; its nodes are: ` +
           target.nodes.map(({ name }) => name).join(', '),
       )
-    return found
+    if (!found.ssh) throw new AccessError('missing', `the target ${target.name} has no SSH login for ${name}`)
+    return { ...found, ssh: found.ssh }
   }
 
   function connection(name: string, to: SshAccess): Transport {

@@ -65,21 +65,23 @@ export async function removeFrom(
 
 /**
  * A running engine, if there is one; starts nothing. Throws `EngineUnfit` if the engine that it finds cannot run a
- * twin, or if the user chose one that does not answer, other than Haywire's own.
+ * twin, or if the user chose one that does not answer, other than Haywire's own. `explain` words that for another use.
  */
-export async function findEngine(): Promise<Engine | undefined> {
+export async function findEngine(explain?: (engine: string, reason: string) => string): Promise<Engine | undefined> {
   const own = privateSocket()
   for (const candidate of candidates({ environment: process.env, readFile: readIfThere })) {
     const socket = socketOf(candidate.host)
-    if (!socket) throw elsewhere(candidate)
+    const called = `the container engine at ${candidate.host} (${candidate.from})`
+    if (!socket) throw explain ? new EngineUnfit(explain(called, 'it is not on this host')) : elsewhere(candidate)
     const info = await ask(socket)
     if (info) {
       const reason = unfitReason(info, { kernel: release() })
       if (reason)
         throw new EngineUnfit(
-          `the container engine at ${candidate.host} (${candidate.from}) cannot run a twin: ${reason}. ` +
-            'Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; ' +
-            `with unix://${own}, Haywire starts its own`,
+          explain?.(called, reason) ??
+            `${called} cannot run a twin: ${reason}. ` +
+              'Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; ' +
+              `with unix://${own}, Haywire starts its own`,
         )
       return new Engine(socket)
     }

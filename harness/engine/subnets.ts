@@ -57,14 +57,14 @@ export function hostOf(subnet: string, host: number): string {
   return subnet.replace(/\.0\/24$/, `.${host}`)
 }
 
-function rangeOf(subnet: string): { from: number; to: number } {
+export function rangeOf(subnet: string): { from: number; to: number } {
   const [address = '', bits = '32'] = subnet.split('/')
   const size = 2 ** (32 - Number(bits))
   const from = Math.floor(numberOf(address) / size) * size
   return { from, to: from + size - 1 }
 }
 
-function numberOf(address: string): number {
+export function numberOf(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
 }
 

@@ -38,7 +38,7 @@ export function engineDisconnect(node: NodeLike, from: string[]): Fault<EngineDi
 
 /** Only a container engine can remove network cards. */
 export function canTakeCards({ power }: Pick<Target, 'power'>): boolean {
-  return power?.driver === 'engine'
+  return power?.driver === 'engine' && !power.sidecars
 }
 
 export const engineDisconnectKind: FaultKind<EngineDisconnect> = {

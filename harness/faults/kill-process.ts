@@ -6,6 +6,7 @@ import { eventually } from '../time/eventually.ts'
 import { limited } from '../time/deadline.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
+import { alsoInContainers, type KilledInContainer } from './main-process.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
 import { processesOf, runningService, runsAs, sayService, signalAll, stillThere, type Service } from './processes.ts'
 
@@ -16,7 +17,7 @@ const roundsMax = 10
 /** The node may have been fenced since the kill. This query is only informative and must not delay healing. */
 const sampleTimeoutMs = 3000
 
-interface KillProcess {
+interface KillProcess extends KilledInContainer {
   names: string[]
   /** only the processes that have this among their arguments */
   argument?: string
@@ -54,7 +55,7 @@ export function killProcessWith(node: NodeLike, argument: string, ...names: stri
   }
 }
 
-export const killProcessKind: FaultKind<KillProcess> = {
+export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProcess>({
   name: 'kill-process',
   what: 'Kills a service on a node with SIGKILL.',
   details:
@@ -140,7 +141,7 @@ export const killProcessKind: FaultKind<KillProcess> = {
     found?.service.unit
       ? `as root on ${node}: systemctl start ${found.service.unit.id}, if it should run there`
       : `nothing to undo on ${node}; the cluster restarts its own services`,
-}
+})
 
 /** Haywire does not start what a boot would not start, because the cluster manager may have moved it on purpose. */
 async function leftToCluster(service: Service, node: string, context: FaultContext): Promise<Proof> {

@@ -13,6 +13,9 @@ import time
 MIB = 2 ** 20
 LARGE, SMALL = 64 * MIB, 4 * MIB
 FILLING = b'\1' * SMALL
+# In a sidecar, the control groups are those of the node's container.
+OF_NODE = os.environ.get('HAYWIRE_CGROUPS')
+GROUPS = OF_NODE or '/sys/fs/cgroup'
 IN_CONTAINERS = ('/.dockerenv', '/run/.containerenv', '/run/systemd/container')
 
 
@@ -35,12 +38,12 @@ def cached(group, prefix):
 
 def of_groups(most):
     """Of the control groups that this process is in, those that have a limit."""
-    for line in open('/proc/self/cgroup'):
+    for line in open('/proc/%s/cgroup' % (1 if OF_NODE else 'self')):
         _, controllers, path = line.rstrip('\n').split(':', 2)
         if 'memory' in controllers.split(','):
-            root, limit, usage, prefix = '/sys/fs/cgroup/memory', 'limit_in_bytes', 'usage_in_bytes', 'total_'
+            root, limit, usage, prefix = GROUPS + '/memory', 'limit_in_bytes', 'usage_in_bytes', 'total_'
         elif controllers == '':
-            root, limit, usage, prefix = '/sys/fs/cgroup', 'max', 'current', ''
+            root, limit, usage, prefix = GROUPS, 'max', 'current', ''
         else:
             continue
         while True:
@@ -83,10 +86,18 @@ def hold(percent, keeper):
             time.sleep(0.05)
 
 
+def memory_group(pid):
+    groups = dict(line.split(':', 2)[1:] for line in open('/proc/%s/cgroup' % pid))
+    return groups.get('memory') or groups.get('')
+
+
 def keep(percent):
     """Others may need memory faster than it is given back. The kernel ends who holds it then, and another one follows."""
     with open('/proc/self/oom_score_adj', 'w') as score:
         score.write('1000')
+    # Until Haywire has moved this process into the node's group, it would take the host's memory.
+    while OF_NODE and memory_group('self') != memory_group(1):
+        time.sleep(0.05)
     keeper = os.getpid()
     while os.fork():
         if os.wait()[1] != signal.SIGKILL:

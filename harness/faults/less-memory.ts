@@ -5,9 +5,10 @@ import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
 import { python, requirePython } from '../python.ts'
-import { eventually } from '../time/eventually.ts'
+import { type PollResult, eventually } from '../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from './neighbour.ts'
 import { asRoot, proofOf, type NodeAccess } from './on-node.ts'
+import { findProcessScript } from './own-program.ts'
 
 /** In ms. Every page has to be written once; on an overloaded host, 150 MiB took 24 s. */
 const startsMs = 60_000
@@ -71,7 +72,20 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     return { percent, totalMiB }
   },
 
-  inject: ({ percent }, node, context) => beginNeighbour(program, [percent], node, context),
+  async inject({ percent }, node, context) {
+    await beginNeighbour(program, [percent], node, context)
+    const container = context.access.container?.(node)
+    if (!container) return
+    const observe = async (): Promise<PollResult<number>> => {
+      const pid = Number(await asRoot(node, findProcessScript(context.lease), context))
+      return { value: pid, satisfied: pid > 0, observed: 'it has not started' }
+    }
+    const started = await eventually('the load process runs', observe, {
+      within: `${startsMs}ms`,
+      signal: context.signal,
+    })
+    await container.adoptMemoryOf(started.value)
+  },
 
   prove({ percent, totalMiB = 0 }, node, context) {
     const mostMiB = toLeaveMiB({ percent, totalMiB }) * slack

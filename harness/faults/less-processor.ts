@@ -4,6 +4,7 @@ import type { Fault, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from './armed-undo.ts'
+import { orByEngine } from './container-cpu.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
 
@@ -38,10 +39,12 @@ export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle>
   }
 }
 
-export const lessProcessorKind: FaultKind<CpuThrottle> = {
+export const lessProcessorKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
   name: 'less-processor',
   what: 'CPU throttling: limits all services of a node to a share of one CPU.',
-  details: `Sets a systemd CPU quota on ${slice}. Shells and virtual machines are in other slices and not affected.`,
+  details:
+    `Sets a systemd CPU quota on ${slice}. Shells and virtual machines are in other slices and not affected. ` +
+    "If the node is one of the user's containers, the engine sets the quota.",
   effect: () => 'hurt',
   needs: ['root-shell', 'quotas'],
 
@@ -122,7 +125,7 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = {
 
   undo: (_parameters, node, lease) =>
     `as root on ${node}: systemctl set-property --runtime ${slice} ${property}=; ${disarmByHand(lease)}`,
-}
+})
 
 /** Also removes the drop-in files, so that nothing is left behind. */
 const end = `systemctl set-property --runtime ${slice} ${property}=

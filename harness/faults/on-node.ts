@@ -17,7 +17,7 @@ export const serviceWithin: Duration = '100s'
 
 /** All that a command on a node needs. */
 export interface NodeAccess {
-  access: Pick<Access, 'root'>
+  access: Pick<Access, 'root' | 'container'>
   signal: AbortSignal
 }
 

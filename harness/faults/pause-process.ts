@@ -83,6 +83,8 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
       // The service may be what carries our session, such as a VPN client.
       if (round === 0) await applyWithRollback(node, { apply, undo: goOn(lease), describeUndo }, context)
       else await asRoot(node, `${onlyIfArmed(lease)}\n${apply}`, context)
+      // PID 1 ignores SIGSTOP from its own namespace, but not SIGCONT.
+      if (next.some(({ pid }) => pid === 1)) await context.access.container?.(node)?.signalMain('STOP')
       const known = await recorded(lease, node, context)
       // Catch the processes that were forked while the others were being stopped.
       next = (await processesOf(found.service, node, context)).filter(

@@ -75,7 +75,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
       return { value: power, satisfied: power === 'on' && knock === 'accepts', observed }
     }
     return proofOf(
-      eventually(`${node} is on, and its SSH server runs`, observe, {
+      eventually(`${node} is on, and its ${access.container?.(node) ? 'sidecar' : 'SSH server'} runs`, observe, {
         within: `${bootLimitMs(access.target)}ms`,
         every: '100ms',
         signal,
@@ -102,5 +102,6 @@ async function inspect(
       ),
     access.knock(node, { withinMs, signal }),
   ])
-  return { power, knock, observed: `power is ${power}${why}, the SSH port ${says[knock]}` }
+  const asked = access.container?.(node) ? 'its sidecar' : 'the SSH port'
+  return { power, knock, observed: `power is ${power}${why}, ${asked} ${says[knock]}` }
 }

@@ -143,6 +143,8 @@ interface Matches {
   processes: SeenProcess[]
   /** the PIDs of our own shell and its ancestors */
   ourselves: Set<number>
+  /** PID 1 can be signalled from outside */
+  isContainer: boolean
 }
 
 /** The undo timers, fault programs and flight recorders: `services: [python3]` does not mean them. */
@@ -180,12 +182,17 @@ ${argument === undefined ? '' : `grep -lsF -- ${quote(argument)} /proc/[0-9]*/cm
   return {
     processes: found.map(({ parent: _parent, groups: _groups, ...process }) => process),
     ourselves: lineage(all, self),
+    isContainer: context.access.container?.(node) !== undefined,
   }
 }
 
-function safeToSignal({ names, unit }: Service, { processes, ourselves }: Matches, node: string): SeenProcess[] {
+function safeToSignal(
+  { names, unit }: Service,
+  { processes, ourselves, isContainer }: Matches,
+  node: string,
+): SeenProcess[] {
   const service = `${sayService({ names })} on ${node}`
-  if (processes.some(({ pid }) => pid === 1))
+  if (!isContainer && processes.some(({ pid }) => pid === 1))
     throw new Error(`${service} is PID 1, which cannot be killed or paused from inside the node`)
   const fatal = processes.find(({ pid }) => ourselves.has(pid))
   if (fatal)

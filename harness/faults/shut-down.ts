@@ -27,11 +27,13 @@ export function shutDown(node: NodeLike): Fault<ShutDown> {
 export const shutDownKind: FaultKind<ShutDown> = {
   ...powerOffKind,
   name: 'shut-down',
-  what: 'Shuts a node down gracefully (systemctl poweroff).',
+  what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',
   details: 'The node stays off until healing powers it on.',
   needs: ['power', 'root-shell'],
 
   async inject(_parameters, node, { access, signal }) {
+    const container = access.container?.(node)
+    if (container) return container.stop()
     // The connection may be closed before the command has ended.
     const ended = await access
       .root(node)

@@ -7,6 +7,7 @@ import type { Evidence, HistoryWriter } from '../history/history.ts'
 import { fatalPatternIn, errorPriority, type LogLine, type LogLists, type ProductLog, type RawLine } from '../logs.ts'
 import type { Target } from '../target.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
+import { containerRoot, withOutput } from './container-output.ts'
 import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
@@ -145,7 +146,9 @@ export class ProductLogs {
   }
 
   async #read(node: string, more: { since?: Mark }, signal: AbortSignal): Promise<string> {
-    const { units, identifiers, files } = this.#product
+    const { units, identifiers } = this.#product
+    const container = this.#access.container?.(node)
+    const files = this.#product.files.map(path => (container ? `${containerRoot}${path}` : path))
     const script = scriptOnNode('logs.py')
     const shell: Shell = this.#access.root(node)
     const { code, stdout, stderr } = await shell.run(
@@ -153,7 +156,7 @@ export class ProductLogs {
       { stdin: script, signal, timeoutMs: limitMs },
     )
     if (code !== 0) throw new Error(stderr.trim().split('\n').at(-1) ?? `exit code ${code}`)
-    return stdout
+    return container ? withOutput(stdout, container, more.since) : stdout
   }
 
   #onEach<T>(work: (node: string) => Promise<T>): Promise<T[]> {

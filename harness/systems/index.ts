@@ -1,4 +1,5 @@
 // The registry of systems, and of every kind of fault that may have to be healed from a journal.
+import { throughContainers } from '../access/container/index.ts'
 import { openAccess } from '../access/index.ts'
 import type { Access } from '../access.ts'
 import { KeptBrowser } from '../access/browser.ts'
@@ -6,7 +7,7 @@ import type { FaultContext, FaultKind } from '../fault.ts'
 import { formerVersionKind } from '../faults/former-version.ts'
 import { generalFaults } from '../faults/index.ts'
 import { defaultTimeoutMs } from '../scenario.ts'
-import type { Target } from '../target.ts'
+import { hasContainers, type Target } from '../target.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import type { Writer } from '../workload/workload.ts'
 import { described } from './described/system.ts'
@@ -46,7 +47,8 @@ export async function writerFor(target: Target, access: Access): Promise<Writer>
 /** Access to the target's nodes and to the machines around them. */
 export function accessTo(target: Target): Access {
   const { machines, answersEnd, unixLogin } = systemOf(target)
-  return openAccess(target, { machines: machines(target), answersEnd, unixLogin })
+  const access = openAccess(target, { machines: machines(target), answersEnd, unixLogin })
+  return hasContainers(target) ? throughContainers(access) : access
 }
 
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(

@@ -6,7 +6,7 @@ import { formerVersion } from '../faults/former-version.ts'
 import { downgrade, upgrade, versionOf } from '../faults/upgrade.ts'
 import type { Lease } from '../leases/lease.ts'
 import { message } from '../message.ts'
-import { dataNodesOf, type OwnUpgrade, type Target } from '../target.ts'
+import { hasRootShell, dataNodesOf, type OwnUpgrade, type Target } from '../target.ts'
 import { othersThan } from './any-cluster.ts'
 import type { Capability } from './capability.ts'
 import type { BasicDriver, ClusterDriver, Upgrades } from './scenario-context.ts'
@@ -84,9 +84,7 @@ function howOn({ name, upgrade }: Target): OwnUpgrade {
 /** For a product with no built-in upgrade procedure. `consoleIsShell`: its administrator's login is a shell. */
 export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}): Capability<T> {
   const canRun = ({ upgrade, nodes }: Target): boolean =>
-    consoleIsShell ||
-    nodes.every(({ root }) => root) ||
-    Object.values(upgrade ?? {}).every(part => typeof part !== 'string')
+    consoleIsShell || nodes.every(hasRootShell) || Object.values(upgrade ?? {}).every(part => typeof part !== 'string')
   return {
     has: target => target.upgrade !== undefined && 'command' in target.upgrade && canRun(target),
     called: target =>

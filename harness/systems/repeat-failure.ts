@@ -2,7 +2,7 @@
 import type { Cluster } from '../cluster.ts'
 import { room, roomOf } from '../probes/node-state.ts'
 import type { Story } from '../steps/story.ts'
-import type { Target } from '../target.ts'
+import { hasRootShell, type Target } from '../target.ts'
 
 /**
  * Repeats a failover and its heal, for the check `last-failover-is-like-the-first`:
@@ -20,7 +20,7 @@ export async function repeatFailure<T extends Target>(
   { cluster, story }: { cluster: Cluster<T>; story: Story },
   turn: (index: number) => Promise<void>,
 ): Promise<void> {
-  const measured = cluster.target.nodes.filter(({ root }) => root !== undefined)
+  const measured = cluster.target.nodes.filter(hasRootShell)
   for (let index = 0; index < times; index += 1) {
     await turn(index)
     for (const { name } of measured)

@@ -6,7 +6,7 @@ import { machineOf, powerSchema } from '../access/power/index.ts'
 import { folder } from '../access/power/own-command.ts'
 import { secretRef } from '../access/secrets.ts'
 import { longestMs, tooLong } from '../time/duration.ts'
-import type { Target, TargetNode } from '../target.ts'
+import type { SshNode, Target } from '../target.ts'
 import { hostKey, rootAccess, ssh, withRootLogin } from './ssh-schema.ts'
 
 export { hostKey, secretRef, ssh }
@@ -96,7 +96,7 @@ export function nodes({
     })
 }
 
-type Node = Pick<TargetNode, 'name' | 'addresses' | 'ssh' | 'console' | 'root'>
+type Node = Pick<SshNode, 'name' | 'addresses' | 'ssh' | 'console' | 'root'>
 
 /** Each duplicate, with the first item that has the same key. The usual cause is a line copied and not edited. */
 function alike<T>(all: readonly T[], keyOf: (one: T) => string | undefined): [T, T, string][] {

@@ -8,6 +8,7 @@ import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { currentPath } from '../../input/renamed.ts'
+import { attach } from '../../targets/containers/attach.ts'
 import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
 import { locatedIfReachable } from '../../targets/reachable.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
@@ -35,9 +36,11 @@ async function check(
   file: string,
   { json = false, accept = false }: { json?: boolean; accept?: boolean },
 ): Promise<void> {
-  const target = await locatedIfReachable(readTargetFile(file))
-  await requireKnownLimits(Object.keys(target.bounds), target.system)
+  const written = await locatedIfReachable(readTargetFile(file))
+  await requireKnownLimits(Object.keys(written.bounds), written.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
+  await using attached = await attach(written, { say: print, signal: new AbortController().signal })
+  const { target } = attached
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),
     signal: new AbortController().signal,

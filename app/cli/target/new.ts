@@ -14,6 +14,7 @@ import { collect } from '../options.ts'
 import { Answers } from './answers.ts'
 import { askAt, type Asker } from './ask.ts'
 import { describeFinding } from './check.ts'
+import { newFromCompose } from './from-compose.ts'
 import { meetInventory, type InventoryOptions } from './inventory.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
 import { askPower } from './power.ts'
@@ -25,6 +26,7 @@ import { tryOut } from './try-out.ts'
 interface NewOptions extends NodeOptions, InventoryOptions {
   system?: string
   name?: string
+  compose?: string
   set: string[]
   workload?: boolean
   yes?: boolean
@@ -43,6 +45,7 @@ export function newCommand(): Command {
       collect,
       [],
     )
+    .option('--compose <file>', 'the nodes are services of this compose file; --node SERVICE chooses them')
     .option('--inventory <path>', 'take the nodes and their logins from an Ansible inventory')
     .option('--group <name>', 'take only this group of the inventory')
     .option('--user <user>', 'the SSH user')
@@ -82,11 +85,15 @@ export async function newTarget(
       exitCodes.usage,
       '--group needs --inventory, which replaces --node, --host-key, --login and --console',
     )
-  const system = await askSystem(answers, options.system ?? (inventory && 'described'))
+  const system = await askSystem(answers, options.system ?? ((inventory ?? options.compose) && 'described'))
   const usual = file === undefined ? `my-${system.name}` : basename(file, extname(file))
   const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
   const path = file ?? `${name}.yaml`
   await requireRoom(path, options, asker)
+  if (options.compose !== undefined) {
+    if (system.name !== 'described') throw new ExitError(exitCodes.usage, '--compose needs --system described')
+    return newFromCompose({ file: options.compose, services: options.node, name, path }, answers, say)
+  }
   for (const [key, value] of Object.entries({ name, system: system.name, blastRadius: 'single-node' }))
     if (answers.get(key) === undefined) answers.set(key, value)
   const askOwn = async (

@@ -3,7 +3,7 @@ import { ExitError, exitCodes } from '../../exit.ts'
 import { explainError } from '../../targets/inspect.ts'
 import { describePrograms, inspectAsRoot } from '../../targets/inspect-as-root.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { RootAccess, Target, TargetNode } from '../../../harness/target.ts'
+import type { RootAccess, SshNode, Target, TargetNode } from '../../../harness/target.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import { loginOf } from './login.ts'
@@ -20,7 +20,7 @@ export async function findRoot(
   say: (line: string) => void,
 ): Promise<void> {
   if (asked === 'none') return
-  const nodes = answers.get('nodes') as TargetNode[]
+  const nodes = answers.get('nodes') as SshNode[]
   for await (const way of waysToRoot(answers, asked)) {
     const withRoot = nodes.map(node => {
       const { host, port, hostKey } = node.ssh
@@ -50,7 +50,7 @@ export async function detectCapabilities(
 }
 
 async function* waysToRoot(answers: Answers, asked: string | undefined): AsyncGenerator<Way> {
-  const [first] = answers.get('nodes') as TargetNode[]
+  const [first] = answers.get('nodes') as SshNode[]
   if (!first) return
   const { host: _host, port: _port, hostKey: _hostKey, ...login } = first.ssh
   const root = { user: 'root', key: 'root_password', answers }

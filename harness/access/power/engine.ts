@@ -32,11 +32,14 @@ const schema = z.strictObject({
   containers: z.record(z.string(), z.string()),
 })
 
-export type EngineSettings = z.infer<typeof schema>
+export type EngineSettings = z.infer<typeof schema> & {
+  /** the nodes are a user's containers, which `access/container/` controls; a target file has no such key */
+  sidecars?: true
+}
 
 export const engine = {
   schema,
-  can: () => ['freezer', 'reinstall'],
+  can: ({ sidecars }) => (sidecars ? ['freezer'] : ['freezer', 'reinstall']),
   // A twin that is not up yet has no containers.
   machineOf: ({ containers }, node) => `container ${containers[node] ?? node}`,
   open({ socket, containers }, node) {

@@ -63,6 +63,7 @@ export function cardsOf({ links }: Plan): Card[] {
  * session comes from a peer or is routed by one.
  */
 export function sparesSession({ ssh, peers }: Plan, { ours }: Pick<Card, 'ours'>): boolean {
+  if (ssh.ports.length === 0) return false
   return ours && (!peers || [ssh.harness, ssh.nextHop].some(address => peers.addresses.includes(address)))
 }
 

@@ -1,7 +1,7 @@
 // Partitions a node that has no packet filter by disabling its switch ports. That blocks all traffic in both
 // directions, and healing needs no access to the node.
 import type { FaultContext, FaultKind } from '../../fault.ts'
-import type { Target } from '../../target.ts'
+import { hasRootShell, type Target } from '../../target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
 
@@ -27,7 +27,7 @@ export interface ByPorts {
 
 /** Whether the target has a root login on every node. */
 export function hasRoot({ nodes }: Pick<Target, 'nodes'>): boolean {
-  return nodes.every(({ root }) => root !== undefined)
+  return nodes.every(hasRootShell)
 }
 
 /** Whether the nodes have a packet filter, which also allows one-way and single-peer partitions. */

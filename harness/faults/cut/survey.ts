@@ -22,7 +22,7 @@ export interface PartitionScope {
 export interface Plan {
   priority: number
   links: Link[]
-  /** Haywire's SSH session, which healing needs: its two addresses, its ports, and its gateway */
+  /** Haywire's SSH session, which healing needs: its two addresses, its ports (none in a container), and its gateway */
   ssh: { harness: string; own: string; ports: number[]; nextHop: string }
   /** the tunnel that our SSH session runs through, if a link that is to be cut may carry it */
   tunnelAtRisk?: string
@@ -79,7 +79,7 @@ export async function survey({ from, peers }: PartitionScope, node: string, cont
     .map(linkAt)
   const links = [...known, ...further]
   const risksTunnel = tunnel !== undefined && !peers && links.some(({ device }) => !sessionDevices.includes(device))
-  const ports = [...new Set([facts.ssh.port, own.ssh.port, ...(own.root ? [own.root.port] : [])])]
+  const ports = own.ssh ? [...new Set([facts.ssh.port, own.ssh.port, ...(own.root ? [own.root.port] : [])])] : []
   const candidates = known.flatMap(({ known }) => known?.peers ?? [])
   const pings = candidates
     .map(({ address }) => `{ ping -n -q -c1 -W1 ${quote(address)} >/dev/null 2>&1 && echo ${quote(address)}; } &`)
@@ -134,7 +134,7 @@ async function networkOf(
 ): Promise<{ facts: Survey; topology: Topology; sessionDevices: string[]; tunnel: string | undefined }> {
   const seen = await asRoot(
     node,
-    `echo "ssh $SSH_CONNECTION"; ip -o addr; ${showPorts} echo "route $(ip -o route get "\${SSH_CONNECTION%% *}")"; nft list tables 2>/dev/null\n${showTopology}; :`,
+    `: "\${SSH_CONNECTION:=$HAYWIRE_CONNECTION}"; echo "ssh $SSH_CONNECTION"; ip -o addr; ${showPorts} echo "route $(ip -o route get "\${SSH_CONNECTION%% *}")"; nft list tables 2>/dev/null\n${showTopology}; :`,
     context,
   )
   const facts = parseSurvey(seen, node)

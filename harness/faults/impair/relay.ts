@@ -92,7 +92,9 @@ function ruleset(lease: string, plan: Plan, entry: (index: number) => string): s
     const to = `fwd to "${entry(index)}"`
     const rules = [
       `meta mark ${mark} accept`,
-      ...(ours && !peers ? [`${ip} saddr ${own} ${ip} daddr ${harness} tcp sport { ${ports.join(', ')} } accept`] : []),
+      ...(ours && !peers && ports.length > 0
+        ? [`${ip} saddr ${own} ${ip} daddr ${harness} tcp sport { ${ports.join(', ')} } accept`]
+        : []),
       ...(peers
         ? Object.entries(peers).flatMap(([family, addresses]) =>
             addresses.length === 0 ? [] : [`${family} daddr { ${addresses.join(', ')} } ${to}`],

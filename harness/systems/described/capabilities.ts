@@ -1,4 +1,5 @@
 // The optional parts of a generic cluster's target file, and how a user adds each.
+import { hasContainers } from '../../target.ts'
 import type { Capability, Remedy } from '../capability.ts'
 import { byOwnCommands } from '../own-upgrades.ts'
 import { guaranteeNames, statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
@@ -46,7 +47,8 @@ export const capabilities: Record<string, Described> = {
     },
   },
   stop: {
-    has: ({ onNodes }) => onNodes.stop !== undefined && onNodes.start !== undefined,
+    // The engine can stop a container.
+    has: ({ nodes, onNodes }) => (onNodes.stop === undefined ? hasContainers({ nodes }) : onNodes.start !== undefined),
     called: 'graceful stop command (add `onNodes.stop` and `.start`)',
     remedy: {
       name: 'commands that stop and start a node gracefully (`onNodes.stop` and `.start`)',

@@ -5,7 +5,7 @@ import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
 import { message } from '../../message.ts'
 import type { Story } from '../../steps/story.ts'
-import { dataNodesOf } from '../../target.ts'
+import { hasContainers, hasRootShell, dataNodesOf } from '../../target.ts'
 import { eventually } from '../../time/eventually.ts'
 import { othersThan } from '../any-cluster.ts'
 import { expectWritten } from '../expectations.ts'
@@ -27,6 +27,7 @@ import { smallerSide } from './quorum/smaller-side.ts'
 import { wipeNode } from './quorum/wipe-node.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
+import { shutDown } from '../../faults/shut-down.ts'
 
 /** A busy node may answer late. */
 const primaryWithin = '10s'
@@ -168,9 +169,10 @@ export class Described implements ClusterDriver, ServiceFaults {
   }
 
   stopNode(node: ClusterNode): Fault {
+    if (hasContainers(this.cluster.target) && this.cluster.target.onNodes.stop === undefined) return shutDown(node)
     const { stop = '', start = '', services = [] } = this.cluster.target.onNodes
     // Without a root shell, Haywire cannot see whether the services run.
-    const seen = this.cluster.target.nodes.every(({ root }) => root !== undefined)
+    const seen = this.cluster.target.nodes.every(hasRootShell)
     return stopNode(node, { stop, start, services: seen ? services : [] })
   }
 

@@ -35,10 +35,11 @@ async function describeOn(
 ): Promise<string | undefined> {
   // `target new` asks for the services before it has found a root shell, and any user can list processes.
   const shell = shellOn(access, node)
-  const found = await signalTargets(serviceCalled(name), node, { access: { root: () => shell }, signal })
+  const found = await signalTargets(serviceCalled(name), node, { access: { ...access, root: () => shell }, signal })
   if (!found) return undefined
   const { unit } = found.service
   const what = unit ? `unit ${unit.id}` : `PID ${found.processes.map(({ pid }) => pid).join(', ')}`
-  const restarted = unit?.enabled === true || access.target.onNodes.start !== undefined
+  const isMain = found.processes.some(({ pid }) => pid === 1)
+  const restarted = isMain || unit?.enabled === true || access.target.onNodes.start !== undefined
   return restarted ? what : `${what} (not restarted after a kill without \`onNodes.start\`)`
 }

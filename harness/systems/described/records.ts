@@ -11,7 +11,7 @@ import {
   type Writer,
 } from '../../workload/workload.ts'
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
-import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { clientVariables, introduced, nodeOf, shellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
@@ -33,11 +33,14 @@ export class CommandWriter implements Writer {
   readonly field: ContentField | undefined
   readonly #commands: DescribedTarget['onThisHost']
   readonly #onNodes: DescribedTarget['onNodes']
+  readonly #addresses: Record<string, string>
 
   constructor({
     onThisHost,
     onNodes,
-  }: Pick<DescribedTarget, 'onThisHost'> & Partial<Pick<DescribedTarget, 'onNodes'>>) {
+    nodes = [],
+  }: Pick<DescribedTarget, 'onThisHost'> & Partial<Pick<DescribedTarget, 'onNodes' | 'nodes'>>) {
+    this.#addresses = clientVariables({ nodes })
     const { readContent, longestContent = usualLongestContent } = onThisHost
     this.field = readContent === undefined ? undefined : { longest: longestContent }
     this.#onNodes = onNodes ?? {}
@@ -140,7 +143,7 @@ export class CommandWriter implements Writer {
     env: NodeJS.ProcessEnv,
     limits: { limitMs: number; characters?: number; signal?: AbortSignal },
   ): Promise<CommandExit> {
-    return runHere(command, { env, folder: this.#commands.folder, ...limits })
+    return runHere(command, { env: { ...this.#addresses, ...env }, folder: this.#commands.folder, ...limits })
   }
 }
 

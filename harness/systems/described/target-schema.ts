@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, name, nodes, targetSchema } from '../target-schema.ts'
+import { containerKeys, requireComposeForServices } from './container-schema.ts'
 import { jumpHostOf } from './endpoint-route.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
@@ -27,89 +28,107 @@ const dependentKeys = [
   ['loginEnded', 'logIn'],
 ] as const
 
-export const describedTargetSchema = targetSchema<DescribedTarget>([], {
-  system: z.literal('described'),
-  nodes: nodes({
-    count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
-    prompt: '$',
-    byName: true,
-    own: {
-      role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
-      site: name.optional(),
-    },
-  }).transform(all =>
-    // A login as root is also a root shell.
-    all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),
-  ),
-  doors: endpointsSchema,
-  onNodes: z
-    .strictObject({
-      holds: command.optional(),
-      whole: command.optional(),
-      stop: command.optional(),
-      start: command.optional(),
-      readContent: command.optional(),
-      services: z
-        .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })
-        .optional(),
-      logs: z
-        .strictObject({
-          units: z.array(z.string().min(1)).default([]),
-          files: z.array(absolutePath).default([]),
-          badNews: pattern,
-        })
-        .refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`')
-        .optional(),
-      ...merged(feature => feature.onNodes),
-    })
-    .prefault({}),
-  onThisHost: z
-    .strictObject({
-      once: command.optional(),
-      write: command.optional(),
-      refused: pattern.optional(),
-      read: command.optional(),
-      readContent: command.optional(),
-      longestContent: z.int().min(32).max(100_000).optional(),
-      remove: command.optional(),
-      logIn: command.optional(),
-      useLogin: command.optional(),
-      logOut: command.optional(),
-      loginEnded: pattern.optional(),
-      folder,
-      ...merged(feature => feature.clientCommands),
-    })
-    .prefault({}),
-  promises: z.array(z.enum(guaranteeNames)).default([]),
-  ...merged(feature => feature.keys),
+const nodeKeys = {
+  role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
+  site: name.optional(),
+}
+
+const logs = z.strictObject({
+  units: z.array(z.string().min(1)).default([]),
+  files: z.array(absolutePath).default([]),
+  badNews: pattern,
 })
-  .overwrite(withFirstService)
-  .superRefine((target, context) => {
-    const { workload, onThisHost, onNodes } = target
-    const { write, read, remove } = onThisHost
-    const wrong = (path: (string | number)[], message: string): void =>
-      context.addIssue({ code: 'custom', path, message })
-    for (const feature of features) feature.validate?.(target, wrong)
-    for (const [name, endpoint] of Object.entries(target.doors))
-      if ('url' in endpoint && endpoint.url.startsWith('udp:') && jumpHostOf(endpoint, target.nodes))
-        wrong(['doors', name], 'SSH cannot carry UDP through a jump host: add `via: direct`, or use a `command`')
-    if (remove !== undefined && read === undefined && removesOne(remove))
-      wrong(
-        ['onThisHost', 'remove'],
-        'removes one record at a time, but no command lists the records: ' +
-          'add `clientCommands.read`, or remove them all by HAYWIRE_PREFIX',
-      )
-    for (const [key, needed] of dependentKeys)
-      if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
-        wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
-    if (workload?.module !== undefined) return
-    if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
-      wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
-    if (workload && write === undefined)
-      wrong(['workload'], 'needs `clientCommands.write`, a command that writes a record')
-    else if (workload?.cleanUp === 'remove' && remove === undefined)
-      wrong(
-        ['workload', 'cleanUp'],
-        'needs `clientCommands.remove`; or set `cleanUp: keep` to leave the records in place',
-      )
+
+export const describedTargetSchema = schemaWith(
+  {
+    nodes: nodes({
+      count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
+      prompt: '$',
+      byName: true,
+      own: nodeKeys,
+    }).transform(all =>
+      // A login as root is also a root shell.
+      all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),
+    ),
+  },
+  logs.refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`'),
+)
+
+/** For nodes that are containers. Their output is always among their logs. */
+export const containerTargetSchema = schemaWith(
+  containerKeys(nodeKeys),
+  logs.refine(({ units }) => units.length === 0, 'a container has no systemd `units`'),
+)
+  .superRefine(requireComposeForServices)
+  .overwrite(target => ({ ...target, power: { driver: 'engine', socket: '', containers: {}, sidecars: true } }))
+
+function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.ZodType<DescribedTarget> {
+  return targetSchema<DescribedTarget>([], {
+    system: z.literal('described'),
+    ...machines,
+    doors: endpointsSchema,
+    onNodes: z
+      .strictObject({
+        holds: command.optional(),
+        whole: command.optional(),
+        stop: command.optional(),
+        start: command.optional(),
+        readContent: command.optional(),
+        services: z
+          .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })
+          .optional(),
+        logs: logsSchema.optional(),
+        ...merged(feature => feature.onNodes),
+      })
+      .prefault({}),
+    onThisHost: z
+      .strictObject({
+        once: command.optional(),
+        write: command.optional(),
+        refused: pattern.optional(),
+        read: command.optional(),
+        readContent: command.optional(),
+        longestContent: z.int().min(32).max(100_000).optional(),
+        remove: command.optional(),
+        logIn: command.optional(),
+        useLogin: command.optional(),
+        logOut: command.optional(),
+        loginEnded: pattern.optional(),
+        folder,
+        ...merged(feature => feature.clientCommands),
+      })
+      .prefault({}),
+    promises: z.array(z.enum(guaranteeNames)).default([]),
+    ...merged(feature => feature.keys),
   })
+    .overwrite(withFirstService)
+    .superRefine((target, context) => {
+      const { workload, onThisHost, onNodes } = target
+      const { write, read, remove } = onThisHost
+      const wrong = (path: (string | number)[], message: string): void =>
+        context.addIssue({ code: 'custom', path, message })
+      for (const feature of features) feature.validate?.(target, wrong)
+      for (const [name, endpoint] of Object.entries(target.doors))
+        if ('url' in endpoint && endpoint.url.startsWith('udp:') && jumpHostOf(endpoint, target.nodes))
+          wrong(['doors', name], 'SSH cannot carry UDP through a jump host: add `via: direct`, or use a `command`')
+      if (remove !== undefined && read === undefined && removesOne(remove))
+        wrong(
+          ['onThisHost', 'remove'],
+          'removes one record at a time, but no command lists the records: ' +
+            'add `clientCommands.read`, or remove them all by HAYWIRE_PREFIX',
+        )
+      for (const [key, needed] of dependentKeys)
+        if (onThisHost[key] !== undefined && onThisHost[needed] === undefined)
+          wrong(['onThisHost', key], `needs \`clientCommands.${needed}\``)
+      if (workload?.module !== undefined) return
+      if (onNodes.readContent !== undefined && onThisHost.readContent === undefined)
+        wrong(['onNodes', 'readContent'], 'needs `clientCommands.readContent`')
+      if (workload && write === undefined)
+        wrong(['workload'], 'needs `clientCommands.write`, a command that writes a record')
+      else if (workload?.cleanUp === 'remove' && remove === undefined)
+        wrong(
+          ['workload', 'cleanUp'],
+          'needs `clientCommands.remove`; or set `cleanUp: keep` to leave the records in place',
+        )
+    })
+}

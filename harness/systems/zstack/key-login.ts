@@ -1,5 +1,5 @@
 // The need `key-login`: root logs in to the nodes with an SSH key, so a scenario can change its password.
-import type { TargetNode } from '../../target.ts'
+import type { SshNode, TargetNode } from '../../target.ts'
 import type { Capability } from '../capability.ts'
 import type { ZstackTarget } from './target.ts'
 
@@ -14,7 +14,7 @@ export const keyLogin: Capability<ZstackTarget> = {
     name: 'SSH key login for root on each node (`privateKey` or `agent`, in `ssh` and `root`)',
     apply: target => ({
       ...target,
-      nodes: target.nodes.map(({ ssh, root = ssh, ...node }) => ({
+      nodes: (target.nodes as SshNode[]).map(({ ssh, root = ssh, ...node }) => ({
         ...node,
         ssh: { ...ssh, privateKey: 'env:KEY' },
         root: { ...root, privateKey: 'env:KEY' },

@@ -5,7 +5,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import { runFor } from '../../../own-commands.ts'
-import { dataNodesOf } from '../../../target.ts'
+import { hasRootShell, dataNodesOf } from '../../../target.ts'
 import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -23,7 +23,7 @@ export function wipeNode(
     kind: 'wipe-node',
     node: nameOf(node),
     // Without a root shell, Haywire cannot see whether the services run.
-    parameters: { stop, wipe, isEmpty, start, services: nodes.every(({ root }) => root) ? services : [] },
+    parameters: { stop, wipe, isEmpty, start, services: nodes.every(hasRootShell) ? services : [] },
     title: message('fault.wipe-node', 'stop {node} and delete its data', { node: nameOf(node) }),
   }
 }

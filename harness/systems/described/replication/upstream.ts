@@ -56,7 +56,7 @@ function hostIn(printed: string): string {
 function find(hosts: string[], { nodes, doors: endpoints, services = {} }: DescribedTarget): Upstream | undefined {
   const isMeant = (host: string): boolean => hosts.includes(hostIn(host))
   const [node, ...others] = nodes.filter(({ name, addresses, ssh }) =>
-    [name, ssh.host, ...Object.values(addresses)].some(isMeant),
+    [name, ssh?.host ?? name, ...Object.values(addresses)].some(isMeant),
   )
   if (node) return others.length === 0 ? { kind: 'node', name: node.name } : undefined
   // The primary is that of the first service, which also has the endpoints that no service lists.

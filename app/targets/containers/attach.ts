@@ -1,0 +1,154 @@
+// Attaches to the containers that a target file names, after starting its compose project if there is none.
+import { join } from 'node:path'
+import type { Socket } from 'node:net'
+import { dockerAt } from '../../../harness/engine/attached/docker.ts'
+import { sidecarImageFolder } from '../../../harness/engine/attached/sidecar.ts'
+import { KeptBrowser } from '../../../harness/access/browser.ts'
+import { ensureBase } from '../../../harness/engine/base.ts'
+import type { Engine } from '../../../harness/engine/engine.ts'
+import { ensureImage, imageOf } from '../../../harness/engine/images.ts'
+import { findEngine, openOwnEngine } from '../../../harness/engine/open.ts'
+import { EngineUnfit } from '../../../harness/engine/unfit.ts'
+import { codeEnding } from '../../../harness/host/code-ending.ts'
+import { startHelper } from '../../../harness/host/helper-process.ts'
+import { identityOf } from '../../../harness/host/process-identity.ts'
+import { openHealth } from '../../../harness/systems/health.ts'
+import { accessTo, systemOf } from '../../../harness/systems/index.ts'
+import type { Target } from '../../../harness/target.ts'
+import { messageOf } from '../../../harness/text/error-text.ts'
+import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import {
+  attachmentOf,
+  attachmentsFolder,
+  beginAttachment,
+  release,
+  updateAttachment,
+  type Attachment,
+} from './attachment.ts'
+import { containersOf, findProject, ownProject, startProject } from '../../../harness/engine/attached/compose.ts'
+import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
+
+export interface Attached<T extends Target = Target> extends AsyncDisposable {
+  /** with the id and the addresses of each node's container */
+  target: T
+}
+
+export interface AttachOptions {
+  say(text: string): void
+  signal: AbortSignal
+}
+
+/** How long a project that Haywire has started may take to become healthy, unless `limits.convergence` is longer. */
+const formsWithinMs = 120_000
+const keeperReadyMs = 60_000
+
+/** Leaves a target without containers as it is. Throws ExitError 3 if a container cannot be a node. */
+export async function attach<T extends Target>(target: T, options: AttachOptions): Promise<Attached<T>> {
+  if (!target.nodes.some(({ container }) => container)) return { target, [Symbol.asyncDispose]: async () => undefined }
+  const engine = await engineFor(target, options).catch(asUnfit)
+  const attachment = beginAttachment(target.name, engine.socket)
+  let endKeeper: (() => void) | undefined
+  const detach = async (): Promise<void> => {
+    const isReleased = await release(attachmentOf(target.name) ?? attachment).catch((cause: unknown) => {
+      const why = `what Haywire added for ${target.name} could not be removed: ${messageOf(cause)}`
+      throw new ExitError(exitCodes.unhealed, `${why}. Run \`haywire heal\`.`, { cause })
+    })
+    if (isReleased) endKeeper?.()
+  }
+  try {
+    endKeeper = await startKeeper(attachment)
+    return { target: await withContainers(target, attachment, engine, options), [Symbol.asyncDispose]: detach }
+  } catch (error) {
+    await detach()
+    options.signal.throwIfAborted()
+    return asUnfit(error)
+  }
+}
+
+async function engineFor({ compose }: Target, { say }: AttachOptions): Promise<Engine> {
+  const found = await findEngine(
+    (engine, reason) =>
+      `${engine} cannot be tested: ${reason}. Haywire probes each container at its own address and watches its ` +
+      'processes from this host, so no probe and no fault would work. Run Haywire on the Linux host of an engine ' +
+      'that runs as root; the user only needs access to its socket',
+  )
+  if (found) return found
+  if (compose !== undefined) return openOwnEngine(say)
+  throw new EngineUnfit('no container engine answers. Start it, or set DOCKER_HOST to its socket')
+}
+
+/** Resolves with a function that ends the keeper. */
+async function startKeeper({ target, id }: Attachment): Promise<() => void> {
+  const program = join(import.meta.dirname, `keeper-process${codeEnding}`)
+  const { child, pipe, ready } = await startHelper(program, [target, id], {
+    called: 'the cleanup process of the containers',
+    log: join(attachmentsFolder(), 'keeper.log'),
+    readyLimitMs: keeperReadyMs,
+  })
+  await ready
+  child.stdout?.destroy()
+  child.unref()
+  ;(pipe as Socket).unref()
+  return () => void pipe.end()
+}
+
+async function withContainers<T extends Target>(
+  target: T,
+  attachment: Attachment,
+  engine: Engine,
+  { say, signal }: AttachOptions,
+): Promise<T> {
+  const { socket } = engine
+  const { compose: file } = target
+  const docker = dockerAt(socket)
+  const base = await ensureBase(engine, say)
+  const image = imageOf('sidecar', sidecarImageFolder, base)
+  await ensureImage(engine, image, say)
+  signal.throwIfAborted()
+
+  const usersProject = file === undefined ? undefined : await findProject(docker, file)
+  const project = usersProject ?? ownProject(attachment.id)
+  const starts = file !== undefined && usersProject === undefined
+  if (usersProject !== undefined) say(`attaching to the compose project ${project}`)
+  if (starts) {
+    say(`starting ${file} as the compose project ${project}, which is removed afterwards`)
+    updateAttachment({ ...attachment, startsNodes: true })
+    await startProject(file, {
+      project,
+      environment: { DOCKER_HOST: `unix://${socket}`, HAYWIRE_BASE_IMAGE: base.tag },
+      spawned: ({ pid = 0 }) => updateAttachment({ ...attachment, startsNodes: true, compose: identityOf(pid) }),
+      signal,
+    })
+  }
+
+  const services = file === undefined ? [] : await containersOf(docker, project)
+  const nodes = await attachNodes(target.nodes, services, { socket, image: image.tag, attachment: attachment.id })
+  const containers = Object.fromEntries(nodes.map(({ name, container }) => [name, container.id]))
+  const attached = { ...target, nodes, power: { ...target.power, driver: 'engine', socket, containers } }
+  if (starts)
+    await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), signal })
+  return attached
+}
+
+/** Does not reject on a timeout: the run or `target check` then reports what is unhealthy. */
+export async function untilFormed(
+  target: Target,
+  { withinMs, signal }: { withinMs: number; signal: AbortSignal },
+): Promise<void> {
+  const access = accessTo(target)
+  const browser = new KeptBrowser()
+  try {
+    await using opened = await openHealth(systemOf(target), { access, browser })
+    await eventually('the cluster is healthy', opened.health, { within: `${withinMs}ms`, every: '500ms', signal })
+  } catch (error) {
+    if (!(error instanceof NotObserved)) throw error
+  } finally {
+    await browser.close()
+    await access.close()
+  }
+}
+
+function asUnfit(cause: unknown): never {
+  throw cause instanceof ExitError ? cause : new ExitError(exitCodes.unfit, messageOf(cause), { cause })
+}

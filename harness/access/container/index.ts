@@ -1,0 +1,62 @@
+// The `Access` to nodes that are a user's containers: shells in their sidecars, and power control by the engine.
+import { AccessError, type Access, type Container, type Power, type Shell } from '../../access.ts'
+import { attachedContainerOf, type Target } from '../../target.ts'
+import { notedShell } from '../noted-shell.ts'
+import { rootShell } from '../shell.ts'
+import type { Transport } from '../transport.ts'
+import { containerControl } from '../../engine/attached/control.ts'
+import { containerPower } from './power.ts'
+import { ContainerTransport } from './transport.ts'
+
+interface OpenNode {
+  transport: Transport
+  shell: Shell
+  power: Power
+  control: Container
+}
+
+/** Replaces the parts of `access` that need SSH or a power driver. */
+export function throughContainers<A extends Access>(access: A): A {
+  const nodes = new Map<string, OpenNode>()
+  const open = (name: string): OpenNode => {
+    const kept = nodes.get(name) ?? openNode(name, access.target)
+    nodes.set(name, kept)
+    return kept
+  }
+  const replaced: Partial<Access> = {
+    console: name => open(name).shell,
+    root: name => open(name).shell,
+    power: name => open(name).power,
+    container: name => open(name).control,
+    // A container has no port that is always open, so its sidecar answers for it.
+    async knock(name, { signal }) {
+      const { power, shell } = open(name)
+      if ((await power.status(signal)) === 'off' || (await power.freezer?.frozen(signal))) return 'silent'
+      try {
+        await shell.run(':', { signal })
+        return 'accepts'
+      } catch (error) {
+        if (error instanceof AccessError) return 'refuses'
+        throw error
+      }
+    },
+    close() {
+      for (const { transport } of nodes.values()) transport.close()
+      return access.close()
+    },
+  }
+  return { ...access, ...replaced }
+}
+
+function openNode(name: string, { nodes }: Target): OpenNode {
+  const container = attachedContainerOf(nodes.find(node => node.name === name) ?? {})
+  if (!container) throw new AccessError('missing', `Haywire has not attached to a container for ${name}`)
+  const transport = new ContainerTransport(name, container)
+  const shell = rootShell(transport)
+  return {
+    transport,
+    shell: notedShell(shell, name),
+    power: containerPower(container, shell),
+    control: containerControl(container),
+  }
+}

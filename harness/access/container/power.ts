@@ -1,0 +1,58 @@
+// Powers and freezes a user's container like a twin's node, but with the tools of its sidecar.
+import { quote, type Power, type Shell } from '../../access.ts'
+import { dockerContainers, type Containers } from '../../engine/power.ts'
+import { identityOf } from '../../host/process-identity.ts'
+import type { ContainerAccess } from '../../target.ts'
+import { eventually } from '../../time/eventually.ts'
+import { enginePower } from '../power/engine.ts'
+import { holdAddresses, startAtOwnAddresses } from '../../engine/attached/addresses.ts'
+import { ignoring } from '../../engine/attached/docker.ts'
+import { sidecarOf } from '../../engine/attached/sidecar.ts'
+
+/** The engine registers an exit within a second, unless the host is very busy. */
+const registeredWithin = '60s'
+
+/** `shell` is a root shell in the node's sidecar. */
+export function containerPower(node: ContainerAccess, shell: Shell): Power {
+  const plain = dockerContainers(node.socket)
+  const sidecar = sidecarOf(node)
+  const containers: Containers = {
+    ...plain,
+    async state(id) {
+      const state = await plain.state(id)
+      const { State } = await sidecar.inspect()
+      return { ...state, frozen: state.frozen || State.Paused }
+    },
+    async execute(_id, command) {
+      const { code, stdout, stderr } = await shell.run(command.map(quote).join(' '))
+      return { code: code ?? -1, output: stdout + stderr }
+    },
+    async kill(id) {
+      await plain.kill(id)
+      await holdAddresses(node)
+    },
+    start: () => startAtOwnAddresses(node),
+    // A restart policy may start the container at any moment, and the engine would then wait for its next exit.
+    async stopped(id) {
+      const observe = async (): Promise<{ value: undefined; satisfied: boolean; observed: string }> => {
+        const { running, pid } = await plain.state(id)
+        return { value: undefined, satisfied: !running || identityOf(pid) !== undefined, observed: 'it has not' }
+      }
+      await eventually('the engine has registered the exit', observe, {
+        within: registeredWithin,
+        signal: new AbortController().signal,
+      })
+    },
+    // The flight recorder must stand still with the node.
+    async freeze(id) {
+      await plain.freeze(id)
+      await sidecar.pause()
+    },
+    async thaw(id) {
+      if ((await plain.state(id)).frozen) await plain.thaw(id)
+      if ((await sidecar.inspect()).State.Paused) await sidecar.unpause().catch(ignoring(409))
+    },
+  }
+  const { status, requireReturn, off, on, freezer } = enginePower(containers, node.id)
+  return { status, requireReturn, off, on, freezer }
+}

@@ -1,0 +1,101 @@
+// Keeps the IPv4 address of a container across restarts. Docker gives a starting container the lowest free address, so
+// after two nodes were off they could swap. Silent placeholder containers therefore occupy the other free addresses.
+import { randomBytes } from 'node:crypto'
+import type Docker from 'dockerode'
+import { numberOf, rangeOf } from '../subnets.ts'
+import type { ContainerAccess, ContainerNetwork } from '../../target.ts'
+import { attachmentLabel, dockerAt, helperOptions, ignoring } from './docker.ts'
+
+const role = 'placeholder'
+const mostPlaceholders = 16
+
+/** Occupies the free addresses up to the node's own: nothing else can take that, and the node gets no lower one. */
+export function holdAddresses(node: ContainerAccess): Promise<void> {
+  return inTurn(async () => {
+    for (const network of dynamicNetworks(node)) await occupyUpTo(numberOf(network.address), network, node)
+  })
+}
+
+/** Starts the node's container. Rejects, and leaves it running, if it has not got its addresses back. */
+export function startAtOwnAddresses(node: ContainerAccess): Promise<void> {
+  return inTurn(async () => {
+    const docker = dockerAt(node.socket)
+    for (const network of dynamicNetworks(node)) {
+      await occupyUpTo(numberOf(network.address) - 1, network, node)
+      const filters = { label: [`io.haywire=${role}`, `${attachmentLabel}=${node.attachment}`] }
+      for (const { Id, NetworkSettings } of await docker.listContainers({ filters }))
+        if (NetworkSettings.Networks[network.name]?.IPAddress === network.address)
+          await docker.getContainer(Id).remove({ force: true }).catch(ignoring(404))
+    }
+    const container = docker.getContainer(node.id)
+    await container.start().catch(ignoring(304))
+    const moved = movedAddress(node, await container.inspect())
+    if (moved !== undefined) throw new Error(moved)
+  })
+}
+
+/** Says which address of a running container is not the one that it had when Haywire attached to it. */
+export function movedAddress(
+  { networks }: ContainerAccess,
+  { Name, NetworkSettings }: Docker.ContainerInspectInfo,
+): string | undefined {
+  for (const { name, address } of networks) {
+    const now = NetworkSettings.Networks[name]?.IPAddress
+    if (now && now !== address)
+      return (
+        `the container ${Name.slice(1)} has moved from ${address} to ${now} on the network ${name}. ` +
+        'Give the nodes fixed addresses (`ipv4_address` in a compose file)'
+      )
+  }
+  return undefined
+}
+
+/** The addresses from which the engine would choose, up to `last`, that nothing uses. */
+export function freeUpTo(
+  last: number,
+  { IPAM, Containers = {} }: Pick<Docker.NetworkInspectInfo, 'IPAM' | 'Containers'>,
+  gateway: string,
+): number {
+  const pool = IPAM?.Config?.find(({ Subnet = ':' }) => !Subnet.includes(':'))
+  if (!pool?.Subnet) return 0
+  const first = Math.max(rangeOf(pool.Subnet).from + 1, rangeOf(pool.IPRange || pool.Subnet).from)
+  const used = [
+    gateway,
+    ...Object.values(pool.AuxiliaryAddresses ?? {}),
+    ...Object.values(Containers).map(({ IPv4Address }) => IPv4Address.split('/')[0]),
+  ].map(address => numberOf(address ?? ''))
+  return Math.max(0, last - first + 1 - new Set(used.filter(address => address >= first && address <= last)).size)
+}
+
+function dynamicNetworks({ networks }: ContainerAccess): ContainerNetwork[] {
+  return networks.filter(({ fixed }) => !fixed)
+}
+
+async function occupyUpTo(last: number, { name, gateway }: ContainerNetwork, node: ContainerAccess): Promise<void> {
+  const docker = dockerAt(node.socket)
+  const free = freeUpTo(last, await docker.getNetwork(name).inspect(), gateway)
+  if (free > mostPlaceholders)
+    throw new Error(
+      `the network ${name} has ${free} free addresses below those of the nodes, so a restarted node would move. ` +
+        'Restart the containers, or give them fixed addresses (`ipv4_address` in a compose file)',
+    )
+  for (let count = 0; count < free; count += 1) {
+    const placeholder = await docker.createContainer({
+      ...helperOptions(node, role),
+      Cmd: ['sh', '-c', 'ip link set eth0 down; exec sleep infinity'],
+      // Until its link is down it must not answer for the node, so it has another MAC address and ignores ARP.
+      MacAddress: `02:48${randomBytes(4).toString('hex').replaceAll(/../g, ':$&')}`,
+      StopSignal: 'SIGKILL',
+      HostConfig: { NetworkMode: name, CapAdd: ['NET_ADMIN'], Sysctls: { 'net.ipv4.conf.all.arp_ignore': '8' } },
+    })
+    await placeholder.start()
+  }
+}
+
+let turn: Promise<unknown> = Promise.resolve()
+
+function inTurn(work: () => Promise<void>): Promise<void> {
+  const done = turn.then(work)
+  turn = done.catch(() => undefined)
+  return done
+}

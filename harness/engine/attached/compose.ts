@@ -1,0 +1,115 @@
+// Finds the containers of a compose file, starts the file as a project of Haywire's own, and removes such a project.
+import { execFile, spawn, type ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, realpathSync } from 'node:fs'
+import { basename, dirname, isAbsolute, join } from 'node:path'
+import { promisify } from 'node:util'
+import type Docker from 'dockerode'
+import { ignoring } from './docker.ts'
+import { findProgram } from '../../host/programs.ts'
+
+export const composeLabels = {
+  project: 'com.docker.compose.project',
+  service: 'com.docker.compose.service',
+  files: 'com.docker.compose.project.config_files',
+  folder: 'com.docker.compose.project.working_dir',
+  oneOff: 'com.docker.compose.oneoff',
+} as const
+
+/** The name of the project that the attachment with this id starts. */
+export const ownProject = (id: string): string => `haywire-${id}`
+const ownProjects = /^haywire-[0-9a-f]{8}$/
+
+/** The project that the user has made from this file, if any. Rejects if there are several. */
+export async function findProject(docker: Docker, file: string): Promise<string | undefined> {
+  const all = await docker.listContainers({ all: true, filters: { label: [composeLabels.project] } })
+  const projects = new Set(
+    all
+      .flatMap(({ Labels }) => (isMadeFrom(file, Labels) && Labels[composeLabels.project]) || [])
+      .filter(project => !ownProjects.test(project)),
+  )
+  if (projects.size <= 1) return [...projects][0]
+  throw new Error(
+    `several compose projects use ${file}: ${[...projects].sort().join(', ')}. ` +
+      'Name each node with `container` instead of `compose` and `service`.',
+  )
+}
+
+/** Compose 1 records a path as it was typed, and the folder of the first file. */
+export function isMadeFrom(file: string, labels: Record<string, string>): boolean {
+  const real = realpathSync(file)
+  return (labels[composeLabels.files]?.split(',') ?? [])
+    .map(path => (isAbsolute(path) ? path : join(labels[composeLabels.folder] ?? '/', basename(path))))
+    .some(path => existsSync(path) && realpathSync(path) === real)
+}
+
+/** The containers of a project's services, without those of `compose run`. */
+export async function containersOf(docker: Docker, project: string): Promise<Docker.ContainerInfo[]> {
+  const all = await docker.listContainers({ all: true, filters: { label: [`${composeLabels.project}=${project}`] } })
+  return all.filter(({ Labels }) => Labels[composeLabels.oneOff] !== 'True')
+}
+
+interface Start {
+  project: string
+  environment: Record<string, string>
+  /** called with the compose command, which leads a process group */
+  spawned(child: ChildProcess): void
+  signal: AbortSignal
+}
+
+/** Runs `compose up`. Rejects with the end of its output if it fails. */
+export async function startProject(file: string, { project, environment, spawned, signal }: Start): Promise<void> {
+  const [program, ...words] = await composeCommand()
+  const files = withOverride(file).flatMap(path => ['--file', path])
+  const child = spawn(program, [...words, '--project-name', project, ...files, 'up', '--detach'], {
+    cwd: dirname(file),
+    env: { ...process.env, ...environment },
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
+  spawned(child)
+  let output = ''
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)))
+  const [code] = (await once(child, 'close', { signal })) as [number | null]
+  if (code !== 0) throw new Error(`${file} did not start:\n${output.trim()}`)
+}
+
+/**
+ * Removes what has the label of a project that Haywire started. `compose down --volumes` would also delete a volume
+ * that existed before, if the file gives it a fixed name.
+ */
+export async function removeProject(docker: Docker, project: string): Promise<void> {
+  if (!ownProjects.test(project)) throw new Error(`Haywire did not start the compose project ${project}`)
+  const filters = { label: [`${composeLabels.project}=${project}`] }
+  const containers = await docker.listContainers({ all: true, filters })
+  await Promise.all(containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(gone)))
+  for (const { Id } of await docker.listNetworks({ filters })) await docker.getNetwork(Id).remove().catch(gone)
+  for (const { Name } of (await docker.listVolumes({ filters })).Volumes ?? [])
+    await docker.getVolume(Name).remove().catch(gone)
+  // Compose names a built image after the project, unless the file names it. Its layers stay as a build cache.
+  for (const { RepoTags } of await docker.listImages({ filters: { reference: [`${project}*`] } }))
+    for (const tag of (RepoTags ?? []).filter(name => name.startsWith(project)))
+      await docker.getImage(tag).remove({ noprune: true }).catch(gone)
+}
+
+const gone = ignoring(404)
+
+async function composeCommand(): Promise<[string, ...string[]]> {
+  const docker = findProgram('docker')
+  const hasPlugin = docker && (await promisify(execFile)(docker, ['compose', 'version']).catch(() => undefined))
+  if (hasPlugin) return [docker, 'compose']
+  const standalone = findProgram('docker-compose')
+  if (standalone) return [standalone]
+  throw new Error(
+    'the compose project is not running, and neither `docker compose` nor `docker-compose` is installed to start it. ' +
+      'On Debian: apt-get install --no-install-recommends docker-compose',
+  )
+}
+
+/** Compose adds the override file to a file with the usual name, but not if that is given with --file. */
+function withOverride(file: string): string[] {
+  const stem = /^(.*\/(?:docker-)?compose)\.ya?ml$/.exec(file)?.[1]
+  const overrides = stem === undefined ? [] : ['yml', 'yaml'].map(ending => `${stem}.override.${ending}`)
+  return [file, ...overrides.filter(path => existsSync(path)).slice(0, 1)]
+}

@@ -1,0 +1,48 @@
+// Decides whether a container can be a node, and finds its networks.
+import type Docker from 'dockerode'
+import { identityOf } from '../../host/process-identity.ts'
+import type { ContainerNetwork } from '../../target.ts'
+import { composeLabels } from './compose.ts'
+
+type Inspected = Pick<Docker.ContainerInspectInfo, 'State' | 'HostConfig' | 'NetworkSettings'>
+
+/** Why Haywire must not or cannot inject faults into it, as the end of a sentence; undefined if it can. */
+export function whyNoNode(container: Inspected): string | undefined {
+  const { State, HostConfig } = container
+  const { NetworkMode = '', PidMode = '' } = HostConfig
+  if (State.Status !== 'running') return `is ${State.Status}. Haywire attaches only to running containers`
+  if (NetworkMode === 'host' || NetworkMode.startsWith('container:'))
+    return `shares its network (${NetworkMode}), so a partition would hit more than this node`
+  if (PidMode !== '') return `shares its processes (pid: ${PidMode}), so a kill could hit more than this node`
+  if (networksOf(container).length === 0) return 'has no IPv4 address'
+  if (!identityOf(State.Pid))
+    return "has processes that Haywire cannot see. Run Haywire on the engine's host, not in a container"
+  return undefined
+}
+
+export function networksOf({ NetworkSettings }: Pick<Inspected, 'NetworkSettings'>): ContainerNetwork[] {
+  return Object.entries(NetworkSettings.Networks)
+    .filter(([, { IPAddress }]) => IPAddress)
+    .map(([name, { IPAddress, Gateway, IPAMConfig }]) => ({
+      name,
+      address: IPAddress,
+      gateway: Gateway,
+      fixed: Boolean((IPAMConfig as { IPv4Address?: string } | null)?.IPv4Address),
+    }))
+}
+
+/** The first network that all nodes are on, which becomes `public`. */
+export function sharedNetwork([first, ...others]: ContainerNetwork[][]): string | undefined {
+  return first?.find(({ name }) => others.every(networks => networks.some(other => other.name === name)))?.name
+}
+
+/** A node's addresses. The main network comes first, as `public`; the others have their names from the compose file. */
+export function addressesOf(networks: ContainerNetwork[], labels: Record<string, string>): Record<string, string> {
+  const prefix = `${labels[composeLabels.project]}_`
+  return Object.fromEntries(
+    networks.map(({ name, address }, index) => {
+      const short = (name.startsWith(prefix) ? name.slice(prefix.length) : name).toLowerCase()
+      return [index === 0 ? 'public' : short === 'public' ? 'public-2' : short, address]
+    }),
+  )
+}

@@ -1,0 +1,83 @@
+// Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
+import type Docker from 'dockerode'
+import type { ContainerAccess, TargetNode } from '../../target.ts'
+import { holdAddresses } from './addresses.ts'
+import { composeLabels } from './compose.ts'
+import { attachmentLabel, dockerAt, ignoring } from './docker.ts'
+import { addressesOf, networksOf, sharedNetwork, whyNoNode } from './inspect-container.ts'
+import { createSidecar, sidecarName } from './sidecar.ts'
+
+/** `services` are the containers of the compose project, if there is one. Rejects if a container cannot be a node. */
+export async function attachNodes(
+  nodes: TargetNode[],
+  services: Docker.ContainerInfo[],
+  shared: Omit<ContainerAccess, 'id' | 'networks'>,
+): Promise<(TargetNode & { container: ContainerAccess })[]> {
+  const found: [TargetNode, Docker.ContainerInspectInfo][] = []
+  for (const node of nodes) {
+    const container = await containerOf(node, services, dockerAt(shared.socket))
+    const other = found.find(([, { Id }]) => Id === container.Id)?.[0]
+    const why = other ? `is also that of ${other.name}` : whyNoNode(container)
+    if (why !== undefined) throw new Error(`the container ${container.Name.slice(1)} of the node ${node.name} ${why}`)
+    found.push([node, container])
+  }
+  const main = sharedNetwork(found.map(([, container]) => networksOf(container)))
+  const attached = found.map(([node, container]) => {
+    const networks = networksOf(container).toSorted((a, b) => Number(b.name === main) - Number(a.name === main))
+    const addresses = addressesOf(networks, container.Config.Labels)
+    return { ...node, addresses, container: { ...shared, id: container.Id, networks } }
+  })
+  for (const { container } of attached) await addSidecar(container)
+  for (const { container } of attached) await holdAddresses(container)
+  return attached
+}
+
+/** Removes the sidecars and placeholders that have this attachment's label. */
+export async function detachNodes({
+  socket,
+  attachment,
+}: Pick<ContainerAccess, 'socket' | 'attachment'>): Promise<void> {
+  const docker = dockerAt(socket)
+  const added = await docker.listContainers({ all: true, filters: { label: [`${attachmentLabel}=${attachment}`] } })
+  await Promise.all(
+    added.map(async ({ Id }) => {
+      const container = docker.getContainer(Id)
+      // A sidecar that is stopped ends its processes in order, so that the node does not inherit them.
+      await container.stop().catch(ignoring(304, 404))
+      await container.remove({ force: true }).catch(ignoring(404, 409))
+    }),
+  )
+}
+
+async function containerOf(
+  { container }: TargetNode,
+  services: Docker.ContainerInfo[],
+  docker: Docker,
+): Promise<Docker.ContainerInspectInfo> {
+  if (container && 'service' in container) {
+    const serviceOf = ({ Labels }: Docker.ContainerInfo): string => Labels[composeLabels.service] ?? ''
+    const [only, ...more] = services.filter(each => serviceOf(each) === container.service)
+    if (only && more.length === 0) return docker.getContainer(only.Id).inspect()
+    throw new Error(
+      only
+        ? `the service ${container.service} has ${more.length + 1} containers. Name each node with \`container\``
+        : `the compose project has no container for the service ${container.service}; ` +
+            `it has: ${[...new Set(services.map(serviceOf))].sort().join(', ')}`,
+    )
+  }
+  const name = container && 'name' in container ? container.name : ''
+  const found = await docker.getContainer(name).inspect().catch(ignoring(404))
+  // The engine also accepts any start of an id, so `db` could mean an unrelated container.
+  if (found && (found.Name === `/${name}` || (name.length >= 12 && found.Id.startsWith(name)))) return found
+  throw new Error(`there is no container named ${name}; \`docker ps\` lists them`)
+}
+
+async function addSidecar(container: ContainerAccess): Promise<void> {
+  await createSidecar(container).catch((error: unknown) => {
+    ignoring(409)(error)
+    throw new Error(
+      `another Haywire is attached to the container ${container.id.slice(0, 12)}, as ${sidecarName(container)} ` +
+        'shows. Wait for it, or run `haywire heal` if it has died',
+    )
+  })
+}

@@ -1,0 +1,47 @@
+// The sidecar: a container with Haywire's tools that shares a node's network and processes. It dies with the node, and
+// joins the node's new namespaces when it is started again. Its own files last until it is removed.
+import { join } from 'node:path'
+import type Docker from 'dockerode'
+import type { ContainerAccess } from '../../target.ts'
+import { dockerAt, helperOptions } from './docker.ts'
+
+export const sidecarImageFolder = join(import.meta.dirname, 'sidecar')
+
+const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+/** These variables describe the image's own files, and would break the sidecar's tools. */
+const ofImage = /^(?:PATH|HOME|TMPDIR|ENV|BASH_ENV|LD_\w+|PYTHON\w*|\w+_CA_BUNDLE|SSL_CERT_\w+|(?:https?|all)_proxy)$/i
+
+/** The name is unique for each container, so that two runs cannot attach to the same one. */
+export function sidecarName({ id }: Pick<ContainerAccess, 'id'>): string {
+  return `haywire-sidecar-${id.slice(0, 12)}`
+}
+
+export function sidecarOf(node: ContainerAccess): Docker.Container {
+  return dockerAt(node.socket).getContainer(sidecarName(node))
+}
+
+/** Rejects with status 409 if the node has one already. The first command starts it. */
+export async function createSidecar(node: ContainerAccess): Promise<void> {
+  const docker = dockerAt(node.socket)
+  const { Config } = await docker.getContainer(node.id).inspect()
+  const variables = (Config.Env ?? []).map(entry => entry.split(/=(.*)/s, 2) as [string, string?])
+  const environment = Object.fromEntries(variables.filter(([name]) => ofImage.test(name) && name !== 'LD_PRELOAD'))
+  const [main] = node.networks
+  await docker.createContainer({
+    ...helperOptions(node, 'sidecar'),
+    name: sidecarName(node),
+    Env: [
+      ...variables.flatMap(([name, value = '']) => (ofImage.test(name) ? [] : `${name}=${value}`)),
+      `HAYWIRE_IMAGE=${JSON.stringify({ user: Config.User, environment: { PATH: usualPath, ...environment } })}`,
+      'HAYWIRE_CGROUPS=/proc/1/root/sys/fs/cgroup',
+      // In the format of SSH_CONNECTION. Port 0 says that there is no session for a partition to spare.
+      `HAYWIRE_CONNECTION=${main?.gateway} 0 ${main?.address} 0`,
+    ],
+    HostConfig: {
+      NetworkMode: `container:${node.id}`,
+      PidMode: `container:${node.id}`,
+      CapAdd: ['NET_ADMIN', 'SYS_PTRACE'],
+      Tmpfs: { '/run': 'exec' },
+    },
+  })
+}

@@ -1,0 +1,41 @@
+// Adds what a container has printed to the logs that logs.py has read in its sidecar.
+import type { Container } from '../access.ts'
+import type { RawLine } from '../logs.ts'
+import { messageOf } from '../text/error-text.ts'
+
+/** The container's files, as its sidecar sees them. */
+export const containerRoot = '/proc/1/root'
+
+const log = 'container output'
+/** The same limits as in logs.py. Of a longer output, the beginning and the end are kept. */
+const mostLines = 5000
+const lineCharacters = 2000
+const usualS = 10
+
+/** `printed` is the output of logs.py: a mark, or with `since` a header and the lines after that mark. */
+export async function withOutput(
+  printed: string,
+  container: Pick<Container, 'output'>,
+  since: { wallNs: string } | undefined,
+): Promise<string> {
+  const [first = '', ...rest] = printed.trim().split('\n')
+  if (!since) {
+    const mark = JSON.parse(first) as { usualPerSecond: Record<string, number> }
+    const recent = await container.output(Date.now() - usualS * 1000)
+    return JSON.stringify({ ...mark, usualPerSecond: { ...mark.usualPerSecond, [log]: recent.length / usualS } })
+  }
+  const header = JSON.parse(first) as { logs: object[] }
+  const read = await container.output(Number(since.wallNs) / 1e6).catch((error: unknown) => messageOf(error))
+  const all = typeof read === 'string' ? [] : read
+  const kept = all.length > mostLines ? [...all.slice(0, mostLines / 2), ...all.slice(-mostLines / 2)] : all
+  const span = { log, dropped: all.length - kept.length, ...(typeof read === 'string' && { error: read }) }
+  const unknown = { identifier: null, unit: null, pid: null, priority: null }
+  const lines = kept.map(({ wallMs, text }): RawLine => ({
+    log,
+    wallMs,
+    text: text.slice(0, lineCharacters),
+    ...unknown,
+  }))
+  const logs = [...header.logs, span]
+  return [JSON.stringify({ ...header, logs }), ...rest, ...lines.map(line => JSON.stringify(line))].join('\n')
+}

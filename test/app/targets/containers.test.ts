@@ -1,0 +1,116 @@
+// What Haywire decides about a user's containers before it touches one.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { listenersIn, replicasIn } from '../../../app/cli/target/from-compose.ts'
+import { isMadeFrom, removeProject } from '../../../harness/engine/attached/compose.ts'
+import { addressesOf, whyNoNode } from '../../../harness/engine/attached/inspect-container.ts'
+import { readTargetText } from '../../../app/targets/target-file.ts'
+import { freeUpTo } from '../../../harness/engine/attached/addresses.ts'
+import { numberOf } from '../../../harness/engine/subnets.ts'
+import { withOutput } from '../../../harness/probes/container-output.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'haywire-test-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const compose = join(folder, 'compose.yml')
+writeFileSync(compose, '')
+
+function read(keys: string): ReturnType<typeof readTargetText> {
+  const text = `name: lab\nsystem: described\nendpoints: { web: 'tcp://NODE:80' }\n${keys}`
+  return readTargetText(Buffer.from(text), join(folder, 'target.yaml'))
+}
+
+test('a node needs only its service, and the compose file is found beside the target file', () => {
+  expect(read('compose: compose.yml\nnodes: [{ service: db }, { name: two, service: db-2 }]')).toMatchObject({
+    compose,
+    nodes: [
+      { name: 'db', container: { service: 'db' } },
+      { name: 'two', container: { service: 'db-2' } },
+    ],
+    capabilities: { nft: true, recorder: true },
+    power: { driver: 'engine' },
+  })
+})
+
+test.each([
+  ['nodes: [{ service: db }]', 'names a `service`, so the file needs `compose`'],
+  ['compose: compose.yml\nnodes: [{ container: db }]', 'needs a `service`, because the file has `compose`'],
+  ['nodes: [{ container: db }, { name: other }]', 'needs either a `service` or a `container`'],
+  ['nodes: [{ container: my db }]', 'must be a name'],
+  ['nodes: [{ container: db }, { container: db }]', 'two nodes have the same name'],
+  ['nodes: [{ container: db, addresses: { public: 192.0.2.1 } }]', 'must be left out'],
+  ['nodes: [{ container: db }]\npower: { driver: engine }', 'must be left out'],
+  ['compose: other.yml\nnodes: [{ service: db }]', 'other.yml, which is not a file'],
+])('%j is refused', (keys, why) => {
+  expect(() => read(keys)).toThrow(why)
+})
+
+test.each([
+  [{}, undefined],
+  [{ NetworkMode: 'host' }, 'shares its network (host), so a partition would hit more than this node'],
+  [{ NetworkMode: 'container:1' }, 'shares its network (container:1), so a partition would hit more than this node'],
+  [{ PidMode: 'host' }, 'shares its processes (pid: host), so a kill could hit more than this node'],
+])('a container with %j: %s', (HostConfig, why) => {
+  const State = { Status: 'running', Pid: process.pid }
+  const NetworkSettings = { Networks: { default: { IPAddress: '172.18.0.2' } } }
+  expect(whyNoNode({ State, HostConfig, NetworkSettings } as never)).toBe(why)
+})
+
+test.each([
+  ['by its whole path', `/other.yml,${compose}`, '/', true],
+  ['as Compose 1 records it', 'sub/compose.yml', folder, true],
+  ['not by a file of the same name elsewhere', 'compose.yml', join(folder, 'other'), false],
+])('a project is recognized %s', (_, files, workingDirectory, isOurs) => {
+  const labels = {
+    'com.docker.compose.project.config_files': files,
+    'com.docker.compose.project.working_dir': workingDirectory,
+  }
+  expect(isMadeFrom(compose, labels)).toBe(isOurs)
+})
+
+test("a user's project is never removed, whatever its name", async () => {
+  await expect(removeProject({} as never, 'haywire-demo')).rejects.toThrow('did not start')
+})
+
+test('networks have their names from the compose file', () => {
+  const networks = ['shop_front', 'shop_Back', 'shop_public'].map((name, at) => ({ name, address: `10.0.${at}.2` }))
+  expect(addressesOf(networks as never, { 'com.docker.compose.project': 'shop' })).toEqual({
+    public: '10.0.0.2',
+    back: '10.0.1.2',
+    'public-2': '10.0.2.2',
+  })
+})
+
+test.each([
+  [{}, ['10.0.0.2', '10.0.0.3'], '10.0.0.3', 0],
+  [{}, ['10.0.0.3', '10.0.0.9'], '10.0.0.4', 2],
+  [{}, [], '10.0.0.1', 0],
+  [{ IPRange: '10.0.0.128/25' }, ['10.0.0.2'], '10.0.0.129', 2],
+])('a pool with %j, of which %j are used, has up to %s %i free addresses', (pool, used, last, free) => {
+  const Containers = Object.fromEntries(used.map(address => [address, { IPv4Address: `${address}/24` }]))
+  const IPAM = { Config: [{ Subnet: 'fd00::/64' }, { Subnet: '10.0.0.0/24', ...pool }] }
+  expect(freeUpTo(numberOf(last), { IPAM, Containers } as never, '10.0.0.1')).toBe(free)
+})
+
+test('the nodes are the largest group of services with one image, if there is one', () => {
+  const services = { a: { image: 'db' }, lb: { image: 'proxy' }, b: { image: 'db' } }
+  expect(replicasIn({ services }, 'c.yml')).toEqual(['a', 'b'])
+  expect(() => replicasIn({ services: { ...services, lb2: services.lb } }, 'c.yml')).toThrow('--node: a, lb, b, lb2')
+})
+
+test('ports on loopback addresses are no endpoints', () => {
+  expect(
+    listenersIn(`LISTEN 0 4096 127.0.0.11:40000 0.0.0.0:*
+LISTEN 0 4096 *:2380 *:* users:(("etcd",pid=1,fd=3))
+LISTEN 0 4096 [::1]:99 [::]:* users:(("etcd",pid=1,fd=4))
+LISTEN 0 4096 0.0.0.0:2379 0.0.0.0:* users:(("etcd",pid=1,fd=5))`),
+  ).toEqual([2379, 2380].map(port => ({ port, program: 'etcd' })))
+})
+
+test('output that the engine cannot give is an unreadable log, not an empty one', async () => {
+  const container = { output: () => Promise.reject(new Error('the logging driver does not support reading')) }
+  expect(JSON.parse(await withOutput('{"logs":[]}\n', container, { wallNs: '1' }))).toEqual({
+    logs: [{ log: 'container output', dropped: 0, error: 'the logging driver does not support reading' }],
+  })
+})

@@ -1,0 +1,129 @@
+// The transport and the faults keep their contracts on a user's containers, which have sidecars instead of SSH.
+import { join } from 'node:path'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { attach } from '../../app/targets/containers/attach.ts'
+import { readTargetFile } from '../../app/targets/target-file.ts'
+import type { Access } from '../../harness/access.ts'
+import { dockerAt } from '../../harness/engine/attached/docker.ts'
+import { sidecarName, sidecarOf } from '../../harness/engine/attached/sidecar.ts'
+import { ContainerTransport } from '../../harness/access/container/transport.ts'
+import { dockerContainers } from '../../harness/engine/power.ts'
+import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk-traffic.ts'
+import { limitMemory, lessMemoryKind } from '../../harness/faults/less-memory.ts'
+import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
+import { freezeNode, freezeNodeKind } from '../../harness/faults/freeze-node.ts'
+import { impairLinks, impairLinksKind } from '../../harness/faults/impair-links.ts'
+import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
+import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
+import { breakDns, nameServerKind } from '../../harness/faults/name-server.ts'
+import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
+import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
+import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
+import { accessTo } from '../../harness/systems/index.ts'
+import { attachedContainerOf, type ContainerAccess } from '../../harness/target.ts'
+import { transportContract } from '../access/transport-contract.ts'
+import { faultContract } from '../faults/contract.ts'
+import { untilEnd } from '../until-end.ts'
+
+const attached = await attach(readTargetFile(join(import.meta.dirname, 'containers/target.yaml')), {
+  say: () => undefined,
+  signal: new AbortController().signal,
+})
+afterAll(() => attached[Symbol.asyncDispose](), 180_000)
+
+const { target } = attached
+const [node, peer] = target.nodes.map(attachedContainerOf) as [ContainerAccess, ContainerAccess]
+const docker = dockerAt(node.socket)
+
+function open(): Access {
+  const access = accessTo(target)
+  onTestFinished(() => access.close())
+  return access
+}
+
+describe('the transport', () =>
+  transportContract(async () => {
+    const transport = new ContainerTransport('node', node)
+    return {
+      transport,
+      hangUp: () => void dockerContainers(node.socket).execute(sidecarName(node), ['pkill', '-x', 'haywire-session']),
+      [Symbol.asyncDispose]: async () => transport.close(),
+    }
+  }))
+
+test("the image's programs run with its files, user and environment, and without the sidecar's rights", async () => {
+  const inside = 'id -un; echo $GREETING; ls /usr/lib/haywire 2>&- || echo own files; grep CapEff /proc/self/status'
+  const { stdout } = await open().root('node').run(`in-container sh -c '${inside}'`)
+  expect(stdout).toBe('nobody\nhello\nown files\nCapEff:\t0000000000000000\n')
+})
+
+test("the node's main process inherits no orphan, not even when its sidecar stops", async () => {
+  await open().root('node').run('setsid sleep 600 >/dev/null 2>&1 &')
+  await sidecarOf(node).stop()
+  const { stdout } = await open().root('node').run('ps -o comm= --ppid 1; pgrep -f "^sleep 600"')
+  expect(stdout).toBe('')
+})
+
+test('containers that were off together get their own addresses back, in either order', async () => {
+  const access = open()
+  for (const order of [
+    ['node', 'peer'],
+    ['peer', 'node'],
+  ]) {
+    await Promise.all(order.map(name => access.power(name).off(untilEnd())))
+    for (const name of order) await access.power(name).on(untilEnd())
+    for (const { id, networks } of [node, peer]) {
+      const { NetworkSettings } = await docker.getContainer(id).inspect()
+      expect(Object.values(NetworkSettings.Networks).map(({ IPAddress }) => IPAddress)).toEqual([networks[0]?.address])
+    }
+  }
+})
+
+test("a container's output is read with its times", async () => {
+  const lines = await open().container?.('peer')?.output(1)
+  expect(lines).toContainEqual({ wallMs: expect.closeTo(Date.now(), -7), text: 'started' })
+})
+
+const ping = `ping -c 1 -W 0.3 ${node.networks[0]?.address}`
+const unreachable = { on: 'peer', by: `! ${ping}` }
+
+for (const { title, kind, fault, seen } of [
+  { title: 'from everything', kind: isolateKind, fault: isolate('node'), seen: unreachable },
+  { title: 'latency', kind: impairLinksKind, fault: impairLinks('node', { delayMs: 500 }), seen: unreachable },
+  {
+    title: "the engine's DNS",
+    kind: nameServerKind,
+    fault: breakDns('node', 'no such name'),
+    seen: { on: 'node', by: '! getent hosts peer' },
+  },
+  {
+    title: 'PID 1',
+    kind: pauseProcessKind,
+    fault: pauseProcess('node', 'tail'),
+    seen: { on: 'node', by: 'grep -q ") T" /proc/1/stat' },
+  },
+  { title: 'PID 1, with a restart policy', kind: killProcessKind, fault: killProcess('node', 'tail') },
+  { title: 'a child that takes PID 1 with it', kind: killProcessKind, fault: killProcess('peer', 'tail') },
+  {
+    title: 'a fifth of a CPU',
+    kind: lessProcessorKind,
+    fault: throttleCpu('node', 20),
+    seen: { on: 'node', by: "cd /proc/1/root/sys/fs/cgroup && grep -qs '^20000' cpu.max cpu/cpu.cfs_quota_us" },
+  },
+  { title: 'less than its own `cpus`', kind: lessProcessorKind, fault: throttleCpu('peer', 20) },
+  { title: 'within its own limit', kind: lessMemoryKind, fault: limitMemory('node', 50) },
+  { title: 'from its sidecar', kind: diskTrafficKind, fault: diskTraffic('node') },
+  { title: 'with its sidecar', kind: freezeNodeKind, fault: freezeNode('node'), seen: unreachable },
+  { title: 'despite a restart policy', kind: powerOffKind, fault: powerOff('node'), seen: unreachable },
+  { title: 'by the engine', kind: shutDownKind, fault: shutDown('node'), seen: unreachable },
+])
+  faultContract({
+    title: `in a container, ${title}`,
+    kind,
+    timeoutMs: 180_000,
+    async open() {
+      const access = accessTo(target)
+      if (!seen) return { access, fault }
+      return { access, fault, inForce: async () => (await access.root(seen.on).run(seen.by)).code === 0 }
+    },
+  })
