@@ -8,8 +8,8 @@ export interface RecordList {
 }
 
 /**
- * Compares `list` with all `lists`. `late` are the `unanswered` records that it lacks, but that nobody had listed when it
- * was requested: they may have been stored afterwards. `absent` are all other records that only other lists have.
+ * Compares `list` with all `lists`. `late` are the `unanswered` records that it lacks, but that nobody had listed
+ * when it was requested: they may have been stored afterwards. `absent` are the other records that it lacks.
  */
 export function lackedBy(
   list: RecordList,

@@ -215,8 +215,8 @@ export class Workload {
   }
 
   /**
-   * Reads the final records from every reader. A failed read is recorded as indeterminate. A reader is asked again if it
-   * lacks only writes that may have taken effect after it answered.
+   * Reads the final records from every reader. A failed read is recorded as indeterminate. A reader is asked again if
+   * it lacks only writes that may have taken effect after it answered.
    */
   async readBack({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
     const unanswered = new Set(this.#failed.flatMap(({ name, refused }) => (refused ? [] : name)))

@@ -46,8 +46,8 @@ export function finalReads(
 }
 
 /**
- * For each reader, the records that it lacks but that may have been stored after it was asked. Its list cannot be compared
- * with the others in those, as `missing` says.
+ * For each reader, the records that it lacks but that may have been stored after it was asked. Its list cannot be
+ * compared with the others in those, as `missing` says.
  */
 export function lateWrites(
   { made, reads }: Ledger,

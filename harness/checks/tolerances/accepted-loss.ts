@@ -51,7 +51,7 @@ export function judgeLoss(view: ScenarioView, lost: Operation[], lossWindows: Lo
     said: [
       ...windows.map(
         ({ fault, writes, ms }) =>
-          `${named(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${writes.length} ${writes.every(({ outcome }) => outcome === 'ok') ? 'acknowledged' : 'acknowledged or read'}), ` +
+          `${named(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${counted(writes)}), ` +
           `limit ${limit.said}`,
       ),
       ...(isAllowed && unexplained.length > undecided.length
@@ -62,4 +62,9 @@ export function judgeLoss(view: ScenarioView, lost: Operation[], lossWindows: Lo
       figure: { ms, limitMs: limit.limit, accepted: accepted.length === windows.length },
     }),
   }
+}
+
+/** A register's write can be lost without an acknowledgement, if a client has read its value. */
+function counted(writes: Operation[]): string {
+  return `${writes.length} acknowledged${writes.every(({ outcome }) => outcome === 'ok') ? '' : ' or read'}`
 }

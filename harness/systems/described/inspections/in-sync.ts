@@ -69,8 +69,9 @@ export function differencesAmong(copies: Copy[], before: string[] | undefined): 
     if (changes.length === 0) return []
     const more = changes.length - shownChanges
     const shown = changes.slice(0, shownChanges).map(line => `${line[0]}${quoted(line.slice(1))}`)
+    const rest = more > 0 ? `, and ${more} more in the report` : ''
     return {
-      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${more > 0 ? `, and ${more} more in the report` : ''}`,
+      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${rest}`,
       diff: [`--- ${reference?.where}`, `+++ ${where}`, ...changes, ''].join('\n'),
     }
   })
