@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { limited } from '../time/deadline.ts'
 import { fields, phrasesOn, type Phrase } from './phrases.ts'
-import { isSecret } from './secrets-in-text.ts'
+import { isSecret, withoutSecrets } from './secrets-in-text.ts'
 import { Seen } from './seen.ts'
 
 const scanTimeoutMs = 2000
@@ -16,6 +16,8 @@ export async function secretsOn(page: Page): Promise<Locator[]> {
   return [
     page.locator('input[type=password]'),
     ...secretWords(seen).map(text => page.getByText(text)),
+    // What is masked in text, such as `Key: 7Q4M`, must not be readable in a screenshot.
+    ...seen.phrases.flatMap(({ text }) => (withoutSecrets(text) === text ? [] : [page.getByText(text)])),
     ...typed.flatMap(({ text, ref }) => (ref !== undefined && isSecret(text) ? [page.locator(`aria-ref=${ref}`)] : [])),
   ]
 }

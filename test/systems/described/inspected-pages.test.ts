@@ -22,6 +22,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
       return headers.authorization === `Basic ${btoa('admin:sesame')}`
         ? html('<p>Welcome')
         : void response.writeHead(401, { 'www-authenticate': 'Basic' }).end('no')
+    if (url.startsWith('/show/')) return html(`<table width=300><td>${decodeURIComponent(url.slice(6))}</table>`)
     if (url === '/login?word=sesame') {
       logins += 1
       return void response.writeHead(302, { location: '/', 'set-cookie': 'in=1' }).end()
@@ -64,6 +65,16 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   ])('a login form with status 403 is filled in, but %s must then load', async (path, output) => {
     const session = sessionAt(path, { loginSteps: [{ fill: 'Password', with: { secret: password }, enter: true }] })
     expect(await session.read({}, untilEnd())).toMatchObject(output)
+  })
+
+  test.each([
+    ['Key', true],
+    ['Seats', false],
+  ])('whether a screenshot hides the value of %s', async (label, isHidden) => {
+    const pictureWith = async (value: string) =>
+      (await sessionAt(`/show/${label}: ${value}`, {}).read({}, untilEnd())).picture?.()
+    const [one, other] = [await pictureWith('10'), await pictureWith('99')]
+    expect(one && other && Buffer.compare(one, other) === 0).toBe(isHidden)
   })
 
   test('a module reads a page behind HTTP authentication', async () => {
