@@ -30,7 +30,8 @@ clientCommands:
   refused: 'ERROR:|psql: error: connection to server'
   read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
   readContent: list-records service=demo
-  remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
+  remove: | # after a failed scenario, there may be no standby to wait for
+    psql service=demo -qc "set synchronous_commit = local; delete from haywire where name like '$HAYWIRE_PREFIX%'"
 inSync:
   licence: { command: cat /etc/demo/licence }
   licence-page:
