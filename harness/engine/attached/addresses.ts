@@ -35,7 +35,7 @@ export function startAtOwnAddresses(node: ContainerAccess): Promise<void> {
 }
 
 /** Says which address of a running container is not the one that it had when Haywire attached to it. */
-export function movedAddress(
+function movedAddress(
   { networks }: ContainerAccess,
   { Name, NetworkSettings }: Docker.ContainerInspectInfo,
 ): string | undefined {

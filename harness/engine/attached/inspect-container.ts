@@ -4,20 +4,32 @@ import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerNetwork } from '../../target.ts'
 import { composeLabels } from './compose.ts'
 
-type Inspected = Pick<Docker.ContainerInspectInfo, 'State' | 'HostConfig' | 'NetworkSettings'>
+type Inspected = Pick<Docker.ContainerInspectInfo, 'Id' | 'Name' | 'State' | 'HostConfig' | 'NetworkSettings'>
 
-/** Why Haywire must not or cannot inject faults into it, as the end of a sentence; undefined if it can. */
-export function whyNoNode(container: Inspected): string | undefined {
+/**
+ * Why Haywire must not or cannot inject faults into it, as the end of a sentence; undefined if it can. `running` are
+ * the engine's containers, without Haywire's own.
+ */
+export function whyNoNode(container: Inspected, running: Inspected[]): string | undefined {
   const { State, HostConfig } = container
-  const { NetworkMode = '', PidMode = '' } = HostConfig
+  const { NetworkMode = '', PidMode = '', AutoRemove } = HostConfig
   if (State.Status !== 'running') return `is ${State.Status}. Haywire attaches only to running containers`
   if (NetworkMode === 'host' || NetworkMode.startsWith('container:'))
     return `shares its network (${NetworkMode}), so a partition would hit more than this node`
   if (PidMode !== '') return `shares its processes (pid: ${PidMode}), so a kill could hit more than this node`
+  const guest = running.find(other => joins(other, container))?.Name.slice(1)
+  if (guest !== undefined) return `shares its network or processes with ${guest}, which a restart would leave broken`
+  // Any fault may end its main process, and the engine then deletes its anonymous volumes too.
+  if (AutoRemove) return 'was started with --rm, so a fault that stops it would delete it. Start it without --rm'
   if (networksOf(container).length === 0) return 'has no IPv4 address'
   if (!identityOf(State.Pid))
     return "has processes that Haywire cannot see. Run Haywire on the engine's host, not in a container"
   return undefined
+}
+
+/** Docker records the host's id, and other engines may keep its name. */
+function joins({ HostConfig: { NetworkMode, PidMode } }: Inspected, { Id, Name }: Inspected): boolean {
+  return [Id, Name.slice(1)].some(host => [NetworkMode, PidMode].includes(`container:${host}`))
 }
 
 export function networksOf({ NetworkSettings }: Pick<Inspected, 'NetworkSettings'>): ContainerNetwork[] {

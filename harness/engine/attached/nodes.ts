@@ -14,10 +14,11 @@ export async function attachNodes(
   shared: Omit<ContainerAccess, 'id' | 'networks'>,
 ): Promise<(TargetNode & { container: ContainerAccess })[]> {
   const found: [TargetNode, Docker.ContainerInspectInfo][] = []
+  const running = await usersContainers(dockerAt(shared.socket))
   for (const node of nodes) {
     const container = await containerOf(node, services, dockerAt(shared.socket))
     const other = found.find(([, { Id }]) => Id === container.Id)?.[0]
-    const why = other ? `is also that of ${other.name}` : whyNoNode(container)
+    const why = other ? `is also that of ${other.name}` : whyNoNode(container, running)
     if (why !== undefined) throw new Error(`the container ${container.Name.slice(1)} of the node ${node.name} ${why}`)
     found.push([node, container])
   }
@@ -47,6 +48,13 @@ export async function detachNodes({
       await container.remove({ force: true }).catch(ignoring(404, 409))
     }),
   )
+}
+
+/** The running containers that Haywire has not added. */
+async function usersContainers(docker: Docker): Promise<Docker.ContainerInspectInfo[]> {
+  const listed = (await docker.listContainers()).filter(({ Labels }) => !(attachmentLabel in Object(Labels)))
+  const inspected = await Promise.all(listed.map(({ Id }) => docker.getContainer(Id).inspect().catch(ignoring(404))))
+  return inspected.filter(container => container !== undefined)
 }
 
 async function containerOf(

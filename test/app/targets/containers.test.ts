@@ -51,11 +51,27 @@ test.each([
   [{ NetworkMode: 'host' }, 'shares its network (host), so a partition would hit more than this node'],
   [{ NetworkMode: 'container:1' }, 'shares its network (container:1), so a partition would hit more than this node'],
   [{ PidMode: 'host' }, 'shares its processes (pid: host), so a kill could hit more than this node'],
+  [{ AutoRemove: true }, 'was started with --rm, so a fault that stops it would delete it. Start it without --rm'],
 ])('a container with %j: %s', (HostConfig, why) => {
+  expect(whyNoNode(running('db', HostConfig), [])).toBe(why)
+})
+
+const withGuest = 'shares its network or processes with exporter, which a restart would leave broken'
+
+test.each([
+  [{ NetworkMode: 'container:id-of-db' }, withGuest],
+  [{ PidMode: 'container:db' }, withGuest],
+  [{ NetworkMode: 'container:id-of-web' }, undefined],
+])('a container beside one with %j: %s', (HostConfig, why) => {
+  const node = running('db', {})
+  expect(whyNoNode(node, [node, running('exporter', HostConfig)])).toBe(why)
+})
+
+function running(name: string, HostConfig: object): Parameters<typeof whyNoNode>[0] {
   const State = { Status: 'running', Pid: process.pid }
   const NetworkSettings = { Networks: { default: { IPAddress: '172.18.0.2' } } }
-  expect(whyNoNode({ State, HostConfig, NetworkSettings } as never)).toBe(why)
-})
+  return { Id: `id-of-${name}`, Name: `/${name}`, State, HostConfig, NetworkSettings } as never
+}
 
 test.each([
   ['by its whole path', `/other.yml,${compose}`, '/', true],
