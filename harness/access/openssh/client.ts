@@ -45,11 +45,14 @@ const supervisor = `folder=$1; shift; exec 3<&0
 { read -r _ <&3; rm -rf -- "$folder"; kill 0; } >/dev/null 2>&1 &
 exec ssh "$@" </dev/null 3<&-`
 
-/** Gives the password only to the node, not to a proxy, and never as a new password or a second factor. */
+/**
+ * Gives the password only to a prompt that names the node, so never to a proxy, and never as a new password or a second
+ * factor. Before OpenSSH 8.5 a keyboard-interactive prompt names no host, and is refused.
+ */
 const askpass = `#!/bin/sh
 case $1 in
   'Enter passphrase for key'*) printf '%s\\n' "$HAYWIRE_SSH_PASSPHRASE" ;;
-  "$HAYWIRE_SSH_LOGIN's password: " | "($HAYWIRE_SSH_LOGIN) "[Pp]assword* | [Pp]'assword: ')
+  "$HAYWIRE_SSH_LOGIN's password: " | "($HAYWIRE_SSH_LOGIN) "[Pp]assword*)
     printf '%s\\n' "$HAYWIRE_SSH_PASSWORD" ;;
   *) printf 'It asks: %s\\n' "$1" >&2; exit 1 ;;
 esac
