@@ -38,7 +38,9 @@ export async function findProject(docker: Docker, file: string): Promise<string 
 /** Compose 1 records a path as it was typed, and the folder of the first file. */
 export function isMadeFrom(file: string, labels: Record<string, string>): boolean {
   const real = realpathSync(file)
-  return (labels[composeLabels.files]?.split(',') ?? [])
+  const paths = labels[composeLabels.files]?.split(',') ?? []
+  return paths
+    .filter(path => isAbsolute(path) || dirname(path) === dirname(paths[0] ?? ''))
     .map(path => (isAbsolute(path) ? path : join(labels[composeLabels.folder] ?? '/', basename(path))))
     .some(path => existsSync(path) && realpathSync(path) === real)
 }

@@ -77,6 +77,7 @@ test.each([
   ['by its whole path', `/other.yml,${compose}`, '/', true],
   ['as Compose 1 records it', 'sub/compose.yml', folder, true],
   ['not by a file of the same name elsewhere', 'compose.yml', join(folder, 'other'), false],
+  ['not by an override of the same name in another folder', 'a.yml,sub/compose.yml', folder, false],
 ])('a project is recognized %s', (_, files, workingDirectory, isOurs) => {
   const labels = {
     'com.docker.compose.project.config_files': files,
