@@ -64,7 +64,10 @@ export function recoveryInterruptsNobody({
         interruptions.filter(({ failed }) => failed),
         ({ surface }) => surface,
       )
+      const closed = endpoints.closed?.when(view) ?? []
       const afterHeals = interruptions.flatMap(interruption => {
+        // Nothing was answered since quorum came back, so this is still the fault's own outage.
+        if (closed.some(({ to }) => to === interruption.after)) return []
         const earlier =
           bySurface.get(interruption.surface)?.map(({ after, before }) => ({ from: after, to: before })) ?? []
         const limitMs = limitAt(

@@ -1,7 +1,8 @@
 // Each tolerance of the checks on clients: a run just inside it passes and says so, and one just outside it fails.
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
-import { primaryLost, verdictOn, type Served } from '../served.ts'
+import { judgeScenario } from '../../../harness/systems/checks.ts'
+import { primaryLost, verdictOn, viewOf, type Served } from '../served.ts'
 
 const failover = { from: 10, to: 15 }
 const limits = { outageMs: 10_000 }
@@ -137,6 +138,18 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
 ])('%s, in %s', (tolerance, check, inside, outside) => {
   expect(verdictOn(check, inside)).toMatchObject({ verdict: 'pass', tolerances: expect.arrayContaining([tolerance]) })
   expect(verdictOn(check, outside).verdict).toBe('fail')
+})
+
+test('the outage that continues after a slow boot has restored quorum is no second outage', () => {
+  const slowBoot = (...requests: NonNullable<Served['requests']>) => {
+    const view = viewOf({ faults: twoLost, requests })
+    const events = view.events
+      .map(event => (event.type === 'fault' && event.phase === 'proven-healed' ? { ...event, t: 45_000 } : event))
+      .sort((a, b) => a.t - b.t)
+    return judgeScenario({ ...view, events }, ['recovery-interrupts-nobody'])[0]?.verdict
+  }
+  expect(slowBoot({ from: 10, to: 53 })).toBe('pass')
+  expect(slowBoot({ from: 10, to: 46 }, { from: 50, to: 58 })).toBe('fail')
 })
 
 test('an endpoint may be silent for 2 s when its probes stop', () => {
