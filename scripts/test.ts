@@ -1,4 +1,4 @@
-// `npm test`: runs the code checks, unit tests and contract tests, then the smoke tests on each twin and on two
+// `npm test`: runs the code checks, unit tests and contract tests, then the smoke tests on each twin and on three
 // generic clusters.
 import { script } from './stages.ts'
 import { gravest, type ExitCode } from '../app/exit.ts'
@@ -22,6 +22,8 @@ import { countScenarios, sum, type Counts } from './summary.ts'
 const products = Object.keys(twins)
 /** A generic cluster, for which Haywire has no product code. */
 const example = { target: 'keepalived', asked: 'any/losses-in-a-row' }
+/** A compose file whose image has no shell. */
+const composed = { target: 'examples/compose/target.yaml', asked: 'any/loss-of-the-holder', yes: 'compose-etcd' }
 /** It fences a node that is slow to answer, so nothing runs beside it. */
 const fencing = { target: 'pacemaker', asked: 'any/cut-from-the-others' }
 
@@ -49,17 +51,15 @@ await script(async () => {
   const [checked, unfit] = await Promise.all(works)
   if (unfit) return { code: unfit, counts: sum(checked, await checkPackage()) }
   const codes: ExitCode[] = []
-  const runOn = async (target: string, asked: string): Promise<Counts> => {
-    const ran = await run(`scenarios on ${target}`, [asked, '--json', '--target', target], { stdout: 'pipe' })
+  const runOn = async (target: string, ...asked: string[]): Promise<Counts> => {
+    const ran = await run(`scenarios on ${target}`, [...asked, '--json', '--target', target], { stdout: 'pipe' })
     codes.push(codeOf(ran) as ExitCode)
     return sum(countScenarios(ran.stdout, ran.exitCode), await checkHistory(target))
   }
-  // The example's scenario mostly waits, and so do the contracts. That leaves one CPU for the remaining work.
-  const together = [
-    runOn(example.target, example.asked),
-    checkLabs(name => !withBrowser.includes(name)),
-    laterImages.then(checkPackage),
-  ]
+  const runExamples = async (): Promise<Counts> =>
+    sum(await runOn(example.target, example.asked), await runOn(composed.target, composed.asked, '--yes', composed.yes))
+  // The examples' scenarios mostly wait, and so do the contracts. That leaves one CPU for the remaining work.
+  const together = [runExamples(), checkLabs(name => !withBrowser.includes(name)), laterImages.then(checkPackage)]
   await Promise.allSettled(together)
   let counts = sum(checked, ...(await Promise.all(together)))
   const unbuilt = await laterImages

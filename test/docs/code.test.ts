@@ -1,6 +1,6 @@
 // Every TypeScript block in the manual type-checks against the entry points, and every scenario among them is planned.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -51,6 +51,8 @@ beforeAll(() => {
   for (const block of writtenPages.flatMap(page => blocksOf(page, ['yaml'])))
     if (block.marks.title && block.marks.other === undefined) write(fileOf(block), targetFileOf(block))
   write(join(folder, 'package.json'), '{ "type": "module" }')
+  mkdirSync(join(folder, 'node_modules'))
+  symlinkSync(resolve('node_modules/vitest'), join(folder, 'node_modules/vitest'))
   const compilerOptions = {
     noUnusedLocals: false,
     noUnusedParameters: false,

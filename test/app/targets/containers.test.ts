@@ -1,15 +1,19 @@
 // What Haywire decides about a user's containers before it touches one.
+import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { createServer } from 'node:http'
+import { release, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { listenersIn, replicasIn } from '../../../app/cli/target/from-compose.ts'
+import { attach } from '../../../app/targets/containers/attach.ts'
 import { isMadeFrom, removeProject } from '../../../harness/engine/attached/compose.ts'
 import { addressesOf, whyNoNode } from '../../../harness/engine/attached/inspect-container.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
 import { freeUpTo } from '../../../harness/engine/attached/addresses.ts'
 import { numberOf } from '../../../harness/engine/subnets.ts'
 import { withOutput } from '../../../harness/probes/container-output.ts'
+import { untilEnd } from '../../until-end.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-test-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -88,6 +92,22 @@ test.each([
 
 test("a user's project is never removed, whatever its name", async () => {
   await expect(removeProject({} as never, 'haywire-demo')).rejects.toThrow('did not start')
+})
+
+test('a rootless engine is refused with what it cannot do, before anything is created', async () => {
+  const asked: string[] = []
+  const socket = join(folder, 'engine.sock')
+  await using engine = createServer((request, response) => {
+    asked.push(`${request.method} ${request.url}`)
+    response.setHeader('connection', 'close')
+    response.end(JSON.stringify({ OSType: 'linux', KernelVersion: release(), SecurityOptions: ['name=rootless'] }))
+  })
+  await once(engine.listen(socket), 'listening')
+  vi.stubEnv('DOCKER_HOST', `unix://${socket}`)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const attaching = attach(read('nodes: [{ container: db }]'), { say: () => undefined, signal: untilEnd() })
+  await expect(attaching).rejects.toThrow(/it is rootless: .* no probe and no fault would work/)
+  expect(asked).toEqual(['GET /info'])
 })
 
 test('networks have their names from the compose file', () => {
