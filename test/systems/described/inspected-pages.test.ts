@@ -23,6 +23,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
         ? html('<p>Welcome')
         : void response.writeHead(401, { 'www-authenticate': 'Basic' }).end('no')
     if (url.startsWith('/show/')) return html(`<table width=300><td>${decodeURIComponent(url.slice(6))}</table>`)
+    if (url === '/down') return void response.writeHead(503, { 'content-type': 'text/html' }).end('<p>No quorum')
     if (url === '/login?word=sesame') {
       logins += 1
       return void response.writeHead(302, { location: '/', 'set-cookie': 'in=1' }).end()
@@ -65,6 +66,14 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   ])('a login form with status 403 is filled in, but %s must then load', async (path, output) => {
     const session = sessionAt(path, { loginSteps: [{ fill: 'Password', with: { secret: password }, enter: true }] })
     expect(await session.read({}, untilEnd())).toMatchObject(output)
+  })
+
+  test.each([
+    [[503], { text: 'No quorum' }],
+    [[500], { text: '', failure: 'did not load (http 503)' }],
+  ])('a page with status 503 and acceptStatus %j', async (acceptStatus, output) => {
+    const { text, failure } = await sessionAt('/down', { acceptStatus }).read({}, untilEnd())
+    expect({ text, failure }).toEqual(output)
   })
 
   test.each([

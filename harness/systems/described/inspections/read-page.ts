@@ -72,7 +72,10 @@ export class PageSession {
     using requests = watchRequests(page)
     const url = this.#url
     const open = async (): Promise<void> => {
-      await this.#tab.goTo(page, url, signal, readLimitS * 1000)
+      await this.#tab.goTo(page, url, signal, readLimitS * 1000).catch((error: unknown) => {
+        const { acceptStatus = [] } = this.#source
+        if (!(error instanceof NoPage && acceptStatus.some(status => error.message === `http ${status}`))) throw error
+      })
       await idle(page)
     }
     await open().catch(async (error: unknown) => {

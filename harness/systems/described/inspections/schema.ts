@@ -123,7 +123,7 @@ const keysByKind = {
   command: ['exitCode'],
   clientCommand: ['exitCode'],
   url: ['acceptStatus', ...Object.keys(httpFields)],
-  page: ['login', 'loginSteps', 'steps', 'module'],
+  page: ['acceptStatus', 'login', 'loginSteps', 'steps', 'module'],
 }
 
 function sourceMistakes(source: NamedCheck): Mistake[] {
