@@ -39,7 +39,10 @@ test.skipIf(today === '')('what runs on a machine among the clients is written i
 
 describe.each(pythons)('on a machine that has $called', ({ program = '' }) => {
   test.skipIf(program === '')('each program is written in its language', () => {
-    const programs = globSync('harness/**/*.py').filter(path => !ofClients.includes(basename(path)))
+    // A sidecar's own programs run only in Haywire's image, which has Python 3.
+    const programs = globSync('harness/**/*.py').filter(
+      path => !ofClients.includes(basename(path)) && !path.includes('/sidecar/programs/'),
+    )
     expect(programs.length).toBeGreaterThan(4)
     const parse = 'import sys\nfor path in sys.argv[1:]: compile(open(path, "rb").read(), path, "exec")'
     execFileSync(program, ['-c', parse, ...programs], { stdio: 'pipe' })
