@@ -15,6 +15,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-pages-'))
   const password = `file:${join(folder, 'password')}` as const
   const browser = new KeptBrowser()
+  const json = JSON.stringify({ id: 'n1', seats: 50 }, undefined, 2)
   let logins = 0
   const server = createServer(({ url = '', headers }, response) => {
     const html = (body: string): void => void response.setHeader('content-type', 'text/html').end(body)
@@ -23,6 +24,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
         ? html('<p>Welcome')
         : void response.writeHead(401, { 'www-authenticate': 'Basic' }).end('no')
     if (url.startsWith('/show/')) return html(`<table width=300><td>${decodeURIComponent(url.slice(6))}</table>`)
+    if (url === '/json') return void response.setHeader('content-type', 'application/json').end(json)
     if (url === '/down') return void response.writeHead(503, { 'content-type': 'text/html' }).end('<p>No quorum')
     if (url === '/login?word=sesame') {
       logins += 1
@@ -74,6 +76,10 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   ])('a page with status 503 and acceptStatus %j', async (acceptStatus, output) => {
     const { text, failure } = await sessionAt('/down', { acceptStatus }).read({}, untilEnd())
     expect({ text, failure }).toEqual(output)
+  })
+
+  test('preformatted text keeps its lines, so that ignoring one does not ignore them all', async () => {
+    expect((await sessionAt('/json', {}).read({}, untilEnd())).text).toContain(json)
   })
 
   test.each([

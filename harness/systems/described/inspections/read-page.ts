@@ -94,9 +94,14 @@ export class PageSession {
       return { returned: undefined, failure: `failed (${messageOf(error).split('\n')[0]})`, timedOut }
     })
     const seen = await settled(reader, signal)
+    // This fails if the page reloads itself at this moment.
+    const blocks = await page
+      .locator('pre:visible')
+      .allInnerTexts()
+      .catch(() => [])
     requests.throwIfDropped()
     return {
-      ...(typeof returned === 'string' ? { text: returned } : { text: textOf(seen), masked: wordsOf(seen) }),
+      ...(typeof returned === 'string' ? { text: returned } : { text: textOf(seen, blocks), masked: wordsOf(seen) }),
       ...(failure !== undefined && { failure, timedOut }),
       picture: () => pictureOf(page),
     }
@@ -181,10 +186,12 @@ async function settled(reader: PageReader, signal: AbortSignal): Promise<Seen> {
     })
 }
 
-function textOf(seen: Seen): string {
+/** A phrase has no line breaks, so one that is a preformatted block, such as JSON, gets them back from `blocks`. */
+function textOf(seen: Seen, blocks: string[]): string {
+  const withBreaks = new Map(blocks.map(block => [block.replaceAll(/\s+/g, ' ').trim(), block.trim()]))
   return seen
     .lines()
-    .map(line => line.flatMap(({ text }) => text || []).join(' '))
+    .map(line => line.flatMap(({ text }) => withBreaks.get(text) || text || []).join(' '))
     .join('\n')
 }
 
