@@ -84,8 +84,9 @@ test("a container's output is read with its times", async () => {
   expect(lines).toContainEqual({ wallMs: expect.closeTo(Date.now(), -7), text: 'started' })
 })
 
-const ping = `ping -c 1 -W 0.3 ${node.networks[0]?.address}`
-const unreachable = { on: 'peer', by: `! ${ping}` }
+const address = node.networks[0]?.address
+// The kernel repeats an ARP request that the fault dropped only after a second, so make it ask again.
+const unreachable = { on: 'peer', by: `ip neigh flush to ${address}; ! ping -c 1 -W 0.3 ${address}` }
 
 for (const { title, kind, fault, seen } of [
   { title: 'from everything', kind: isolateKind, fault: isolate('node'), seen: unreachable },
