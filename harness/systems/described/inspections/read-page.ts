@@ -187,7 +187,7 @@ async function settled(reader: PageReader, signal: AbortSignal): Promise<Seen> {
 }
 
 /** A phrase has no line breaks, so one that is a preformatted block, such as JSON, gets them back from `blocks`. */
-function textOf(seen: Seen, blocks: string[]): string {
+function textOf(seen: Seen, blocks: string[] = []): string {
   const withBreaks = new Map(blocks.map(block => [block.replaceAll(/\s+/g, ' ').trim(), block.trim()]))
   return seen
     .lines()
