@@ -1,6 +1,5 @@
 // Finds the anomalies that remain if `limits.dataLoss` accepts the loss of some register writes.
 import type { ScenarioView } from '../../check.ts'
-import { ended, faultsOf } from '../analysis/faults.ts'
 import type { Operation } from '../analysis/ledger.ts'
 import { limitOf } from '../analysis/say.ts'
 import { judgeLoss, type JudgedLoss, type LossWindows } from '../tolerances/accepted-loss.ts'
@@ -24,13 +23,17 @@ export function beyondAcceptedLoss(
   if (anomalies.length === 0 || !limitOf(view, 'dataLossMs')?.limit) return { anomalies }
   const lost = registers.flatMap(versions => lostVersions(versions, currentReads)).flatMap(asOperation)
   const loss = judgeLoss(view, lost, lossWindows)
+  // A write in no window is excused only if its loss cannot be judged, which makes the result unknown.
+  const lostAt = new Map(
+    lossWindows?.(view, lost).windows.flatMap(({ fault, writes }) => writes.map(({ value }) => [value, fault.began])),
+  )
   const isExcused = (operation: RegisterOperation | undefined): operation is RegisterOperation =>
     operation !== undefined && loss.excused.has(idOf(operation))
-  // A read that missed a write before any fault could lose that write is still wrong.
+  // A read that missed a write before the fault that lost it is still wrong.
   const isExplained = ({ missed, proof, last }: Anomaly): boolean =>
     (missed ? [missed] : proof)
       .filter(isExcused)
-      .some(({ invoked }) => faultsOf(view).some(fault => fault.began <= last.completed && ended(fault) >= invoked))
+      .some(write => (lostAt.get(idOf(write)) ?? -Infinity) <= last.completed)
   // An explained anomaly may hide another one of the same read, so search again without the lost values.
   const hidden = registers.flatMap(versions => find(versions.filter(({ write }) => !isExcused(write))))
   return { anomalies: [...anomalies.filter(anomaly => !isExplained(anomaly)), ...hidden], loss }

@@ -96,8 +96,11 @@ describe('limits.dataLoss', () => {
       expect(verdict(limit, ...events)[0]).toBe('fail')
     })
 
-    test('a stale read before the fault counts as without the limit', () => {
-      const events = [...failover, ...losingWrites(9), op('get', 9.5, 'old')]
+    test.each([
+      ['before the fault', []],
+      ['during an earlier fault on a standby', hit(5, 9.7, 'b')],
+    ])('a stale read %s counts as without the limit', (_, earlier) => {
+      const events = [earlier, ...failover, ...losingWrites(9), op('get', 9.5, 'old')]
       expect(verdict(2000, ...events)[0]).toBe(check === 'reads-are-durable' ? 'pass' : 'fail')
     })
   })
