@@ -16,12 +16,25 @@ export function holdAddresses(node: ContainerAccess): Promise<void> {
   })
 }
 
+/** Rejects if a placeholder would take an address of the physical network that is not a node's own. */
+export async function refuseLanAddresses(node: ContainerAccess): Promise<void> {
+  for (const { name, address, gateway } of dynamicNetworks(node)) {
+    const network = await dockerAt(node.socket).getNetwork(name).inspect()
+    if (['macvlan', 'ipvlan'].includes(network.Driver) && freeUpTo(numberOf(address), network, gateway) > 0)
+      throw new Error(
+        `a restarted node could move to another address of the ${network.Driver} network ${name}, which may be in use ` +
+          'on your LAN. Give the nodes fixed addresses (`ipv4_address` in a compose file)',
+      )
+  }
+}
+
 /** Starts the node's container. Rejects, and leaves it running, if it has not got its addresses back. */
 export function startAtOwnAddresses(node: ContainerAccess): Promise<void> {
   return inTurn(async () => {
     const docker = dockerAt(node.socket)
     for (const network of dynamicNetworks(node)) {
-      await occupyUpTo(numberOf(network.address) - 1, network, node)
+      // The node must start even without placeholders. If it moves because of that, the error below says so.
+      await occupyUpTo(numberOf(network.address) - 1, network, node).catch(() => undefined)
       const filters = { label: [`io.haywire=${role}`, `${attachmentLabel}=${node.attachment}`] }
       for (const { Id, NetworkSettings } of await docker.listContainers({ filters }))
         if (NetworkSettings.Networks[network.name]?.IPAddress === network.address)

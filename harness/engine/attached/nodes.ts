@@ -1,7 +1,7 @@
 // Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
 import type Docker from 'dockerode'
 import type { ContainerAccess, TargetNode } from '../../target.ts'
-import { holdAddresses } from './addresses.ts'
+import { holdAddresses, refuseLanAddresses } from './addresses.ts'
 import { composeLabels } from './compose.ts'
 import { attachmentLabel, dockerAt, ignoring } from './docker.ts'
 import { addressesOf, networksOf, sharedNetwork, whyNoNode } from './inspect-container.ts'
@@ -28,6 +28,7 @@ export async function attachNodes(
     const addresses = addressesOf(networks, container.Config.Labels)
     return { ...node, addresses, container: { ...shared, id: container.Id, networks } }
   })
+  for (const { container } of attached) await refuseLanAddresses(container)
   for (const { container } of attached) await addSidecar(container)
   for (const { container } of attached) await holdAddresses(container)
   return attached
