@@ -120,9 +120,14 @@ export class Inspector implements Observer {
   /** The history has the outcome. A failure does not end the scenario, whose other checks still count. */
   #expect<T>(title: string, { page }: Source, places: number, expectation: Expectation<T>): Promise<T | undefined> {
     const { viewsAgreeMs = statusLag.limit } = this.#sources.target.bounds
-    const within = `${viewsAgreeMs / 1000 + readLimitS * (page === undefined ? 1 : places)}s` as const
-    const assert = (): Promise<T | undefined> =>
-      this.#parts.story.expect(title, { ...expectation, within, every: '1s' }).catch(() => undefined)
+    const { story, history } = this.#parts
+    const due = now(history.clock) + viewsAgreeMs
+    const assert = (): Promise<T | undefined> => {
+      // The time that a page waits for its turn counts toward its lag.
+      const lagS = Math.round(Math.max(0, due - now(history.clock)) / 100) / 10
+      const within = `${lagS + readLimitS * (page === undefined ? 1 : places)}s` as const
+      return story.expect(title, { ...expectation, within, every: '1s' }).catch(() => undefined)
+    }
     if (page === undefined) return assert()
     // As in `readEach`, one page is read at a time.
     const asserted = this.#lastOnPage.then(assert)
