@@ -42,12 +42,13 @@ inSync:
     command: cibadmin --query --scope resources && cibadmin --query --scope constraints
     ignore: cli-prefer-db-clone # a switchover adds it; the check no-move-left sees that it is removed
 checks:
-  crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted: \[ (\S+) \]' }
+  # crm_mon prints `Promoted: [ db-1 ]`, but `Promoted db-1 (unmanaged)` in maintenance mode.
+  crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted\W+(db-\d)' }
   status-page:
     page: http://192.0.2.10/
     login: &status-login { user: admin, password: 'file:page-password' }
     expect: partition with quorum
-    primary: 'Promoted: \[ (\S+) \]'
+    primary: 'Promoted\W+(db-\d)'
   vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
   replication-page:
     page: http://NODE/adminer?pgsql=127.0.0.1&username=admin&db=postgres&ns=public&select=upstream
