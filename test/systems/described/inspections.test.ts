@@ -4,8 +4,10 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Access } from '../../../harness/access.ts'
-import { KeptBrowser } from '../../../harness/access/browser.ts'
+import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
+import { NoteTaker } from '../../../harness/steps/notes.ts'
 import { lookAtItem } from '../../../harness/systems/described/inspections/in-sync.ts'
+import { lookAtCheck } from '../../../harness/systems/described/inspections/named-check.ts'
 import { trials } from '../../../harness/systems/described/inspections/setup.ts'
 import { placesOf, Sources } from '../../../harness/systems/described/inspections/sources.ts'
 import { hasWords } from '../../../harness/systems/described/inspections/text.ts'
@@ -139,3 +141,21 @@ test('a URL follows redirects, may name the primary, and needs a good status', a
     `FAILS ${site}/n2 answered 503: "fine"\n| fine`,
   )
 })
+
+test.skipIf(!findBrowser())(
+  'a page that fails its check has a screenshot even if it is closed afterwards',
+  async () => {
+    const server = createServer((_, response) => response.setHeader('content-type', 'text/html').end('<p>No quorum'))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const browser = new KeptBrowser()
+    onTestFinished(() => browser.close().then(() => void server.close()))
+    const page = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+    const check = { page, expect: ['Healthy'] }
+    const sources = new Sources(accessWith('checks', check), browser)
+    const reach = { intact: [], impaired: [] }
+    using taker = new NoteTaker()
+    await taker.during(() => lookAtCheck('it', check, { reach, sources }, untilEnd()))
+    await sources.closePages()
+    expect(Buffer.from((await taker.notes[0]?.picture?.()) ?? []).toString('latin1', 1, 4)).toBe('PNG')
+  },
+)

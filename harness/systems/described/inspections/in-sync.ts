@@ -3,7 +3,7 @@ import { listed } from '../../../checks/analysis/say.ts'
 import { note } from '../../../steps/notes.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { SyncedItem } from './keys.ts'
-import { OnlyTimeouts } from './output.ts'
+import { OnlyTimeouts, picturedNow } from './output.ts'
 import type { Place } from './placeholders.ts'
 import { withPipefail } from './read-command.ts'
 import { placeName, readEach, type Sources } from './sources.ts'
@@ -36,18 +36,19 @@ export async function lookAtItem(
       ...read,
     }
   })
-  for (const { where, picture, ...read } of results) {
-    const text = 'lines' in read ? sayLines(read.lines) : sources.redacted(read.problem)
-    note(where, { title: `${name}: ${where}`, text: () => text, ...(picture && { picture }) })
-  }
   const copies = results.filter(result => 'lines' in result)
   const differences = differencesAmong(copies, before)
-  if (differences.length > 0)
-    note('diff', { title: `${name}: diff`, text: () => differences.map(({ diff }) => diff).join('\n') })
   const problems = [
     ...results.flatMap(result => ('problem' in result ? sources.redacted(`${result.where} ${result.problem}`) : [])),
     ...differences.map(({ summary }) => summary),
   ]
+  for (const { where, picture: later, ...read } of results) {
+    const text = 'lines' in read ? sayLines(read.lines) : sources.redacted(read.problem)
+    const picture = problems.length > 0 ? await picturedNow(later) : later
+    note(where, { title: `${name}: ${where}`, text: () => text, ...(picture && { picture }) })
+  }
+  if (differences.length > 0)
+    note('diff', { title: `${name}: diff`, text: () => differences.map(({ diff }) => diff).join('\n') })
   if (problems.length > 0 && problems.length === results.filter(({ timedOut }) => timedOut).length)
     throw new OnlyTimeouts(problems.join('; '))
   const [first] = copies

@@ -5,7 +5,7 @@ import { note } from '../../../steps/notes.ts'
 import type { TargetNode } from '../../../target.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { NamedCheck } from './keys.ts'
-import { OnlyTimeouts, type Output } from './output.ts'
+import { OnlyTimeouts, picturedNow, type Output } from './output.ts'
 import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
 import { placeName, placesOf, readEach, type Sources } from './sources.ts'
 import { hasWords, nearestLine, primaryIn, printable, quoted } from './text.ts'
@@ -57,17 +57,14 @@ export async function lookAtCheck(
     const output = await sources.read(`checks.${name}`, check, place, signal)
     const shown = asEvidence(sources.redacted(printable(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
     const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
-    return { where: placeName(check, place), output, shown, problem }
+    const picture = problem === undefined ? output.picture : await picturedNow(output.picture)
+    return { where: placeName(check, place), output, shown, problem, picture }
   })
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
-  for (const { where, output, shown } of [...results.filter(result => !wrong.includes(result)), ...wrong])
-    if (shown !== '' || output.picture)
-      note(where, {
-        title: `${name}: ${where}`,
-        text: () => shown,
-        ...(output.picture && { picture: output.picture }),
-      })
+  for (const { where, shown, picture } of [...results.filter(result => !wrong.includes(result)), ...wrong])
+    if (shown !== '' || picture)
+      note(where, { title: `${name}: ${where}`, text: () => shown, ...(picture && { picture }) })
   const byProblem = Map.groupBy(wrong, ({ problem }) => problem)
   const observed =
     wrong.length > 0

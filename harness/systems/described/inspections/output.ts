@@ -24,3 +24,12 @@ export const tooMuch = `gave more than ${mostCharacters / 1024} KiB of text`
 export class OnlyTimeouts extends Error {
   override name = 'OnlyTimeouts'
 }
+
+/**
+ * Takes the screenshot of a page that failed its check now. If it waited for the end of the step, the time limit
+ * might have interrupted the next read of that page, which closes it.
+ */
+export async function picturedNow(picture: Output['picture']): Promise<Output['picture']> {
+  const taken = await picture?.()
+  return taken && (() => Promise.resolve(taken))
+}
