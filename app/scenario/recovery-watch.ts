@@ -1,18 +1,22 @@
 // Keeps probes, clients and flight recorders running after the cluster is healthy again, until a failback or a late
 // outage would have shown.
 import { setTimeout as pause } from 'node:timers/promises'
-import { scenariosOf } from '../../harness/check.ts'
+import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import { ended, faultsOf } from '../../harness/checks/analysis/faults.ts'
 import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
 import { milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
-import { endOfHistory, readHistory, type HistoryEvent } from '../../harness/history/history.ts'
+import { endOfHistory, readHistory, type HistoryEvent, type StepEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { convergences } from '../../harness/systems/checks.ts'
 import { now } from '../../harness/time/clock.ts'
 import type { Deadline } from '../../harness/time/deadline.ts'
+import { eventually, type PollResult } from '../../harness/time/eventually.ts'
 import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../catalogue/recovery-watch.ts'
 import type { Session } from './session.ts'
+
+/** Two rounds of the slowest status probes. */
+const probesLag = '10s'
 
 export class RecoveryWatch implements Disposable {
   readonly #scenario: string
@@ -36,11 +40,16 @@ export class RecoveryWatch implements Disposable {
     this.#tail = new HistoryTail(historyPath, { last: 1 })
   }
 
-  /** The next fault could hide a failback. Faults that are injected together share one watch. */
+  /** The next fault could hide a failback, or the recovery itself. Faults that are injected together share one watch. */
   beforeFault(): Promise<unknown> | undefined {
-    if (this.#watching || !this.#plan?.betweenFaults || !this.#hasSettled()) return this.#watching
-    this.#watches += 1
-    this.#watching = this.#watch(`${this.#scenario}#recovered-${this.#watches}`, this.#limit.signal).finally(() => {
+    if (this.#watching) return this.#watching
+    const sinceFault = this.#stepsSinceLastFault()
+    if (this.#plan?.betweenFaults && sinceFault.some(({ stage }) => stage === 'settle')) {
+      this.#watches += 1
+      this.#watching = this.#watch(`${this.#scenario}#recovered-${this.#watches}`, this.#limit.signal)
+    } else if (sinceFault.some(({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass'))
+      this.#watching = this.#probesSeeRecovery()
+    this.#watching = this.#watching?.finally(() => {
       this.#watching = undefined
     })
     return this.#watching
@@ -55,11 +64,24 @@ export class RecoveryWatch implements Disposable {
     this.#tail.close()
   }
 
-  /** Whether the scenario has let the cluster settle since its last fault. */
-  #hasSettled(): boolean {
+  /** None before the first fault. */
+  #stepsSinceLastFault(): StepEvent[] {
     const events = this.#read()
     const lastFault = events.findLastIndex(({ type }) => type === 'fault')
-    return lastFault >= 0 && events.slice(lastFault).some(event => event.type === 'step' && event.stage === 'settle')
+    return lastFault < 0 ? [] : events.slice(lastFault).filter(event => event.type === 'step')
+  }
+
+  /** An assertion may see a healthy cluster before the probes do, but the check judges their samples. */
+  async #probesSeeRecovery(): Promise<void> {
+    const observe = async (): Promise<PollResult<undefined>> => {
+      const view = this.#view()
+      return { value: undefined, satisfied: !view || convergences(view).at(-1)?.ms !== null, observed: 'not yet' }
+    }
+    const { signal } = this.#limit
+    // If they never do, the check says so.
+    await eventually('the probes see a healthy cluster', observe, { within: probesLag, every: '500ms', signal }).catch(
+      () => signal.throwIfAborted(),
+    )
   }
 
   async #watch(step: string, signal: AbortSignal): Promise<boolean> {
@@ -78,13 +100,17 @@ export class RecoveryWatch implements Disposable {
 
   /** Since when the probes see a healthy cluster; now, if they cannot tell. Undefined before the first fault. */
   #healthySince(): number | undefined {
-    const view = scenariosOf(this.#read().toSorted((a, b) => a.t - b.t)).at(-1)
+    const view = this.#view()
     const faults = view ? faultsOf(view) : []
     if (!view || faults.length === 0) return undefined
     const present = now(this.#session.history.clock)
     const tookMs = convergences(view).at(-1)?.ms ?? Infinity
     const proven = faults.map(({ phases }) => phases['proven-healed'] ?? present)
     return Math.min(present, Math.max(...faults.map(fault => ended(fault) + tookMs), ...proven))
+  }
+
+  #view(): ScenarioView | undefined {
+    return scenariosOf(this.#read().toSorted((a, b) => a.t - b.t)).at(-1)
   }
 
   #read(): HistoryEvent[] {
