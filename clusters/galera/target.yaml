@@ -18,7 +18,7 @@ onNodes:
   stop: systemctl stop mariadb
   start: systemctl start mariadb
   services: [mariadb]
-  logs: { units: [mariadb.service], failOn: got signal (6|11)|Inconsistency detected }
+  logs: { units: [mariadb.service, garb.service], failOn: got signal (6|11)|Inconsistency detected }
   readContent: mariadb -NBr -e "select name, content from haywire where name like '$HAYWIRE_PREFIX%'" demo
 onWitnesses:
   healthCheck: systemctl -q is-active garb
