@@ -104,7 +104,7 @@ services:
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - credentials:/credentials:ro
-      - ./containers/own-disk.sh:/usr/lib/haywire/own-disk:ro
+      - ./harness/engine/disks/programs/own-disk:/usr/lib/haywire/own-disk:ro
     networks:
       public:
         ipv4_address: ${SSM_PUBLIC:-10.93.0}.5
@@ -174,7 +174,7 @@ services:
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - credentials:/credentials:ro
-      - ./containers/own-disk.sh:/usr/lib/haywire/own-disk:ro
+      - ./harness/engine/disks/programs/own-disk:/usr/lib/haywire/own-disk:ro
     networks:
       public:
         ipv4_address: ${SSM_PUBLIC:-10.93.0}.10
@@ -880,7 +880,7 @@ services:
       - /usr/lib/expressway/boot
     volumes:
       - expressway-credentials:/credentials:ro
-      - ./containers/own-disk.sh:/usr/lib/haywire/own-disk:ro
+      - ./harness/engine/disks/programs/own-disk:/usr/lib/haywire/own-disk:ro
     networks:
       expressway-public:
         ipv4_address: ${EXPRESSWAY_PUBLIC:-10.93.20}.15
@@ -944,7 +944,7 @@ services:
       - /usr/lib/expressway/boot
     volumes:
       - expressway-credentials:/credentials:ro
-      - ./containers/own-disk.sh:/usr/lib/haywire/own-disk:ro
+      - ./harness/engine/disks/programs/own-disk:/usr/lib/haywire/own-disk:ro
     networks:
       expressway-public:
         ipv4_address: ${EXPRESSWAY_PUBLIC:-10.93.20}.16

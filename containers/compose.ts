@@ -2,11 +2,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
+import { ownDiskFile } from '../harness/engine/disks/programs.ts'
 import { labels, mtuOption, type ContainerNeeds } from '../harness/engine/engine.ts'
 import { latestTag } from '../harness/engine/images.ts'
 import { hostOf } from '../harness/engine/subnets.ts'
 import { allTwins } from './index.ts'
-import { ownDiskFile } from './own-disk.ts'
+import { dataDiskFiles } from './own-disk.ts'
 import { addressIn, variantOf, unbuilt } from './twin-lab.ts'
 import { firstVariant, shortName, type Variant, type Lab, type LabFile, type Twin } from './twin.ts'
 
@@ -98,6 +99,9 @@ function withoutVariables(text: string): string {
   return text.replaceAll(/\$\{\w+:-(.*?)\}/g, '$1')
 }
 
+/** Of these files, a twin that runs without Haywire needs only the one that mounts its disk. */
+const diskPaths = dataDiskFiles([]).map(({ path }) => path)
+
 function partOf({ twin, lab, demonstration, subnets }: Stand): Part {
   const credentials = named(twin, 'credentials')
   const own = { [labels.ours]: 'container', [labels.lab]: 'by-hand' }
@@ -108,7 +112,7 @@ function partOf({ twin, lab, demonstration, subnets }: Stand): Part {
   }
   const machine = (name: string, networks: readonly string[], needs: ContainerNeeds, files: readonly LabFile[]) => {
     const { environment, script } = filesFrom(
-      files.filter(file => file !== ownDiskFile),
+      files.filter(({ path }) => !diskPaths.includes(path)),
       twin,
     )
     return {
@@ -122,7 +126,7 @@ function partOf({ twin, lab, demonstration, subnets }: Stand): Part {
         ...Object.entries(needs.volumes ?? {}).map(([volume, path]) => `${named(twin, volume)}:${path}`),
         `${credentials}:${credentialsFolder}:ro`,
         // Mount this script, as it is too long to inline for each node.
-        ...(files.includes(ownDiskFile) ? [`./containers/own-disk.sh:${ownDiskFile.path}:ro`] : []),
+        ...(files.includes(ownDiskFile) ? [`./harness/engine/disks/programs/own-disk:${ownDiskFile.path}:ro`] : []),
       ],
       // The gateway is on the first network, so its interface comes first.
       networks: Object.fromEntries(

@@ -1,31 +1,22 @@
-// Gives a node a separate data disk that scenarios can fill or break. This is a twin's extra `database-disk`.
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import type { ContainerNeeds, InjectedFile } from '../harness/engine/engine.ts'
-import type { Target } from '../harness/target.ts'
+// Gives a twin's node separate disks. Scenarios can fill or break them, and a power loss drops their unsynced writes.
+import { diskProgram, diskPrograms, pythonCommand } from '../harness/engine/disks/programs.ts'
+import type { InjectedFile } from '../harness/engine/engine.ts'
+import { losePowerPath } from '../harness/engine/power.ts'
 import type { Lab } from './twin.ts'
 
-/** A node's boot script runs this file if it exists. */
-export const ownDiskFile: InjectedFile = {
-  path: '/usr/lib/haywire/own-disk',
-  content: readFileSync(join(import.meta.dirname, 'own-disk.sh')),
-  mode: 0o755,
+/** The files for a node whose boot script runs `own-disk` for each of these directories. */
+export function dataDiskFiles(directories: readonly string[]): InjectedFile[] {
+  const losePower = `#!/bin/sh
+[ ! -e /run/no-own-disk ] || exit 0
+# Stop all other processes first: on a machine that loses power, none of them would see an I/O error.
+kill -STOP -1
+exec ${pythonCommand(diskProgram, 'shut-down', ...directories).join(' ')}
+`
+  return [...diskPrograms, { path: losePowerPath, content: losePower, mode: 0o755 }]
 }
 
-/** Permission to mount, and to use the loop devices and /dev/loop-control (the kernel's devices.txt). */
-export const ownDiskNeeds = {
-  capabilities: ['SYS_ADMIN'],
-  deviceRules: ['b 7:* rwm', 'c 10:237 rwm'],
-  securityOptions: ['apparmor=unconfined', 'label=disable'],
-} as const satisfies ContainerNeeds
-
 /** Reports why the nodes lack the requested disk, in the format of `Twin.lacking`. */
-export async function lackingOwnDisk(
-  lab: Lab,
-  nodes: readonly string[],
-  { path }: NonNullable<Target['databaseDisk']>,
-): Promise<Map<string, string>> {
-  if (!lab.wants('database-disk')) return new Map()
+export async function lackingOwnDisk(lab: Lab, nodes: readonly string[], path: string): Promise<Map<string, string>> {
   for (const node of nodes) {
     const script = `mountpoint -q ${path} || { cat /run/no-own-disk; exit 1; }`
     const { code, output } = await lab.execute(node, ['sh', '-c', script])

@@ -52,6 +52,32 @@ export interface Power {
   freezer?: Freezer
   /** Detaches and reattaches network cards. Absent if unsupported. */
   cards?: NetworkCards
+  /** The disks that Haywire has made for the machine. Absent if unsupported. */
+  disks?: Disks
+}
+
+/** Each method takes one of the target's `dataDirectories`, and rejects unless that is on a disk that Haywire made. */
+export interface Disks {
+  countFiles(directory: string): Promise<number>
+  sync(directories: readonly string[]): Promise<void>
+  /** Blocks all writes for as long as a process on the node holds a record lock on the directory. */
+  freeze(directory: string): Promise<void>
+  /** The most recently changed file that matches the pattern. Both are relative to the directory. */
+  findFile(directory: string, pattern: string): Promise<{ file: string; bytes: number }>
+  /** Saves the original bytes under the lease's id first. */
+  damage(lease: string, damage: FileDamage): Promise<void>
+  /** `replaced` means that the product has rewritten or deleted the damaged part. */
+  damageState(lease: string): Promise<'damaged' | 'replaced' | 'none'>
+  /** Restores the original bytes if the damage is still there. */
+  repair(lease: string): Promise<void>
+}
+
+/** A flipped bit at an offset of a file, or the loss of everything from there on. */
+export interface FileDamage {
+  directory: string
+  file: string
+  how: 'flip' | 'truncate'
+  offset: number
 }
 
 /** The state of a network card, saved so that it can be restored. */

@@ -3,6 +3,7 @@
 const general = [
   'client', // a machine from which clients connect
   'clocks', // a way to set the clock of the services
+  'data-disks', // disks that Haywire has made for `dataDirectories`
   'database-disk', // a separate disk for the database, which may be filled
   'firewall', // a way to cut a node off from a network
   'freezer', // a way to freeze a machine

@@ -58,6 +58,14 @@ export interface ContainerAccess {
   /** the image of Haywire's sidecars, and the id that labels them */
   image: string
   attachment: string
+  /** present if Haywire has made disks for its `dataDirectories` */
+  disks?: ContainerDisk[]
+}
+
+export interface ContainerDisk {
+  directory: string
+  /** the engine's volume that mounts the disk */
+  volume: string
 }
 
 export interface ContainerNetwork {
@@ -169,6 +177,8 @@ export interface Target {
    * on it that `user` can write to
    */
   databaseDisk?: { path: string; user: string; /** a larger one is not filled */ largestGiB: number }
+  /** the directories that get a disk of their own in containers; a run drops the key if they have not got one */
+  dataDirectories?: string[]
   /** the services whose clocks can be skewed, by name */
   clocks?: Record<string, ServiceClock>
   upgrade?: OwnUpgrade | SoftwarePackage
@@ -220,6 +230,20 @@ export function hasContainers({ nodes }: Pick<Target, 'nodes'>): boolean {
 export function attachedContainerOf({ container }: Pick<TargetNode, 'container'>): ContainerAccess | undefined {
   return container && 'id' in container ? container : undefined
 }
+
+/** The directories whose unsynced writes Haywire itself drops at a power loss. Real machines need no such help. */
+export function dataDirectoriesOf({ dataDirectories = [], power }: Target): string[] {
+  return power?.driver === 'engine' ? dataDirectories : []
+}
+
+/** The disk that may be filled: the target's `databaseDisk`, or else that of its first data directory. */
+export function databaseDiskOf(target: Target): Target['databaseDisk'] {
+  const [path] = dataDirectoriesOf(target)
+  return target.databaseDisk ?? (path === undefined ? undefined : { path, user: 'root', largestGiB: dataDiskGiB })
+}
+
+/** The size of a data directory's disk. Its file is sparse, so only what is written takes space on the host. */
+export const dataDiskGiB = 4
 
 /** The nodes that have data and may serve: all except the witnesses. */
 export function dataNodesOf<Node extends { role?: 'witness' | undefined }>(nodes: readonly Node[]): Node[] {

@@ -7,7 +7,7 @@ import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
 import { targetReadings, systemOf } from '../../harness/systems/index.ts'
 import type { Capability } from '../../harness/systems/capability.ts'
-import { hasContainers, hasRootShell, type Target } from '../../harness/target.ts'
+import { databaseDiskOf, dataDirectoriesOf, hasContainers, hasRootShell, type Target } from '../../harness/target.ts'
 
 const general: Record<string, Capability> = {
   'root-shell': {
@@ -70,8 +70,12 @@ const general: Record<string, Capability> = {
   },
   client: { has: target => target.client !== undefined, called: 'client machine (add `client`)' },
   'database-disk': {
-    has: target => target.databaseDisk !== undefined,
-    called: 'separate database disk (add `databaseDisk`; a twin needs loop devices on the host)',
+    has: target => databaseDiskOf(target) !== undefined,
+    called: 'separate database disk (add `databaseDisk`, or in containers `dataDirectories`, which needs loop devices)',
+  },
+  'data-disks': {
+    has: target => dataDirectoriesOf(target).length > 0,
+    called: 'data disks (add `dataDirectories` to a cluster folder, or to a compose project that Haywire starts)',
   },
 }
 

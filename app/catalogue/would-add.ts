@@ -3,7 +3,7 @@ import { powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall, hasRoot } from '../../harness/faults/cut/ports.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Remedy } from '../../harness/systems/capability.ts'
-import type { SshAccess, Target } from '../../harness/target.ts'
+import { databaseDiskOf, hasContainers, type SshAccess, type Target } from '../../harness/target.ts'
 import { checksOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { refusedBy } from './dry-run.ts'
@@ -149,8 +149,13 @@ const general: Thing[] = [
   },
   {
     name: 'a separate database disk (`databaseDisk`)',
-    lacks: target => hasRoot(target) && target.databaseDisk === undefined,
+    lacks: target => hasRoot(target) && !hasContainers(target) && databaseDiskOf(target) === undefined,
     apply: target => ({ ...target, databaseDisk: { path: '/', user: 'root', largestGiB: 1 } }),
+  },
+  {
+    name: 'the directories that hold the data (`dataDirectories`)',
+    lacks: ({ compose, dataDirectories }) => compose !== undefined && dataDirectories === undefined,
+    apply: target => ({ ...target, dataDirectories: ['/data'] }),
   },
   {
     name: 'permission to cause a full outage (`blastRadius: full-outage`)',

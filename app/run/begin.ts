@@ -34,7 +34,7 @@ export function beginRun(
   const contextPath = join(runDir, 'context.json')
   writeRunContext(contextPath, context)
   const history = new HistoryWriter(context.historyPath, clock)
-  const { name, system, twin, client, power } = target
+  const { name, system, twin, client, power, dataDirectories } = target
   history.append({
     type: 'run',
     run: context.run,
@@ -46,6 +46,7 @@ export function beginRun(
       client: client !== undefined,
       lacks: lackedBy(target),
       ...(power && { power: power.driver }),
+      ...(dataDirectories && { dataDirectories }),
       nodes: target.nodes.map(({ name, addresses, role, site }) => ({
         name,
         addresses,

@@ -36,6 +36,7 @@ import type { ScenarioResult } from './result.ts'
 import { uniqueOf, type Session } from './session.ts'
 import { isSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
 import { foregone, redForGood } from './stop-early.ts'
+import { gatherUnsyncedWrites } from './unsynced-writes.ts'
 
 /** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
@@ -153,6 +154,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   let bodyError: unknown
   try {
     await clients.start(signal)
+    await gatherUnsyncedWrites(scenario, access, signal)
     await baseline.recorded(signal)
     await Promise.race([scenario.body(opened.given as never), aborted(signal)])
     if (story.unsettled.length > 0)

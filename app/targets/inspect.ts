@@ -2,6 +2,7 @@
 import { textOf } from '../../harness/text/error-text.ts'
 import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser.ts'
+import { inspectDisks } from '../../harness/faults/data-disks.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
 import { versionOf } from '../../harness/faults/upgrade.ts'
 import { openHealth } from '../../harness/systems/health.ts'
@@ -15,7 +16,7 @@ import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-roo
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {
   /** one of these, or the path of a key in the target, such as `upgrade.version` */
-  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | `${string}.${string}`
+  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | 'dataDirectories' | `${string}.${string}`
   node?: string
   works: boolean
   /** what was seen, or why it does not work */
@@ -79,6 +80,7 @@ export async function inspectTarget(
     const { upgrade, nodes } = target
     const ofCommands = await Promise.all([
       ...(inspections?.(target) ?? []).map(({ key, see }) => inspect({ what: key }, signal => see(access, signal))),
+      ...(target.dataDirectories ? [inspect({ what: 'dataDirectories' }, () => inspectDisks(access))] : []),
       ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
         ? nodes.map(({ name: node }) =>
             inspect({ what: 'upgrade.version', node }, signal => versionOf(node, upgrade.version, { access, signal })),

@@ -7,6 +7,7 @@ import type { Defect } from '../catalogue/defect.ts'
 import { withFullPowerControl } from '../catalogue/capabilities.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { heldEpoch } from '../fleet/held.ts'
+import { withProvenDisks } from './data-disks.ts'
 import { readTargetFile, readTargetText } from './target-file.ts'
 import { variantFor } from './variant.ts'
 import { findTwin, twinOf } from './twins.ts'
@@ -82,7 +83,8 @@ function openReal(name: string, written: Target): OpenTarget {
       const attached = await attach(real, { say, signal })
       const down = async (): Promise<void> => attached[Symbol.asyncDispose]()
       try {
-        return { target: await requireReachable(attached.target, { power: wanted.includes('power'), signal }), down }
+        const reached = await requireReachable(attached.target, { power: wanted.includes('power'), signal })
+        return { target: await withProvenDisks(reached, say), down }
       } catch (error) {
         await down()
         throw error

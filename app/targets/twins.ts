@@ -18,6 +18,7 @@ import type { Target } from '../../harness/target.ts'
 import { hasScript, withDefectiveClients, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { clusterIn } from './cluster-folder.ts'
+import { withProvenDisks } from './data-disks.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { dropDeadHold } from './lock.ts'
 
@@ -166,7 +167,7 @@ async function up(
   }
   const started = performance.now()
   try {
-    const target = await upTwin(engine, twin, options)
+    const target = await withProvenDisks(await upTwin(engine, twin, options), say)
     const took = ((performance.now() - started) / 1000).toFixed(1)
     say(`the test cluster ${name} is up after ${took} s`)
     return { target: withDefectiveClients(target, defects), down: () => down(engine, options) }

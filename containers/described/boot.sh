@@ -11,4 +11,6 @@ if [ -d /usr/lib/haywire/files ]; then
   rm -r /usr/lib/haywire/files
 fi
 
+[ ! -e /usr/lib/haywire/mount-disks ] || /usr/lib/haywire/mount-disks
+
 HAYWIRE_NODE=$(cat /etc/hostname) /usr/lib/haywire/apply-defects

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../../harness/access.ts'
+import { ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
 import type { ContainerNeeds, InjectedFile } from '../../harness/engine/engine.ts'
 import { probedEndpointsOf } from '../../harness/systems/described/probed-endpoints.ts'
 import type { DescribedTarget } from '../../harness/systems/described/target.ts'
@@ -11,7 +12,7 @@ import { filesOf } from '../folder-files.ts'
 import { systemdNeeds } from '../systemd.ts'
 import { loginFile } from '../twin-lab.ts'
 import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
-import { bootFile, hostsFile } from './boot.ts'
+import { bootFile, diskFiles, hostsFile } from './boot.ts'
 import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
 import { inspectsFromClient, placedInspections } from './inspections.ts'
@@ -38,6 +39,7 @@ export function clusterTwin(
 ): Twin {
   const networks = networksOf(target, devices)
   const fence = fenceParts(devices)
+  const { dataDirectories } = target
   const files = (machine: string, lab: Lab): LabFile[] => [
     ...configuration(folder, machine, text => readdressed(text, target, lab)),
     hostsFile(Object.keys(networks.public?.hosts ?? {}), lab),
@@ -58,8 +60,8 @@ export function clusterTwin(
     node: (lab, node) => ({
       name: node,
       networks: Object.keys(networks).filter(network => networks[network]?.hosts[node] !== undefined),
-      needs: { ...nodeNeeds, ...fence.nodeNeeds },
-      files: [...files(node, lab), ...fence.nodeFiles],
+      needs: { ...nodeNeeds, ...fence.nodeNeeds, ...(dataDirectories && { deviceRules: ownDiskNeeds.deviceRules }) },
+      files: [...files(node, lab), ...fence.nodeFiles, ...(dataDirectories ? diskFiles(dataDirectories) : [])],
     }),
     around: lab => [
       ...(hasClientCommands(target) ? [clientsMachine(files(clients, lab))] : []),

@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
 import type { ExpresswayTarget } from '../../harness/systems/expressway/target.ts'
-import { lackingOwnDisk, ownDiskFile, ownDiskNeeds } from '../own-disk.ts'
+import { ownDiskFile, ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
+import { lackingOwnDisk } from '../own-disk.ts'
 import type { Lab, Twin } from '../twin.ts'
 import { certificatesFor, certified, installedOn, newerSoftware } from './installed.ts'
 import { machineConf } from './configuration.ts'
@@ -58,7 +59,7 @@ export const expressway: Twin = {
   }),
   around: lab => [nameServer(lab), timeServer()],
   forming,
-  lacking: lab => lackingOwnDisk(lab, peersOf(lab), databaseDisk),
+  lacking: async lab => (lab.wants('database-disk') ? lackingOwnDisk(lab, peersOf(lab), databaseDisk.path) : new Map()),
   target,
   describe: (described, { key, password, root }) =>
     described.nodes.flatMap(({ name, addresses }) => [

@@ -1,9 +1,10 @@
 // The twin (simulated cluster) of SSM On-Prem 8 HA: two servers and a client. Scenarios that need them also get Cisco
 // Software Central and licensed products.
 import { join } from 'node:path'
+import { ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { SsmTarget } from '../../harness/systems/ssm/target.ts'
-import { lackingOwnDisk, ownDiskFile, ownDiskNeeds } from '../own-disk.ts'
+import { dataDiskFiles, lackingOwnDisk } from '../own-disk.ts'
 import { systemdNeeds } from '../systemd.ts'
 import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
 import { clocks } from './clocks.ts'
@@ -32,12 +33,12 @@ export const ssm: Twin = {
   certified: certifiedNames,
   forming,
   node(lab, name) {
-    const disk = lab.wants('database-disk')
+    const disk = hasDisk(lab)
     return {
       name,
       networks: ['public', 'heartbeat'],
       needs: { ...serverNeeds, deviceRules: disk ? ownDiskNeeds.deviceRules : [] },
-      files: [...serverFiles(lab, name), ...(disk ? [ownDiskFile] : [])],
+      files: [...serverFiles(lab, name), ...(disk ? dataDiskFiles([databaseDisk.path]) : [])],
     }
   },
   around: lab => [
@@ -52,7 +53,7 @@ export const ssm: Twin = {
     // Delete the logs of the cluster's setup, which belong to no run.
     await onBoth('sh', '-c', 'rm -rf /var/log/journal/* /var/log/pacemaker/*')
   },
-  lacking: lab => lackingOwnDisk(lab, nodeNames, databaseDisk),
+  lacking: async lab => (hasDisk(lab) ? lackingOwnDisk(lab, nodeNames, databaseDisk.path) : new Map()),
   target,
   describe,
 }
@@ -137,12 +138,18 @@ function target(lab: Lab): SsmTarget {
     client: { ssh: ssh('client', 'root'), address: address('client') },
     ...(isSurrounded(lab) ? { surroundings: surroundings(lab) } : {}),
     ...(wants('database-disk') ? { databaseDisk } : {}),
+    ...(hasDisk(lab) ? { dataDirectories: [databaseDisk.path] } : {}),
     clocks,
     upgrade: upgradeOf(lab),
     capabilities: { nft: true, iptables: false, recorder: true, sql: true },
     bounds: {},
     workload: { prefix: 'hw', perSecond: 10, cleanUp: 'keep' },
   }
+}
+
+/** The disk slows the start down, so only scenarios that break it get one. */
+function hasDisk({ wants }: Lab): boolean {
+  return wants('database-disk') || wants('data-disks')
 }
 
 /** A twin starts without accounts, so only its simulated products can put licences in use. */

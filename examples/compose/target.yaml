@@ -8,6 +8,7 @@ onNodes:
   healthCheck: curl -sf localhost:2379/health
   services: [etcd]
   logs: { failOn: 'panic|corrupt' }
+dataDirectories: [/data]
 workload: { module: client.mjs, prefix: hw, perSecond: 5, cleanUp: remove }
 guarantees: [minority-holds-nothing, no-automatic-failback]
 limits: { outage: 10s, convergence: 60s, leaderOverlap: 2s }

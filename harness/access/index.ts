@@ -151,7 +151,7 @@ export function openAccess<T extends Target>(
  * command would hang.
  */
 function hangingUp(power: Power, hangUp: () => void): Power {
-  const { reinstall, freezer, cards, requireReturn, finishReboot } = power
+  const { reinstall, freezer, cards, disks, requireReturn, finishReboot } = power
   return {
     status: signal => power.status(signal),
     on: signal => power.on(signal),
@@ -162,6 +162,7 @@ function hangingUp(power: Power, hangUp: () => void): Power {
     ...(requireReturn === undefined ? {} : { requireReturn }),
     ...(finishReboot === undefined ? {} : { finishReboot }),
     ...(freezer === undefined ? {} : { freezer }),
+    ...(disks === undefined ? {} : { disks }),
     ...(cards === undefined
       ? {}
       : {

@@ -22,6 +22,9 @@ export const labels = {
   mains: 'io.haywire.mains',
 } as const
 
+/** The value of `labels.ours` on a container that keeps a disk frozen. It must not be killed, and removes itself. */
+export const stallHolderRole = 'stall'
+
 /** Abort a pull that makes no progress for this long. */
 const registrySilenceMs = 30_000
 
@@ -363,7 +366,9 @@ export class Engine {
    */
   async remove(own: Record<string, string>): Promise<{ removed: string[]; kept: string[] }> {
     const filters = { label: [labels.ours, ...labelFilters(own)] }
-    const containers = await this.#docker.listContainers({ all: true, filters })
+    const containers = (await this.#docker.listContainers({ all: true, filters })).filter(
+      ({ Labels, State }) => State !== 'running' || Labels[labels.ours] !== stallHolderRole,
+    )
     for (const { Id } of containers)
       await this.#docker.getContainer(Id).remove({ force: true, v: true }).catch(missing(undefined))
     const volumes = await this.volumes(own)

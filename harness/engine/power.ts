@@ -1,6 +1,9 @@
 // The Docker operations with which containers are powered, frozen and disconnected like machines.
 import { dockerClient } from './client.ts'
 
+/** A node that has this program runs it just before it loses power, to drop its unsynced writes. */
+export const losePowerPath = '/usr/lib/haywire/lose-power'
+
 /** What the power driver needs from a container engine. */
 export interface Containers {
   state(name: string): Promise<{

@@ -1,5 +1,6 @@
 // Finds the file system of a node's database, decides whether a fault may touch it, and tests whether it is writable.
 import type { FaultContext } from '../fault.ts'
+import { databaseDiskOf } from '../target.ts'
 import { asRoot } from './on-node.ts'
 
 export interface DatabaseDisk {
@@ -24,7 +25,7 @@ export async function databaseDisk(
   node: string,
   context: Pick<FaultContext, 'access' | 'signal'>,
 ): Promise<DatabaseDisk> {
-  const named = context.access.target.databaseDisk
+  const named = databaseDiskOf(context.access.target)
   if (!named)
     throw new Error(`the target ${context.access.target.name} has no separate database disk (add \`databaseDisk\`)`)
   const { path, user } = named

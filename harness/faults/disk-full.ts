@@ -1,6 +1,7 @@
 // Fills the disk of a node's database to the last block with one file, as a runaway log would.
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { message } from '../message.ts'
+import { databaseDiskOf } from '../target.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
@@ -41,7 +42,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
 
   async prepare(_parameters, node, context) {
     const found = await databaseDisk(node, context)
-    const largest = context.access.target.databaseDisk?.largestGiB ?? 0
+    const largest = databaseDiskOf(context.access.target)?.largestGiB ?? 0
     if (found.sizeGiB > largest)
       throw new Error(
         `the file system at ${found.mountPoint} of ${node} has ${found.sizeGiB.toFixed(1)} GiB, ` +

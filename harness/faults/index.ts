@@ -4,8 +4,10 @@ import { blipsKind } from './blips.ts'
 import { clockOffsetKind } from './clock-offset.ts'
 import { closePortsKind } from './close-ports.ts'
 import { customKind } from './custom.ts'
+import { damageFileKind } from './damage-file.ts'
 import { diskFullKind } from './disk-full.ts'
 import { diskReadOnlyKind } from './disk-read-only.ts'
+import { diskStallKind } from './disk-stall.ts'
 import { diskTrafficKind } from './disk-traffic.ts'
 import { engineDisconnectKind } from './engine-disconnect.ts'
 import { freezeNodeKind } from './freeze-node.ts'
@@ -43,6 +45,8 @@ export const generalFaults: FaultKind[] = [
   upgradeKind,
   diskFullKind,
   diskReadOnlyKind,
+  diskStallKind,
+  damageFileKind,
   secondFamilyKind,
   clockOffsetKind,
   customKind,

@@ -1,5 +1,5 @@
-// Power loss: a node's links go silent, then all its processes die at once. Loss of the page cache is not simulated in
-// a container.
+// Power loss: a node's links go silent, then all its processes die at once. A container loses its unsynced writes only
+// in the target's `dataDirectories`.
 import type { Access, Knock, PowerState } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { bootLimitMs } from '../leases/limits.ts'
@@ -31,8 +31,8 @@ export const powerOffKind: FaultKind<PowerOff> = {
   name: 'power-off',
   what: "Cuts a node's power without warning.",
   details:
-    'Its links go silent, then all its processes die at once; the disk is kept. A container keeps its page cache, ' +
-    'so a twin cannot show the loss of writes that were never synced.',
+    'Its links go silent, then all its processes die at once; the disk is kept. A container loses the writes that ' +
+    "were never synced only in the target's dataDirectories.",
   effect: () => 'off',
   needs: ['power'],
 

@@ -32,6 +32,8 @@ export type RunEvent = {
     alwaysFences?: boolean
     /** the driver that switches the nodes' power; `engine` means that they are containers */
     power?: string
+    /** the directories whose unsynced writes a container loses with its power */
+    dataDirectories?: string[]
     nodes: { name: string; addresses: Record<string, string>; role?: 'witness'; site?: string }[]
     /** the services that each have their own primary, with the names of their endpoints */
     services?: { name: string; endpoints: string[] }[]

@@ -5,7 +5,7 @@ import type { Access, Shell } from '../access.ts'
 import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { readRoutes } from '../host/routes.ts'
-import type { Target } from '../target.ts'
+import { databaseDiskOf, type Target } from '../target.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
 
@@ -126,12 +126,7 @@ export async function recordNodeState({
   async function readState(node: string): Promise<NodeState> {
     const shell = access.root(node)
     const { stdout } = await shell.run(
-      survey(
-        target,
-        target.databaseDisk ? [target.databaseDisk.path] : [],
-        productState.folders,
-        productState.sections(target),
-      ),
+      survey(target, [databaseDiskOf(target)?.path ?? []].flat(), productState.folders, productState.sections(target)),
       // The script also queries the product's console, which may be slow on a real cluster.
       { signal, timeoutMs: target.twin ? limitMs : 4 * limitMs },
     )

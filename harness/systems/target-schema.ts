@@ -135,6 +135,15 @@ function endpointOf({ ssh, entry = '' }: ReturnType<typeof loginsOf>[number], kn
   return JSON.stringify([host, port, entry, ...(known.has(host) ? [] : [who])])
 }
 
+const dataDirectories = z
+  .array(absolutePath.regex(/^(?:\/(?!\.\.?(?:\/|$))[^/]+)+$/, 'must be a directory below /, without a final slash'))
+  .min(1, 'needs at least one directory')
+  .max(4, 'may have at most 4 directories')
+  .refine(
+    all => all.every(one => all.filter(other => `${one}/`.startsWith(`${other}/`)).length === 1),
+    'one directory is inside another, or is named twice',
+  )
+
 const ownCommand = z.union([z.string().min(1), z.strictObject({ here: z.string().min(1), folder })], {
   error: 'must be a command for the node, or `{ local: … }` for a command that runs on this host',
 })
@@ -179,6 +188,7 @@ const common = {
       largestGiB: z.number().positive().default(16),
     })
     .optional(),
+  dataDirectories: dataDirectories.optional(),
   clocks: z.record(z.string(), serviceClock).optional(),
   upgrade: upgrade.optional(),
   capabilities: z

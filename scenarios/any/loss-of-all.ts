@@ -1,5 +1,6 @@
 // All nodes lose power at once, and get it back.
-import { scenario } from 'haywire'
+import { setTimeout as pause } from 'node:timers/promises'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 
 export default scenario(
@@ -11,6 +12,10 @@ export default scenario(
   async t => {
     t.stage('steady')
     await t.expectServed(t.cluster.nodes)
+    // A cluster that does not sync needs writes to lose.
+    await t.step(message('step.clients-go', 'clients go on for {time}', { time: '5s' }), async () => {
+      if (!t.dryRun) await pause(5000, undefined, { signal: t.signal })
+    })
 
     t.stage('fault')
     const faults = await Promise.all(t.cluster.nodes.map(node => t.cluster.inject(powerOff(node))))

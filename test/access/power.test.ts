@@ -143,7 +143,7 @@ test('a container whose links stay up is still killed, but the power-off fails',
     enginePower({ ...containers, state: async () => ({ running: true, frozen: false, pid: 4_194_305 }) }, 'node').off(
       untilEnd(),
     ),
-  ).rejects.toThrow('node: it was killed with its links still up: no ip command')
+  ).rejects.toThrow('node: it was killed with its links or disks still up: no ip command')
   expect(log).toEqual(['links down', 'kill'])
 })
 

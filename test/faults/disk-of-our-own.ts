@@ -30,7 +30,7 @@ export class DiskOfOurOwn {
     if (missing) return missing
     const disk = new DiskOfOurOwn(type)
     // Outside the try: only a kernel that cannot mount it is a reason to skip.
-    execFileSync('sh', ['-c', types[type].create, disk.#image], { env, stdio: 'pipe' })
+    execFileSync('sh', ['-c', types[type].create, disk.image], { env, stdio: 'pipe' })
     try {
       // Before it has come to that, its mounts are everybody's.
       execFileSync('sh', ['-c', `until [ "$(cat /proc/${disk.#holder.pid}/comm)" = sleep ]; do sleep 0.01; done`], {
@@ -74,7 +74,7 @@ export class DiskOfOurOwn {
   /** What a boot does with it. */
   async mountAnew(): Promise<void> {
     const { code, stderr } = await this.shell.run(
-      `umount ${this.path} && { e2fsck -p ${this.#image} >&2 || [ $? = 1 ]; } && ${this.#mount}`,
+      `umount ${this.path} && { e2fsck -p ${this.image} >&2 || [ $? = 1 ]; } && ${this.#mount}`,
     )
     if (code !== 0) throw new Error(stderr)
   }
@@ -84,12 +84,12 @@ export class DiskOfOurOwn {
     rmSync(this.#folder, { recursive: true, force: true })
   }
 
-  get #image(): string {
+  get image(): string {
     return join(this.#folder, 'image')
   }
 
   get #mount(): string {
-    return `mount -o ${types[this.#type].options} ${this.#image} ${this.path}`
+    return `mount -o ${types[this.#type].options} ${this.image} ${this.path}`
   }
 
   #inside(command: string): string[] {

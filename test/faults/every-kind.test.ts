@@ -8,7 +8,7 @@ import { contractLabs } from '../../scripts/contract-labs.ts'
 const onCluster = globSync('test/on-cluster/*.contract.ts')
 
 test('every kind of fault is given to the contract', () => {
-  const given = [...globSync('test/**/*.test.ts'), ...onCluster]
+  const given = [...globSync('test/**/*.test.ts'), ...globSync('test/on-cluster/*.ts')]
     .map(file => readFileSync(file, 'utf8'))
     .filter(text => /\b(?:faultContract|contractOnCluster)\(/.test(text))
     .flatMap(text => Array.from(text.matchAll(/\bkind: (\w+)Kind\b/g), ([, name = '']) => name.toLowerCase()))

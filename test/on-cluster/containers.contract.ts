@@ -24,6 +24,7 @@ import { attachedContainerOf, type ContainerAccess } from '../../harness/target.
 import { transportContract } from '../access/transport-contract.ts'
 import { faultContract } from '../faults/contract.ts'
 import { untilEnd } from '../until-end.ts'
+import { diskFaultContracts, powerLossContract } from './data-disks.ts'
 
 const attached = await attach(readTargetFile(join(import.meta.dirname, 'containers/target.yaml')), {
   say: () => undefined,
@@ -128,3 +129,7 @@ for (const { title, kind, fault, seen } of [
       return { access, fault, inForce: async () => (await access.root(seen.on).run(seen.by)).code === 0 }
     },
   })
+
+const withDisks = { target, node: 'node', hasDisks: node.disks !== undefined }
+diskFaultContracts(withDisks)
+powerLossContract(withDisks)

@@ -14,6 +14,7 @@ import { stopService, stopServiceKind } from '../../harness/faults/stop-service.
 import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
 import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/described/quorum/partition-at-peers.ts'
 import { contractOnCluster, nodes, target, untilHealthy } from './cluster.ts'
+import { powerLossContract } from './data-disks.ts'
 
 const [node = '', peer = ''] = nodes
 const addresses = target.nodes[0]?.addresses ?? {}
@@ -85,3 +86,5 @@ for (const contract of [
   { title: 'by systemd', kind: shutDownKind, fault: shutDown(node), seen: unreachable('public') },
 ])
   contractOnCluster({ ...contract, ready: untilHealthy })
+
+powerLossContract({ target, node: 'node-2', hasDisks: target.dataDirectories !== undefined })

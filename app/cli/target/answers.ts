@@ -8,6 +8,9 @@ import type { Asker } from './ask.ts'
 
 type Content = Record<string, unknown>
 
+/** `--set` takes their values separated by commas. */
+const listKeys = ['guarantees', 'dataDirectories']
+
 export class Answers {
   /** the file's content so far, with the current names of keys */
   readonly content: Content = {}
@@ -22,7 +25,7 @@ export class Answers {
   constructor(given: string[], asker: Asker | undefined) {
     this.asker = asker
     this.#given = new Map(given.map(settingOf))
-    for (const [key, value] of this.#given) this.set(key, key === 'guarantees' ? listed(value) : value)
+    for (const [key, value] of this.#given) this.set(key, listKeys.includes(key) ? listed(value) : value)
   }
 
   get(key: string): unknown {

@@ -148,13 +148,14 @@ function reachNow({ runs, skipped, promises }: RunnableScenarios, broken: string
 function withoutBroken(target: Target, findings: TargetFinding[]): Target {
   const broken = (what: TargetFinding['what']): boolean =>
     findings.some(finding => !finding.works && finding.what === what)
-  const { power, client, upgrade, ...rest } = target
+  const { power, client, upgrade, dataDirectories, ...rest } = target
   return withPrograms(
     {
       ...rest,
       hazards: findings.flatMap(({ hazards = [] }) => hazards),
       ...(power === undefined || broken('power') ? {} : { power }),
       ...(upgrade === undefined || broken('upgrade.version') ? {} : { upgrade }),
+      ...(dataDirectories === undefined || broken('dataDirectories') ? {} : { dataDirectories }),
       ...(client === undefined || broken('client') ? {} : { client }),
     },
     programsOn(findings),

@@ -47,7 +47,9 @@ export async function newFromCompose(
   say(`nodes: ${nodes.map(({ service }) => service).join(', ')}`)
   const head = { name, system: 'described', compose: relative(dirname(path), file), nodes }
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
-  await using attached = await attach(read(textOf({ ...head, endpoints: { none: { command: ':' } } })), { say, signal })
+  const dataDirectories = answers.get('dataDirectories')
+  const bare = { ...head, dataDirectories, endpoints: { none: { command: ':' } } }
+  await using attached = await attach(read(textOf(bare)), { say, signal })
   const access = accessTo(attached.target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
   await addWhatRuns(answers, access, signal)
@@ -56,7 +58,9 @@ export async function newFromCompose(
     answers.get('onNodes.isPrimary') === undefined
       ? '# Add `onNodes.isPrimary`, a command that exits 0 only on the primary, or `activeActive: true`.\n'
       : ''
-  const text = `# Each key is explained in docs/containers.md.\n${advice}${textOf({ ...head, ...answers.content })}`
+  const offer = dataDirectories === undefined ? await offerDisks(attached.target) : ''
+  const keys = textOf({ ...head, ...answers.content })
+  const text = `# Each key is explained in docs/containers.md.\n${advice}${keys}${offer}`
   const target = { ...read(text), nodes: attached.target.nodes, power: attached.target.power }
   say('\nTesting the new target file:')
   await untilFormed(target, { withinMs: 15_000, signal })
@@ -64,6 +68,7 @@ export async function newFromCompose(
   writeFileSync(path, text)
   say(`\nwritten  ${resolve(path)}`)
   if (advice) say('add      `onNodes.isPrimary`: most scenarios need to know the primary')
+  if (offer) say('add      `dataDirectories`, as the file suggests: without it, durability is not tested')
   say(`then     npx haywire target check ${path}\n         npx haywire run --target ${path} --plan`)
 }
 
@@ -137,6 +142,17 @@ async function addWhatRuns(answers: Answers, access: Access, signal: AbortSignal
   }
   for (const [key, value] of Object.entries(found))
     if (value && answers.get(`onNodes.${key}`) === undefined) answers.set(`onNodes.${key}`, value)
+}
+
+/** Suggests the first node's volumes. The key is commented out, because an empty disk would replace their data. */
+async function offerDisks({ nodes: [node = {}] }: { nodes: Pick<TargetNode, 'container'>[] }): Promise<string> {
+  const { socket = '', id = '' } = attachedContainerOf(node) ?? {}
+  const { Mounts } = await dockerAt(socket).getContainer(id).inspect()
+  const volumes = Mounts.filter(({ Type }) => Type === 'volume').map(({ Destination }) => Destination)
+  return (
+    '# To lose unsynced writes at a power loss, name the directories that hold the data (docs/disks.md):\n' +
+    `# dataDirectories: [${volumes.sort().join(', ') || '/data'}]\n`
+  )
 }
 
 function asWord(text: string): string {

@@ -14,7 +14,7 @@ import { startHelper } from '../../../harness/host/helper-process.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
 import { openHealth } from '../../../harness/systems/health.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { ContainerDisk, Target } from '../../../harness/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -27,6 +27,7 @@ import {
   type Attachment,
 } from './attachment.ts'
 import { containersOf, findProject, ownProject, startProject } from '../../../harness/engine/attached/compose.ts'
+import { composeOverride, makeDisks, type DiskHostAccess } from '../../../harness/engine/attached/disks.ts'
 import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
 
 export interface Attached<T extends Target = Target> extends AsyncDisposable {
@@ -107,15 +108,19 @@ async function withContainers<T extends Target>(
   await ensureImage(engine, image, say)
   signal.throwIfAborted()
 
+  const shared = { socket, image: image.tag, attachment: attachment.id }
   const usersProject = file === undefined ? undefined : await findProject(docker, file)
   const project = usersProject ?? ownProject(attachment.id)
   const starts = file !== undefined && usersProject === undefined
   if (usersProject !== undefined) say(`attaching to the compose project ${project}`)
+  let disks: Map<string, ContainerDisk[]> | undefined
   if (starts) {
     say(`starting ${file} as the compose project ${project}, which is removed afterwards`)
     updateAttachment({ ...attachment, startsNodes: true })
+    disks = await disksFor(target, shared, say)
     await startProject(file, {
       project,
+      override: disks && composeOverride(disks),
       environment: { DOCKER_HOST: `unix://${socket}`, HAYWIRE_BASE_IMAGE: base.tag },
       spawned: ({ pid = 0 }) => updateAttachment({ ...attachment, startsNodes: true, compose: identityOf(pid) }),
       signal,
@@ -123,12 +128,26 @@ async function withContainers<T extends Target>(
   }
 
   const services = file === undefined ? [] : await containersOf(docker, project)
-  const nodes = await attachNodes(target.nodes, services, { socket, image: image.tag, attachment: attachment.id })
+  const nodes = await attachNodes(target.nodes, services, shared, disks)
   const containers = Object.fromEntries(nodes.map(({ name, container }) => [name, container.id]))
   const attached = { ...target, nodes, power: { ...target.power, driver: 'engine', socket, containers } }
   if (starts)
     await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), signal })
   return attached
+}
+
+/** A host without loop devices can still run all scenarios that need no disk. */
+async function disksFor(
+  { dataDirectories, nodes }: Target,
+  shared: DiskHostAccess,
+  say: AttachOptions['say'],
+): Promise<Map<string, ContainerDisk[]> | undefined> {
+  if (!dataDirectories) return undefined
+  const services = nodes.flatMap(({ container = {} }) => ('service' in container ? [String(container.service)] : []))
+  return makeDisks(services, dataDirectories, shared).catch((error: unknown) => {
+    say(`no disk could be made: ${messageOf(error)}`)
+    return undefined
+  })
 }
 
 /** Does not reject on a timeout: the run or `target check` then reports what is unhealthy. */

@@ -7,6 +7,8 @@ import threading
 ENGINE = "/engine.sock"
 ANSWER_S = 30
 SILENCE = 'for link in /sys/class/net/*; do name=${link##*/}; [ "$name" = lo ] || ip link set dev "$name" down; done'
+# A node with data disks drops its unsynced writes with this program.
+LOSE_POWER = "[ ! -e /usr/lib/haywire/lose-power ] || exec /usr/lib/haywire/lose-power"
 # systemd takes it for the power button: systemd(1), SIGRTMIN+4.
 BUTTON = "SIGRTMIN+4"
 
@@ -54,7 +56,8 @@ class Machine:
         # Closed connections would tell its peers at once; a machine without power just falls silent.
         # A frozen container runs no command, and must lose power all the same.
         if not state.get("Paused"):
-            made = json.loads(self._ask("POST", "exec", {"Cmd": ["sh", "-c", SILENCE], "AttachStdout": True}))
+            command = ["sh", "-c", f"{SILENCE}; {LOSE_POWER}"]
+            made = json.loads(self._ask("POST", "exec", {"Cmd": command, "AttachStdout": True}))
             ask("POST", f"/exec/{made['Id']}/start", {"Detach": False})
         self._ask("POST", "kill?signal=SIGKILL")
         self._ask("POST", "wait")

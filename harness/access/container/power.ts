@@ -6,6 +6,7 @@ import type { ContainerAccess } from '../../target.ts'
 import { eventually } from '../../time/eventually.ts'
 import { enginePower } from '../power/engine.ts'
 import { holdAddresses, startAtOwnAddresses } from '../../engine/attached/addresses.ts'
+import { containerDisks, remountDisks, shutDownDisks } from '../../engine/attached/disks.ts'
 import { ignoring } from '../../engine/attached/docker.ts'
 import { sidecarOf } from '../../engine/attached/sidecar.ts'
 
@@ -31,7 +32,10 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
       await plain.kill(id)
       await holdAddresses(node)
     },
-    start: () => startAtOwnAddresses(node),
+    async start() {
+      await remountDisks(node)
+      await startAtOwnAddresses(node)
+    },
     // A restart policy may start the container at any moment, and the engine would then wait for its next exit.
     async stopped(id) {
       const observe = async (): Promise<{ value: undefined; satisfied: boolean; observed: string }> => {
@@ -54,5 +58,15 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     },
   }
   const { status, requireReturn, off, on, freezer } = enginePower(containers, node.id)
-  return { status, requireReturn, off, on, freezer }
+  return {
+    status,
+    requireReturn,
+    async off(signal) {
+      await off(signal)
+      await shutDownDisks(node)
+    },
+    on,
+    freezer,
+    disks: containerDisks(node),
+  }
 }

@@ -1,8 +1,9 @@
-// The power driver for containers. Powering off takes all links down and then kills every process; the disk is kept.
+// The power driver for containers. Powering off takes all links down, drops unsynced writes, and kills every process.
 import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { AccessError, type Freezer, type Power } from '../../access.ts'
-import { dockerContainers, type Containers } from '../../engine/power.ts'
+import { ownDisks } from '../../engine/disks/own-disks.ts'
+import { dockerContainers, losePowerPath, type Containers } from '../../engine/power.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import { engineCards } from './cards.ts'
 import type { Driver } from './driver.ts'
@@ -19,6 +20,7 @@ const reinstallCommand = '/usr/lib/haywire/reinstall'
 const eachLink = 'for link in /sys/class/net/*; do name=${link##*/}; [ "$name" = lo ] && continue;'
 // Take the links down first: killed processes would close their connections, which a real power loss does not do.
 const linksDown = `${eachLink} ip link set dev "$name" down || exit 1; done`
+const losePower = `${linksDown}; [ ! -e ${losePowerPath} ] || exec ${losePowerPath}`
 const anyLinkDown = `${eachLink} [ $(($(cat "$link/flags") & 1)) = 0 ] && exit 1; done; exit 0`
 // A frozen container shares the host's running kernel, which would still answer for the VIP. So drop all its packets.
 const muteTable = 'netdev haywire_frozen'
@@ -45,7 +47,8 @@ export const engine = {
   open({ socket, containers }, node) {
     const container = containers[node]
     if (container === undefined) throw new AccessError('missing', `the power driver names no container for ${node}`)
-    return enginePower(dockerContainers(socket), container)
+    const disks = ownDisks({ socket, container, folderOf: directory => directory })
+    return { ...enginePower(dockerContainers(socket), container), disks }
   },
 } satisfies Driver<EngineSettings>
 
@@ -69,14 +72,14 @@ export function enginePower(containers: Containers, name: string): Power {
     signal.throwIfAborted()
     // Thaw first, as a frozen container cannot run the command that takes its links down.
     if (frozen) await containers.thaw(name)
-    const linksResult = await containers.execute(name, ['sh', '-c', linksDown])
+    const prepared = await containers.execute(name, ['sh', '-c', losePower])
     // Do not abort from here on: with its links down, the container recovers only by being killed and restarted.
     const noted = containers.kill(name)
     await Promise.race([noted, untilGone(pid)])
     noted.catch(() => undefined)
     if (identityOf(pid) !== undefined) throw new Error(`${name}: its first process ${pid} survived SIGKILL`)
-    if (linksResult.code !== 0)
-      throw new Error(`${name}: it was killed with its links still up: ${linksResult.output.trim()}`)
+    if (prepared.code !== 0)
+      throw new Error(`${name}: it was killed with its links or disks still up: ${prepared.output.trim()}`)
   }
 
   async function on(): Promise<void> {

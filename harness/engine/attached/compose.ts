@@ -1,7 +1,8 @@
 // Finds the containers of a compose file, starts the file as a project of Haywire's own, and removes such a project.
 import { execFile, spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, realpathSync } from 'node:fs'
+import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import { promisify } from 'node:util'
 import type Docker from 'dockerode'
@@ -54,15 +55,21 @@ export async function containersOf(docker: Docker, project: string): Promise<Doc
 interface Start {
   project: string
   environment: Record<string, string>
+  /** the content of one more compose file, which overrides the others */
+  override?: object | undefined
   /** called with the compose command, which leads a process group */
   spawned(child: ChildProcess): void
   signal: AbortSignal
 }
 
 /** Runs `compose up`. Rejects with the end of its output if it fails. */
-export async function startProject(file: string, { project, environment, spawned, signal }: Start): Promise<void> {
+export async function startProject(file: string, start: Start): Promise<void> {
+  const { project, environment, override, spawned, signal } = start
   const [program, ...words] = await composeCommand()
-  const files = withOverride(file).flatMap(path => ['--file', path])
+  const added = join(tmpdir(), `${project}.json`)
+  if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
+  using _added = { [Symbol.dispose]: () => rmSync(added, { force: true }) }
+  const files = [...withOverride(file), ...(override ? [added] : [])].flatMap(path => ['--file', path])
   const child = spawn(program, [...words, '--project-name', project, ...files, 'up', '--detach'], {
     cwd: dirname(file),
     env: { ...process.env, ...environment },

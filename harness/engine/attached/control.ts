@@ -5,6 +5,7 @@ import type { Container, OutputLine } from '../../access.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerAccess } from '../../target.ts'
 import { holdAddresses } from './addresses.ts'
+import { containerDisks } from './disks.ts'
 import { dockerAt, helperOptions, ignoring } from './docker.ts'
 
 export function containerControl(node: ContainerAccess): Container {
@@ -22,6 +23,8 @@ export function containerControl(node: ContainerAccess): Container {
     async stop() {
       await container.stop().catch(ignoring(304))
       await holdAddresses(node)
+      // An operating system that shuts down writes everything back.
+      await containerDisks(node)?.sync(node.disks?.map(({ directory }) => directory) ?? [])
     },
 
     async cpuLimit() {

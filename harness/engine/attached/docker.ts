@@ -20,7 +20,10 @@ export function ignoring(...statuses: number[]): (error: unknown) => undefined {
 }
 
 /** The settings that all of Haywire's helper containers share. */
-export function helperOptions({ image, attachment }: ContainerAccess, role: string): Docker.ContainerCreateOptions {
+export function helperOptions(
+  { image, attachment }: Pick<ContainerAccess, 'image' | 'attachment'>,
+  role: string,
+): Docker.ContainerCreateOptions {
   const name = `haywire-${role}-${randomBytes(4).toString('hex')}`
   return { name, Image: image, Labels: { 'io.haywire': role, [attachmentLabel]: attachment } }
 }

@@ -1,8 +1,9 @@
 // Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
 import type Docker from 'dockerode'
-import type { ContainerAccess, TargetNode } from '../../target.ts'
+import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target.ts'
 import { holdAddresses, refuseLanAddresses } from './addresses.ts'
 import { composeLabels } from './compose.ts'
+import { requireNoVolumeInside } from './disks.ts'
 import { attachmentLabel, dockerAt, ignoring } from './docker.ts'
 import { addressesOf, networksOf, sharedNetwork, whyNoNode } from './inspect-container.ts'
 import { createSidecar, sidecarName } from './sidecar.ts'
@@ -11,7 +12,8 @@ import { createSidecar, sidecarName } from './sidecar.ts'
 export async function attachNodes(
   nodes: TargetNode[],
   services: Docker.ContainerInfo[],
-  shared: Omit<ContainerAccess, 'id' | 'networks'>,
+  shared: Omit<ContainerAccess, 'id' | 'networks' | 'disks'>,
+  disksByService?: Map<string, ContainerDisk[]>,
 ): Promise<(TargetNode & { container: ContainerAccess })[]> {
   const found: [TargetNode, Docker.ContainerInspectInfo][] = []
   const running = await usersContainers(dockerAt(shared.socket))
@@ -26,7 +28,9 @@ export async function attachNodes(
   const attached = found.map(([node, container]) => {
     const networks = networksOf(container).toSorted((a, b) => Number(b.name === main) - Number(a.name === main))
     const addresses = addressesOf(networks, container.Config.Labels)
-    return { ...node, addresses, container: { ...shared, id: container.Id, networks } }
+    const disks = disksByService?.get(container.Config.Labels[composeLabels.service] ?? '')
+    if (disks) requireNoVolumeInside(disks, container)
+    return { ...node, addresses, container: { ...shared, id: container.Id, networks, ...(disks && { disks }) } }
   })
   for (const { container } of attached) await refuseLanAddresses(container)
   for (const { container } of attached) await addSidecar(container)
@@ -34,7 +38,7 @@ export async function attachNodes(
   return attached
 }
 
-/** Removes the sidecars and placeholders that have this attachment's label. */
+/** Removes the sidecars and other helpers that have this attachment's label. */
 export async function detachNodes({
   socket,
   attachment,

@@ -41,6 +41,7 @@ export async function createSidecar(node: ContainerAccess): Promise<void> {
       NetworkMode: `container:${node.id}`,
       PidMode: `container:${node.id}`,
       CapAdd: ['NET_ADMIN', 'SYS_PTRACE'],
+      Binds: (node.disks ?? []).map(({ volume, directory }) => `${volume}:${directory}:nocopy`),
       Tmpfs: { '/run': 'exec' },
     },
   })

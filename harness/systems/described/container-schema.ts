@@ -38,7 +38,7 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
       .refine(all => new Set(all.map(each => each.name)).size === all.length, 'two nodes have the same name'),
     power: notForContainers,
     network: notForContainers,
-    databaseDisk: z.never('is not supported for containers').optional(),
+    databaseDisk: z.never('is not supported for containers; use `dataDirectories`').optional(),
     capabilities: z
       .strictObject({ nft: z.boolean().default(true), recorder: z.boolean().default(true) })
       .transform(given => ({ ...given, iptables: false, sql: false }))

@@ -76,7 +76,8 @@ test('only a twin is loaded as much as it will bear', () => {
 test('a disk is filled and broken where the target names one', () => {
   const { databaseDisk: _, ...without } = memoryTarget
   expect(lackingFor(without, { needs: ['database-disk'] })).toBe(
-    'the target memory has no separate database disk (add `databaseDisk`; a twin needs loop devices on the host)',
+    'the target memory has no separate database disk ' +
+      '(add `databaseDisk`, or in containers `dataDirectories`, which needs loop devices)',
   )
   expect(lackingFor(memoryTarget, { needs: ['database-disk'] })).toBeUndefined()
 })

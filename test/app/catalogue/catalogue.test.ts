@@ -46,6 +46,7 @@ const able = {
   promises: complete.promises,
   onThisHost: pair.onThisHost,
   faults: complete.faults,
+  dataDirectories: complete.dataDirectories,
   alone: true,
   ownMemory: true,
   small: true,

@@ -14,6 +14,8 @@ export const complete = {
   ...clusterOf('a', 'a', 'b'),
   onNodes: { ...pair.onNodes, wipe: ':', isEmpty: ':' },
   faults,
+  power: { driver: 'engine', socket: '', containers: {} },
+  dataDirectories: ['/data'],
 } as DescribedTarget
 
 /** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */

@@ -7,6 +7,8 @@ import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { listenersIn, replicasIn } from '../../../app/cli/target/from-compose.ts'
 import { attach } from '../../../app/targets/containers/attach.ts'
+import { withProvenDisks } from '../../../app/targets/data-disks.ts'
+import { requireNoVolumeInside } from '../../../harness/engine/attached/disks.ts'
 import { isMadeFrom, removeProject } from '../../../harness/engine/attached/compose.ts'
 import { addressesOf, whyNoNode } from '../../../harness/engine/attached/inspect-container.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
@@ -46,8 +48,31 @@ test.each([
   ['nodes: [{ container: db, addresses: { public: 192.0.2.1 } }]', 'must be left out'],
   ['nodes: [{ container: db }]\npower: { driver: engine }', 'must be left out'],
   ['compose: other.yml\nnodes: [{ service: db }]', 'other.yml, which is not a file'],
+  ['nodes: [{ container: db }]\ndataDirectories: [/]', 'must be a directory below /'],
+  ['nodes: [{ container: db }]\ndataDirectories: [/data/..]', 'must be a directory below /'],
+  ['nodes: [{ container: db }]\ndataDirectories: ["/a; reboot"]', 'must be an absolute path'],
+  ['nodes: [{ container: db }]\ndataDirectories: [/data, /data/log]', 'one directory is inside another'],
 ])('%j is refused', (keys, why) => {
   expect(() => read(keys)).toThrow(why)
+})
+
+test('a project that Haywire has not started runs without its disks, and the console says why', async () => {
+  const said: string[] = []
+  const target = read('compose: compose.yml\nnodes: [{ service: db }]\ndataDirectories: [/data]')
+  const container = { socket: '', id: 'db', networks: [], image: '', attachment: '' }
+  const attached = { ...target, nodes: target.nodes.map(node => ({ ...node, container })) }
+  expect(await withProvenDisks(attached, line => said.push(line))).not.toHaveProperty('dataDirectories')
+  expect(said).toEqual([
+    '`dataDirectories` cannot be used: ' +
+      'Haywire adds disks only to a cluster folder, and to a compose project that it starts itself',
+  ])
+})
+
+test('a volume inside a data directory is refused, because its writes would never be lost', () => {
+  const inspected = { Mounts: [{ Destination: '/var/lib/db/data', RW: true }] } as never
+  expect(() => requireNoVolumeInside([{ directory: '/var/lib/db', volume: 'disk' }], inspected)).toThrow(
+    '/var/lib/db/data is a volume of its own inside /var/lib/db; name it in `dataDirectories` instead',
+  )
 })
 
 test.each([

@@ -7,4 +7,5 @@ endpoints: { web: http://192.0.2.11/ }
 onNodes:
   isPrimary: test "$(hostname)" = node-1
   healthCheck: systemctl is-active web
+dataDirectories: [/srv]
 capabilities: { nft: true }

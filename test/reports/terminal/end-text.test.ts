@@ -6,6 +6,7 @@ import type { HistoryEvent, ScenarioEvent } from '../../../harness/history/histo
 import { nobodyStates } from '../../../harness/scenario.ts'
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'
 import { caveatsOf } from '../../../app/run/caveats.ts'
+import { scenariosOf } from '../../../harness/check.ts'
 import { endText } from '../../../reports/terminal/end-text.ts'
 import { Exhibits } from '../../../reports/evidence.ts'
 import { htmlReport } from '../../../reports/html/report.ts'
@@ -152,6 +153,12 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   ])
   const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios
   expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
+})
+
+test('durability counts as tested if the containers had data disks', () => {
+  const target = { ...runEvent.target, dataDirectories: ['/data'] }
+  const events = [{ ...runEvent, target }, scenarioBegin, ...healed, ended]
+  expect(scenariosOf(events).flatMap(caveatsOf)).toEqual([])
 })
 
 test('tolerances that were applied are in run.json, on the console and in the report', () => {

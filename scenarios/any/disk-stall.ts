@@ -1,0 +1,26 @@
+// Writes to the primary's data disk hang, and then work again.
+import { message, scenario } from 'haywire'
+import { diskStall } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Disk stalls on the primary: clients are served, no data loss',
+    needs: ['root-shell', 'data-disks'],
+    systems: ['described'],
+    disruption: { failure: 'degraded' },
+  },
+  async t => {
+    t.stage('fault')
+    await using fault = await t.cluster.inject(diskStall(await t.primary()))
+    t.stage('observe')
+    await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '30s' }), () =>
+      fault.hold('30s', t.signal),
+    )
+    await t.expectServed(t.cluster.nodes)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)
