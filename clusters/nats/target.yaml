@@ -12,6 +12,8 @@ onNodes:
   stop: systemctl stop nats-server
   start: systemctl start nats-server
   services: [nats-server]
+faults:
+  switchover: stream hand-over "$HAYWIRE_CANDIDATE"
 dataDirectories: [/var/lib/nats]
 guarantees: [minority-holds-nothing, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }

@@ -1,0 +1,33 @@
+// A bare majority acknowledges writes. One of its standbys loses power, and then forms a majority with the nodes that
+// missed those writes. They survive only if that standby had synced them.
+import { othersThan, scenario } from 'haywire'
+import { freezeNode, powerOff } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'A standby loses power while the other nodes are frozen in turn: no data loss',
+    needs: ['power', 'freezer', 'root-shell', 'majority', 'data-disks'],
+    systems: ['described'],
+    disruption: { failure: 'overlapping', affects: 'several' },
+  },
+  async t => {
+    const primary = await t.primary()
+    const [standby, ...others] = othersThan(primary, t.cluster)
+    const lagging = others.slice(Math.floor(t.cluster.nodes.length / 2) - 1)
+    const current = [primary, ...others.filter(node => !lagging.includes(node))]
+
+    t.stage('fault')
+    const firstFreezes = await Promise.all(lagging.map(node => t.cluster.inject(freezeNode(node))))
+    await t.expectServed([...current, standby])
+    await Promise.all(firstFreezes.map(fault => fault.hold('8s', t.signal)))
+    const secondFreezes = await Promise.all(current.map(node => t.cluster.inject(freezeNode(node))))
+    await using powerLoss = await t.cluster.inject(powerOff(standby))
+    await powerLoss.heal()
+    await Promise.all(firstFreezes.map(fault => fault.heal()))
+    t.stage('observe')
+    if (t.mustServe([standby, ...lagging])) await t.expectServed([standby, ...lagging])
+
+    t.stage('heal')
+    await Promise.all(secondFreezes.map(fault => fault.heal()))
+  },
+)
