@@ -7,6 +7,7 @@ import { createLinter } from 'actionlint'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { allTwins } from '../containers/index.ts'
+import { failuresIn } from '../scripts/failure-table.ts'
 import { synthetic } from './reports/synthetic.ts'
 
 const lint = await createLinter()
@@ -27,7 +28,7 @@ interface Job {
 const jobsIn = (file: string): Job[] => Object.values(parse(readFileSync(file, 'utf8')).jobs)
 const nightly = jobsIn('.github/workflows/nightly.yml')
 /** Those that are done for each system. */
-const perSystem = nightly.filter(({ strategy }) => strategy !== undefined)
+const perSystem = nightly.filter(({ strategy }) => strategy?.matrix.system !== undefined)
 
 test.each(files)('%s has nothing that actionlint minds', file => {
   expect(lint(readFileSync(file, 'utf8'), file)).toEqual([])
@@ -124,4 +125,10 @@ test('what is kept of each night is enough to compare the nights', () => {
   expect(stderr).toBe('')
   expect(stdout).toContain('2 runs')
   expect(globSync(`${nights}/*/*`).map(path => basename(path))).toEqual(['run.json', 'run.json'])
+})
+
+test('every cluster with a known failure is in one nightly job', () => {
+  const jobs = jobsIn('.github/workflows/nightly.yml').flatMap(({ strategy }) => strategy?.matrix.clusters ?? [])
+  const clusters = new Set(failuresIn(readFileSync('docs/known-failures.md', 'utf8')).map(({ cluster }) => cluster))
+  expect(jobs.flatMap(job => job.split(' ')).toSorted()).toEqual([...clusters].toSorted())
 })

@@ -120,6 +120,10 @@ jobs:
   known-failures:
     runs-on: ubuntu-latest
     timeout-minutes: 185
+    strategy:
+      fail-fast: false
+      matrix:
+        clusters: [keepalived keepalived-two-vips, redis rabbitmq, patroni postgres, etcd galera nats, pacemaker]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -128,12 +132,12 @@ jobs:
           cache: npm
       - name: Known failures
         timeout-minutes: 170
-        run: timeout --signal=INT 160m npm run known-failures
+        run: timeout --signal=INT 160m npm run known-failures -- ${{ matrix.clusters }}
       - name: Keep the runs
         if: ${{ failure() }}
         uses: actions/upload-artifact@v7
         with:
-          name: known-failures
+          name: known-failures-${{ strategy.job-index }}
           path: runs
           retention-days: 7
 
