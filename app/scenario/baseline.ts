@@ -5,7 +5,7 @@ import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'
 
-/** HTTP answers per endpoint: the latency comparison needs five. */
+/** Answers per HTTP or command endpoint: the latency comparison needs five. */
 const answers = 5
 /** After that many requests the scenario goes on without those answers, and the checks say what is missing. */
 const attempts = 2 * answers
@@ -30,10 +30,13 @@ export class Baseline implements Disposable {
   async recorded(signal: AbortSignal): Promise<void> {
     const { system, context, history } = this.#session
     const endpoints = system.doors(context.target)
-    if (endpoints.length === 0) return
-    const probes = endpoints.flatMap(({ name, node, http }) =>
-      http ? [{ probe: `${name}-${http.secure ? 'https' : 'http'}`, node }] : [],
-    )
+    const probes = [
+      ...endpoints.flatMap(({ name, node, http }) =>
+        http ? [{ probe: `${name}-${http.secure ? 'https' : 'http'}`, node }] : [],
+      ),
+      ...system.watch(context.target).filter(({ probe }) => probe.endsWith('-command')),
+    ]
+    if (endpoints.length + probes.length === 0) return
     const samples: SampleEvent[] = []
     await eventually(
       'the probes have recorded the healthy cluster',
