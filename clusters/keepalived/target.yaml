@@ -10,7 +10,7 @@ onNodes:
   stop: systemctl stop keepalived
   start: systemctl start nginx keepalived
   services: [keepalived, nginx]
-  logs: { files: [/var/log/nginx/error.log], failOn: exited on signal 11 }
+  logs: { units: [keepalived.service], files: [/var/log/nginx/error.log], failOn: exited on signal 11 }
 inSync:
   licence: { command: cat /etc/shop/licence, ignore: '^Installed on' }
 checks:

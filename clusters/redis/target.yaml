@@ -13,6 +13,7 @@ onNodes:
   stop: systemctl stop redis-server
   start: systemctl start redis-server redis-sentinel
   services: [redis-server, redis-sentinel]
+  logs: { units: [redis-server.service, redis-sentinel.service], failOn: REDIS BUG REPORT START }
   readContent: redis-records redis-cli -e
 clientCommands:
   write: redis-write "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
