@@ -46,3 +46,8 @@ export function readRunContext(path: string): RunContext {
 export function writeRunContext(path: string, context: RunContext): void {
   writeFileSync(path, `${JSON.stringify(context, null, 2)}\n`)
 }
+
+/** Makes the names of this run's test data unique. */
+export function uniqueOf({ seed }: Pick<RunContext, 'seed'>): string {
+  return seed.toString(36).padStart(6, '0')
+}

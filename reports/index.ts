@@ -1,10 +1,12 @@
-// Writes all reports of a run from its folder: report.html, junit.xml, allure-results and (with Java) allure-report.
+// Writes all reports of a run from its folder: report.html and the files for CI servers.
 import { existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateAllureReport, writeAllureResults, type AllureReport } from './ci/allure.ts'
 import { Exhibits } from './evidence.ts'
 import { htmlReport } from './html/report.ts'
 import { junitXml } from './ci/junit.ts'
+import { prometheusText } from './ci/metrics.ts'
+import { markdownSummary } from './ci/summary.ts'
 import { reportOf, type Glossary, type Report } from './model.ts'
 import type { Counting } from './ci/run-entries.ts'
 import { redactFolder } from './redact.ts'
@@ -54,6 +56,8 @@ export async function writeReports(
     : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
   writeFileSync(html, page(earlier.length > 0 ? [...earlier, run] : []))
   writeFileSync(junit, junitXml(report, counting))
+  writeFileSync(join(runDir, 'summary.md'), markdownSummary(run))
+  writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run))
   return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure, redacted }
 }
 
@@ -61,8 +65,9 @@ export async function writeReports(
 export async function writeConcludedReports(runDir: string, glossary: Glossary): Promise<void> {
   const allureReport = existsSync(join(runDir, 'allure-report'))
   const { allure } = await writeReports(runDir, { secrets: [], glossary, allureReport })
-  // CI servers look for all files of that name, and would count each part twice.
-  for (const file of globSync('retakes/**/junit.xml', { cwd: runDir })) rmSync(join(runDir, file))
+  // CI servers look for all files of these names, and would count each part twice.
+  for (const file of globSync('retakes/**/{junit.xml,summary.md,metrics.prom}', { cwd: runDir }))
+    rmSync(join(runDir, file))
   await allure
 }
 

@@ -61,6 +61,7 @@ jobs:
       - name: Summary
         if: ${{ !cancelled() }}
         run: |
+          if [ -f runs/tonight/summary.md ]; then cat runs/tonight/summary.md >> "$GITHUB_STEP_SUMMARY"; fi
           {
             echo '## The nights of ${{ matrix.system }} together'
             echo '```'

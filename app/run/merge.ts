@@ -1,5 +1,6 @@
 // Merges the runs of several machines into one folder, one verdict and one report.
 import { cpSync } from 'node:fs'
+import { stableTarget } from '../../reports/ci/stable-names.ts'
 import { isRunFolder, writeConcludedReports } from '../../reports/index.ts'
 import { openConcluded } from '../../reports/verdict/open-run.ts'
 import { gravestEnding } from '../../reports/verdict/overall.ts'
@@ -53,7 +54,7 @@ function requireAllShards(runs: Shard[]): void {
   const wrong = (why: string): never => {
     throw new ExitError(exitCodes.usage, why)
   }
-  const targets = new Set(runs.map(({ result }) => withoutNumber(result.target)))
+  const targets = new Set(runs.map(({ result }) => stableTarget(result.target)))
   if (targets.size > 1) wrong(`these are runs of different clusters: ${[...targets].join(', ')}`)
   const builds = new Set(runs.map(({ result }) => result.versions.build ?? 'unnamed'))
   if (builds.size > 1) wrong(`these are runs of different builds: ${[...builds].join(', ')}`)
@@ -69,9 +70,4 @@ function requireAllShards(runs: Shard[]): void {
   const of = Math.max(0, ...[...shards].map(name => Number(name.split('/')[1])))
   const missing = Array.from({ length: of }, (_, index) => `${index + 1}/${of}`).filter(name => !shards.has(name))
   if (missing.length > 0) wrong(`the shard ${missing.join(' and ')} is missing`)
-}
-
-/** Each machine has its own twin, whose name ends in a random suffix. */
-function withoutNumber(target: string): string {
-  return target.replace(/-[0-9a-f]{8}$/, '')
 }

@@ -7,7 +7,8 @@ import { hasContainers } from '../../harness/target.ts'
 import { checksOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
-import { uniqueOf, type Session } from './session.ts'
+import { uniqueOf } from '../../harness/run-context.ts'
+import type { Session } from './session.ts'
 
 export function announce(
   scenario: Scenario,

@@ -58,11 +58,6 @@ export async function openSession(context: RunContext): Promise<Session> {
   }
 }
 
-/** Makes the names of this run's test data unique. */
-export function uniqueOf({ seed }: Pick<RunContext, 'seed'>): string {
-  return seed.toString(36).padStart(6, '0')
-}
-
 class Interrupted extends Error {
   override name = 'Interrupted'
   constructor() {

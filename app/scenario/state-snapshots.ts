@@ -11,7 +11,8 @@ import type { Target } from '../../harness/target.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 import { readAll, type ReadingFound } from './readings.ts'
-import { uniqueOf, type Session } from './session.ts'
+import { uniqueOf } from '../../harness/run-context.ts'
+import type { Session } from './session.ts'
 
 interface StateSnapshotOptions {
   history: HistoryWriter

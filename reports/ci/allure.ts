@@ -20,6 +20,7 @@ import { sayCheck } from '../verdict/check-titles.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
+import { stableTarget } from './stable-names.ts'
 
 const statusOf: Record<Ending, Status> = {
   pass: Status.PASSED,
@@ -54,7 +55,7 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
     const folder = join(runDir, path)
     const exhibits = new Exhibits(folder)
     const result = resultOf(scenario, own, evidence => attachment(evidence, folder, exhibits, writer))
-    for (const one of [result, ...skippedResults(scenario, result)]) writer.writeResult(one)
+    for (const one of [result, ...skippedResults(scenario, own, result)]) writer.writeResult(one)
   }
   writer.writeEnvironmentInfo({
     verdict: report.ending,
@@ -73,9 +74,10 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
 function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: Evidence) => Attachment[]): TestResult {
   const at = (t: number): number => Math.round(Date.parse(report.startedAt) + t)
   const label = (name: string, value: string): { name: string; value: string } => ({ name, value: oneLine(value) })
+  const target = stableTarget(report.target.name)
   return {
     uuid: idOf(`${report.run} ${scenario.id}`),
-    historyId: idOf(`${report.target.name} ${scenario.id}`),
+    historyId: idOf(`${target} ${scenario.id}`),
     testCaseId: idOf(scenario.id),
     fullName: scenario.id,
     name: oneLine(scenario.title),
@@ -92,13 +94,13 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
       ...scenario.rows.map(({ id }) => label('tag', id)),
       label('parentSuite', scenario.system),
       label('suite', scenario.id),
-      label('host', report.target.name),
+      label('host', target),
       label('framework', 'haywire'),
       label('severity', 'critical'),
     ],
     links: [],
     parameters: [
-      { name: 'target', value: report.target.name },
+      { name: 'target', value: target },
       { name: 'seed', value: String(report.seed), excluded: true },
       ...scenario.bounds.map(({ name, limit }) => ({ name, value: String(limit), excluded: true })),
     ],
@@ -114,8 +116,8 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
 }
 
 /** What was not checked is a skipped test of its own, so that Allure's overview counts it. */
-function skippedResults(scenario: ScenarioReport, result: TestResult): TestResult[] {
-  return skippedIn(scenario).map(({ name, why }, index) => ({
+function skippedResults(scenario: ScenarioReport, report: Report, result: TestResult): TestResult[] {
+  return skippedIn(scenario, report).map(({ name, why }, index) => ({
     ...result,
     uuid: idOf(`${result.uuid} ${index}`),
     historyId: idOf(`${result.historyId} ${name}`),
@@ -243,7 +245,7 @@ export interface AllureReport {
   message: string
 }
 
-/** Generates `allure-report/` from the results. Missing Java is reported in the message and fails nothing. */
+/** Generates `allure-report/index.html`, which opens as a file. Missing Java is reported, and fails nothing. */
 export async function generateAllureReport(runDir: string): Promise<AllureReport> {
   const run = promisify(execFile)
   try {
@@ -251,8 +253,18 @@ export async function generateAllureReport(runDir: string): Promise<AllureReport
     const allure = join(commandline, 'dist', 'bin', process.platform === 'win32' ? 'allure.bat' : 'allure')
     await run(
       allure,
-      ['generate', join(runDir, 'allure-results'), '--output', join(runDir, 'allure-report'), '--clean'],
-      { timeout: generateLimitMs, env: { ...process.env, JAVA_OPTS: `${quickStart} ${process.env.JAVA_OPTS ?? ''}` } },
+      [
+        'generate',
+        join(runDir, 'allure-results'),
+        '--output',
+        join(runDir, 'allure-report'),
+        '--clean',
+        '--single-file',
+      ],
+      {
+        timeout: generateLimitMs,
+        env: { ...process.env, ALLURE_NO_ANALYTICS: 'true', JAVA_OPTS: `${quickStart} ${process.env.JAVA_OPTS ?? ''}` },
+      },
     )
   } catch (error) {
     const java = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, 'bin', 'java') : 'java'

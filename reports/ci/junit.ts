@@ -5,6 +5,7 @@ import { plain } from '../redact.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
+import { stableTarget, stepNamer } from './stable-names.ts'
 
 interface Case {
   name: string
@@ -17,15 +18,15 @@ interface Case {
 
 /** Valid against the schema of Jenkins' xUnit plugin (junit-10.xsd). */
 export function junitXml(report: Report, counting?: Counting[]): string {
-  const suites = entriesOf(report, counting).map(one => ({ ...one, cases: casesOf(one.scenario) }))
+  const suites = entriesOf(report, counting).map(one => ({ ...one, cases: casesOf(one.scenario, one.report) }))
   const all = suites.flatMap(({ cases }) => cases)
   return `<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="${attribute(`haywire ${report.run}`)}" ${counts(all)} time="${seconds(report.lengthMs)}">
+<testsuites name="${attribute(`haywire ${stableTarget(report.target.name)}`)}" ${counts(all)} time="${seconds(report.lengthMs)}">
 ${suites.map(({ report, scenario, cases }, index) => suite(report, scenario, cases, index)).join('')}</testsuites>
 `
 }
 
-function casesOf(scenario: ScenarioReport): Case[] {
+function casesOf(scenario: ScenarioReport, report: Report): Case[] {
   const classname = scenario.id.replace('/', '.')
   const checks = scenario.checks.map((check): Case => ({
     name: check.name,
@@ -38,20 +39,22 @@ function casesOf(scenario: ScenarioReport): Case[] {
   const steps = scenario.stages
     .flatMap(stage => stage.steps)
     .filter(step => step.outcome !== undefined || (step.check !== undefined && step.to === undefined))
+  const nameOf = stepNamer(report)
   const asserted = steps.map((step): Case => ({
-    name: `${step.step.split('#')[1] ?? step.step} ${step.title}`,
+    name: nameOf(step.title),
     classname: `${classname}.steps`,
     seconds: ((step.to ?? step.from) - step.from) / 1000,
     outcome: step.outcome ?? 'unknown',
     message: step.outcome === undefined ? 'never ended' : firstLine(step.observed ?? ''),
     text: [
+      `step ${step.step.split('#')[1] ?? step.step}: ${step.title}`,
       `check: ${step.check ?? '–'}`,
       `expected: ${step.expected ?? '–'}`,
       `observed: ${step.observed ?? '–'}`,
       ...step.evidence.map(({ path }) => `evidence: ${path}`),
     ].join('\n'),
   }))
-  const skipped = skippedIn(scenario).map(({ name, why }): Case => ({
+  const skipped = skippedIn(scenario, report).map(({ name, why }): Case => ({
     name,
     classname: `${classname}.checks`,
     seconds: 0,
@@ -80,6 +83,7 @@ function suite(report: Report, scenario: ScenarioReport, cases: Case[], index: n
     verdict: scenario.ending,
     ...(scenario.stages.length > 0 ? { scope: sayScope(scenario.scope) } : {}),
     ...Object.fromEntries(scenario.scope.caveats.map((caveat, number) => [`caveat.${number + 1}`, caveat])),
+    run: report.run,
     target: report.target.name,
     seed: String(report.seed),
     again: report.again,
@@ -94,7 +98,7 @@ function suite(report: Report, scenario: ScenarioReport, cases: Case[], index: n
       ]),
     ),
   }
-  return `  <testsuite name="${attribute(scenario.title)}" id="${index}" package="${attribute(scenario.id)}" ${counts(cases)} skipped="${countOf(cases, 'skipped')}" time="${seconds(scenario.to - scenario.from)}" timestamp="${timestamp(report.startedAt, scenario.from)}" hostname="${attribute(report.target.name)}">
+  return `  <testsuite name="${attribute(scenario.title)}" id="${index}" package="${attribute(scenario.id)}" ${counts(cases)} skipped="${countOf(cases, 'skipped')}" time="${seconds(scenario.to - scenario.from)}" timestamp="${timestamp(report.startedAt, scenario.from)}" hostname="${attribute(stableTarget(report.target.name))}">
     <properties>
 ${Object.entries(properties)
   .map(([name, value]) => `      <property name="${attribute(name)}" value="${attribute(value)}"/>\n`)

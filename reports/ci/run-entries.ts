@@ -4,6 +4,7 @@ import type { Report, ScenarioReport } from '../model.ts'
 import { gravestEnding } from '../verdict/overall.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { combinedScope, sayNoLimit } from '../verdict/scope.ts'
+import { stepNamer } from './stable-names.ts'
 
 /** A scenario in the part of the run that counts for it. */
 export interface Counting {
@@ -54,10 +55,11 @@ export function entriesOf(
 }
 
 /** What a scenario left out, as the tests that JUnit and Allure show as skipped. */
-export function skippedIn({ unseen, scope }: ScenarioReport): { name: string; why: string }[] {
+export function skippedIn({ unseen, scope }: ScenarioReport, report: Report): { name: string; why: string }[] {
+  const nameOf = stepNamer(report)
   return [
     ...unseen.map(({ name, title, why }) => ({
-      name: name || title,
+      name: name || nameOf(title),
       why: `not checked: ${name && `${title}: `}${why}`,
     })),
     ...(scope.noLimit.length > 0 ? [{ name: 'outage limit', why: `not checked: ${sayNoLimit(scope)}` }] : []),

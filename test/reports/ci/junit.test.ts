@@ -18,12 +18,13 @@ test('a failed check and an inconclusive one, with a hostile text', () => {
   ]
   expect(junitXml(report(events, 'fail'))).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
-    <testsuites name="haywire r1" tests="4" failures="2" errors="1" time="9.001">
+    <testsuites name="haywire lab" tests="4" failures="2" errors="1" time="9.001">
       <testsuite name="power loss hands over" id="0" package="ssm/power-loss" tests="4" failures="2" errors="1" skipped="0" time="8.999" timestamp="2026-11-20T14:25:08" hostname="lab">
         <properties>
           <property name="scenario" value="ssm/power-loss"/>
           <property name="verdict" value="fail"/>
           <property name="scope" value="1 check failed, 1 inconclusive, 1 passed"/>
+          <property name="run" value="r1"/>
           <property name="target" value="lab"/>
           <property name="seed" value="7"/>
           <property name="again" value="npx haywire run ssm/power-loss --target lab"/>
@@ -37,8 +38,9 @@ test('a failed check and an inconclusive one, with a hostile text', () => {
         <testcase name="load-high-enough" classname="ssm.power-loss.checks" time="0.000">
           <error type="inconclusive" message="Load high enough: nobody wrote">nobody wrote</error>
         </testcase>
-        <testcase name="2 b serves" classname="ssm.power-loss.steps" time="1.500">
-          <failure type="broken" message="not within 30s:">check: gui-as-documented
+        <testcase name="NODE serves" classname="ssm.power-loss.steps" time="1.500">
+          <failure type="broken" message="not within 30s:">step 2: b serves
+    check: gui-as-documented
     expected: b serves
     observed: not within 30s:
       &lt;b&gt;]]&gt;&amp;"</failure>
@@ -59,11 +61,12 @@ test('a scenario that was skipped, and one that ended without a word', () => {
   })
   expect(junitXml(skipped)).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
-    <testsuites name="haywire r1" tests="2" failures="0" errors="1" time="0.000">
+    <testsuites name="haywire lab" tests="2" failures="0" errors="1" time="0.000">
       <testsuite name="a cut" id="0" package="ssm/cut" tests="1" failures="0" errors="0" skipped="1" time="0.000" timestamp="2026-11-20T14:25:08" hostname="lab">
         <properties>
           <property name="scenario" value="ssm/cut"/>
           <property name="verdict" value="skipped"/>
+          <property name="run" value="r1"/>
           <property name="target" value="lab"/>
           <property name="seed" value="7"/>
           <property name="again" value="npx haywire run ssm/power-loss --target lab"/>
@@ -77,6 +80,7 @@ test('a scenario that was skipped, and one that ended without a word', () => {
         <properties>
           <property name="scenario" value="ssm/lost"/>
           <property name="verdict" value="inconclusive"/>
+          <property name="run" value="r1"/>
           <property name="target" value="lab"/>
           <property name="seed" value="7"/>
           <property name="again" value="npx haywire run ssm/power-loss --target lab"/>
@@ -119,7 +123,7 @@ test('after a rerun, CI servers see one file, with the attempt that counts', asy
   const cases = [...junit.matchAll(/<testcase name="([^"]+)"[^>]*?(\/?)>/g)]
   expect(cases.map(([, name, passed]) => [name, passed === '/'])).toEqual([
     ['views-agree', true],
-    ['2 b serves', true],
+    ['NODE serves', true],
     ['ssm/not-begun', false],
   ])
   expect(globSync('**/junit.xml', { cwd: folder })).toEqual(['junit.xml'])
