@@ -4,3 +4,5 @@ import '../app/catalogue/import-hook.ts'
 
 // No test may depend on the SSH configuration of whoever runs it.
 process.env.HAYWIRE_SSH_CONFIG = '/dev/null'
+// Nor may a test post to their webhook.
+delete process.env.HAYWIRE_WEBHOOK

@@ -1,13 +1,19 @@
 // The guardian, which heals a run's faults if the harness dies. The harness starts it as `guardian-process.ts CONTEXT
 // PID STARTTIME`, with a pipe on its standard input.
+import { spawn } from 'node:child_process'
+import { join } from 'node:path'
+import { codeEnding } from '../../harness/host/code-ending.ts'
+import { isAlive } from '../../harness/host/process-identity.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { guard } from '../../harness/leases/guardian.ts'
 import { noted } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
+import { plain } from '../../reports/redact.ts'
 import { healingOf } from './healing.ts'
 
 const [contextPath = '', pid = '', startTime = ''] = process.argv.slice(2)
 const context = readRunContext(contextPath)
+const harness = { pid: Number(pid), startTime }
 const access = accessTo(context.target)
 const say = (text: string): void => noted(() => process.stderr.write(`${new Date().toISOString()} ${text}\n`))
 
@@ -20,10 +26,17 @@ process.stdout.on('error', () => undefined)
 process.stdout.write('ready\n')
 const report = await guard({
   contextPath,
-  harness: { pid: Number(pid), startTime },
+  harness,
   pipe: process.stdin,
   healing: healingOf(context, access, 'guardian'),
   say,
 })
 await access.close()
+if (process.env.HAYWIRE_WEBHOOK && !isAlive(harness))
+  spawn(process.execPath, [join(import.meta.dirname, `webhook-process${codeEnding}`), contextPath], {
+    // The kernel limits the size of one variable to 128 kB.
+    env: { ...process.env, HAYWIRE_LEFT: plain(report.left.join('\n')).slice(0, 20_000) },
+    detached: true,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  })
 process.exit(report.left.length === 0 ? 0 : 5)

@@ -30,6 +30,7 @@ import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
+import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult, type ScenarioResult } from '../scenario/result.ts'
 
 export interface RunOptions {
@@ -132,10 +133,17 @@ export async function runOnce(options: RunOptions): Promise<{
     several: options.brief || scenarios.length > 1,
     now: () => now(clock),
   })
-  const shown = dashboard?.show({ runDir, clock, secrets: secretsOf(target), lasts: true })
+  const webhook = new Webhook(screen.say)
+  const secrets = [...secretsOf(target), ...webhook.secrets]
+  const shown = dashboard?.show({ runDir, clock, secrets, lasts: true })
+  // Nothing waits for this post until all healing is over.
+  let alarm: Promise<void> | undefined
+  const notHealed = (what: string): void => void (alarm ??= webhook.healFailed(context, what))
+  await using _alarm = { [Symbol.asyncDispose]: async () => alarm }
   let left = scenarios.length
   runner.onEnded(result => {
     live.ended(result)
+    if (result.verdict === 'unhealed') notHealed(result.why)
     left -= 1
     // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
@@ -151,6 +159,7 @@ export async function runOnce(options: RunOptions): Promise<{
   }
   const { lost } = await whileWaiting(guardian.end(abandoned), 'the guardian to finish healing', screen.say)
   const unhealed = stillOpen(journal)
+  if (unhealed.length > 0) notHealed(unhealed.join('\n'))
   if (abandoned.aborted && unhealed.length > 0) {
     throw new ExitError(
       exitCodes.unhealed,
@@ -186,7 +195,6 @@ export async function runOnce(options: RunOptions): Promise<{
     const result: RunResult = { ...endRun(context, history, results), ...about }
     await writeFile(join(runDir, 'run.json'), `${JSON.stringify(result, null, 2)}\n`)
     await shown?.end()
-    const secrets = secretsOf(target)
     const { allure, redacted } = await writeReports(runDir, {
       secrets,
       glossary: glossary(),

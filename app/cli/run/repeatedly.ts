@@ -11,6 +11,7 @@ import { upgradesForGood } from '../../catalogue/capabilities.ts'
 import { loadableName, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
+import { announced } from '../../run/announcement.ts'
 import { rerunCommand } from '../../run/rerun-command.ts'
 import { requireEmpty } from '../../run/folder.ts'
 import { glossary } from '../../run/glossary.ts'
@@ -20,6 +21,7 @@ import { Presenter } from '../../run/presenter.ts'
 import { conclude, writeConclusion, type ConcludedRun, type RunAttempt } from '../../run/reruns.ts'
 import { runOnce } from '../../run/run-once.ts'
 import { runParts, type Part, type PartsRun } from '../../run/run-parts.ts'
+import { Webhook, type AnnouncedRun } from '../../run/webhook.ts'
 import type { RunResult } from '../../scenario/result.ts'
 import { openDashboard } from '../dashboard-server.ts'
 import { wantsDashboard, type Options } from './options.ts'
@@ -90,11 +92,15 @@ export async function runRepeatedly(
   ]
   let last: RunAttempt | undefined
 
-  const runPart: PartsRun['runPart'] = async (part, number, begin) => {
+  const runPart = async (
+    starting: (part: AnnouncedRun) => Promise<void>,
+    ...[part, number, begin]: Parameters<PartsRun['runPart']>
+  ): Promise<RunAttempt> => {
     const { cluster, screen } = workers[number] ?? workers[0]
     const { target } = await cluster.for(part)
     const runDir = begin()
     if (options.repeat > 1) screen.say(`run ${runs.length + 1} of ${options.repeat}: ${runDir}`)
+    await starting({ target, runDir })
     // Assume the worst until the result is known.
     cluster.inDoubt = true
     const { result, messages, allure } = await runOnce({
@@ -123,7 +129,7 @@ export async function runRepeatedly(
     last = { result, runDir }
     return last
   }
-  const shared: Omit<PartsRun, 'out'> = {
+  const shared: Omit<PartsRun, 'out' | 'runPart'> = {
     name: only && more.length === 0 ? only.id.replace('/', '-') : parts[0].target.system,
     workers: asked.workers,
     reruns: options.rerun,
@@ -132,10 +138,24 @@ export async function runRepeatedly(
       !scenarios.some(
         scenario => target.real && (scenario.destroys === 'for good' || upgradesForGood(target.real, scenario)),
       ),
-    runPart,
     clear: async () => void (await Promise.all(workers.slice(1).map(({ cluster }) => cluster.remove()))),
     signal,
     say,
+  }
+  const runWhole = async (
+    out: string | undefined,
+    starting: (part: AnnouncedRun) => Promise<void>,
+  ): Promise<ConcludedRun> => {
+    const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
+    const concluded = { ...conclude(attempts, asked.askedByName), again: rerunCommandOf(scenarios, byName) }
+    if (attempts.length > 1) {
+      writeConclusion(attempts[0].runDir, concluded)
+      // Allure may still be reading the results that are about to be rewritten.
+      await allureDone()
+      await writeConcludedReports(attempts[0].runDir, glossary())
+    }
+    say(endText(attempts[0].runDir, concluded))
+    return concluded
   }
 
   try {
@@ -143,16 +163,8 @@ export async function runRepeatedly(
     while (runs.length < options.repeat && !signal.aborted && (!last || handedBack(last, options))) {
       const out = folderOf(runs.length + 1, options)
       if (out !== undefined) requireEmpty(out)
-      const attempts = await runParts(parts, { ...shared, out })
-      const concluded = { ...conclude(attempts, asked.askedByName), again: rerunCommandOf(scenarios, byName) }
-      runs.push(concluded)
-      if (attempts.length > 1) {
-        writeConclusion(attempts[0].runDir, concluded)
-        // Allure may still be reading the results that are about to be rewritten.
-        await allureDone()
-        await writeConcludedReports(attempts[0].runDir, glossary())
-      }
-      say(endText(attempts[0].runDir, concluded))
+      const planned = { target: parts[0].target.described, scenarios: scenarios.map(({ id }) => id) }
+      runs.push(await announced(new Webhook(say), planned, starting => runWhole(out, starting)))
     }
   } finally {
     interrupts.stop()
