@@ -13,9 +13,7 @@ import { openDashboard, withDashboardOptions, type DashboardFlags } from './dash
 
 export function dashboardCommand(): Command {
   return withDashboardOptions(
-    new Command('dashboard')
-      .description('replay a run on the dashboard, or follow one that is still running')
-      .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)'),
+    new Command('dashboard').argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)'),
   ).action(show)
 }
 

@@ -8,7 +8,6 @@ import { needs } from './doctor/needs.ts'
 
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('check that this machine has everything Haywire needs')
     .option('--fix', 'install missing required packages; each is named before it is installed')
     .option('--json', 'print the result as JSON')
     .action(doctor)

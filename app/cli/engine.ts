@@ -11,7 +11,6 @@ const say = (line: string): void => void process.stderr.write(`${line}\n`)
 
 export function engineCommand(): Command {
   return new Command('engine')
-    .description('manage the container engine that runs twins')
     .addCommand(
       new Command('start')
         .description('use a running container engine or start a private one, and build the twin images')

@@ -29,7 +29,6 @@ interface Options {
 
 export function exploreCommand(): Command {
   return new Command('explore')
-    .summary('try random fault sequences, and save the shortest that fails')
     .description(
       'Run random, overlapping fault sequences and shrink each failure to a minimal scenario file. ' +
         'Untested combinations of faults are tried first.',

@@ -9,7 +9,6 @@ import { examples } from './help.ts'
 
 export function fleetCommand(): Command {
   return new Command('fleet')
-    .summary('distribute runs over several machines through a job queue')
     .description(
       'Distribute runs over several machines through a job queue. ' +
         'Set HAYWIRE_FLEET to the URL of the PostgreSQL database that they share. ' +

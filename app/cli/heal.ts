@@ -23,7 +23,6 @@ import { readyForHealing, releaseAbandoned } from '../targets/containers/heal-co
 
 export function healCommand(): Command {
   return new Command('heal')
-    .description('undo the faults that crashed runs left behind')
     .argument(
       '[target]',
       'heal only this target, by name or file (default: all); ' +

@@ -22,7 +22,6 @@ import { systems } from '../../harness/systems/index.ts'
 
 export function judgeCommand(): Command {
   return new Command('judge')
-    .description('run the checks again on a recorded run, without a cluster')
     .argument('<history>', 'a run folder, its name under runs/, or a history.jsonl (optionally gzipped)')
     .option(
       '--check <name>',

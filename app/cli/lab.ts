@@ -17,7 +17,6 @@ const say = (text: string): void => void process.stderr.write(`${text}\n`)
 
 export function labCommand(): Command {
   return new Command('lab')
-    .description('start and manage twins that keep running')
     .addCommand(
       new Command('up')
         .description('start a twin, print its addresses, URLs and credentials, and write a target file for it')

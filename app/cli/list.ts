@@ -18,7 +18,6 @@ import { limitName } from '../../harness/limit-names.ts'
 
 export function listCommand(): Command {
   return new Command('list')
-    .description('list the scenarios, faults, checks and tolerances')
     .option('--json', 'print the list as JSON')
     .option('--coverage', 'list each acceptance requirement with its result and evidence in a run')
     .option('--system <name>', `${Object.keys(systems).join(', ')} (default: all)`)

@@ -7,7 +7,7 @@ import { withCurrentCommand } from './old-names.ts'
 import { buildProgram } from './program.ts'
 
 const args = withCurrentCommand(process.argv.slice(2))
-const program = await buildProgram(args[0])
+const program = await buildProgram(args)
 
 /** An internal error says nothing about the cluster, so it is inconclusive and not a failure. */
 function ownError(error: unknown): ExitCode {

@@ -6,7 +6,6 @@ import { strictHelp } from './help.ts'
 
 export function mergeCommand(): Command {
   return new Command('merge')
-    .description('combine the shards of `run --shard` into one verdict and one report')
     .argument('<run...>', 'run folders, or their names under runs/')
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-merged)')
     .option('--json', 'print the result as JSON, in the format of run.json')

@@ -16,7 +16,6 @@ const limitMb = 32
 
 export function parseCommand(): Command {
   return new Command('parse')
-    .description("convert a product's CLI output on stdin to JSON")
     .argument('<system>', `the product: ${Object.keys(parsers).join(', ')}`)
     .argument('<command>', 'the command that produced the output')
     .option('--encoding <name>', 'input encoding, if not UTF-8 or UTF-16: gb18030, windows-1252, …')

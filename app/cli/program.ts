@@ -6,61 +6,133 @@ import { haywireVersion } from '../project.ts'
 import { examples } from './help.ts'
 import { acceptOldFlags } from './old-names.ts'
 
-type Load = () => Promise<Command>
+interface Entry {
+  /** its line in `haywire --help`; also its description, unless the command has a longer one */
+  summary: string
+  load: () => Promise<Command>
+}
 
 /** The commands by their heading in `--help`, in the order shown. */
-const groups: Record<string, Record<string, Load>> = {
+const groups: Record<string, Record<string, Entry>> = {
   'Run tests:': {
-    run: async () =>
-      (await import('./run.ts'))
-        .runCommand()
-        .addHelpText(
-          'after',
-          examples(
-            'run any/loss-of-the-holder --target keepalived --dashboard',
-            'run any/loss-of-the-holder --target my-cluster.yaml --plan',
-            'run --target my-cluster.yaml --yes my-cluster',
+    run: {
+      summary: 'run scenarios against a real cluster or a twin',
+      load: async () =>
+        (await import('./run.ts'))
+          .runCommand()
+          .addHelpText(
+            'after',
+            examples(
+              'run any/loss-of-the-holder --target keepalived --dashboard',
+              'run any/loss-of-the-holder --target my-cluster.yaml --plan',
+              'run --target my-cluster.yaml --yes my-cluster',
+            ),
           ),
-        ),
-    list: async () => (await import('./list.ts')).listCommand(),
-    explore: async () =>
-      (await import('./explore.ts'))
-        .exploreCommand()
-        .enablePositionalOptions()
-        .addCommand((await import('./explore/report.ts')).exploreReportCommand())
-        .addHelpText('after', examples('explore keepalived --for 30min --out runs/night', 'explore report runs/night')),
-    'test-checks': async () => (await import('./test-checks.ts')).testChecksCommand(),
+    },
+    list: {
+      summary: 'list the scenarios, faults, checks and tolerances',
+      load: async () => (await import('./list.ts')).listCommand(),
+    },
+    explore: {
+      summary: 'try random fault sequences, and save the shortest that fails',
+      load: async () =>
+        (await import('./explore.ts'))
+          .exploreCommand()
+          .enablePositionalOptions()
+          .addCommand((await import('./explore/report.ts')).exploreReportCommand())
+          .addHelpText(
+            'after',
+            examples('explore keepalived --for 30min --out runs/night', 'explore report runs/night'),
+          ),
+    },
+    'test-checks': {
+      summary: 'test the checks themselves, by planting known defects in a twin',
+      load: async () => (await import('./test-checks.ts')).testChecksCommand(),
+    },
   },
   'Set up clusters and this machine:': {
-    target: async () => (await import('./target.ts')).targetCommand(),
-    lab: async () => (await import('./lab.ts')).labCommand(),
-    doctor: async () => (await import('./doctor.ts')).doctorCommand(),
-    engine: async () => (await import('./engine.ts')).engineCommand(),
+    target: {
+      summary: 'create or check the target file that describes your cluster',
+      load: async () => (await import('./target.ts')).targetCommand(),
+    },
+    lab: {
+      summary: 'start and manage twins that keep running',
+      load: async () => (await import('./lab.ts')).labCommand(),
+    },
+    doctor: {
+      summary: 'check that this machine has everything Haywire needs',
+      load: async () => (await import('./doctor.ts')).doctorCommand(),
+    },
+    engine: {
+      summary: 'manage the container engine that runs twins',
+      load: async () => (await import('./engine.ts')).engineCommand(),
+    },
   },
   'Stop and clean up:': {
-    stop: async () => (await import('./stop.ts')).stopCommand(),
-    resume: async () => (await import('./resume.ts')).resumeCommand(),
-    heal: async () => (await import('./heal.ts')).healCommand(),
+    stop: {
+      summary: 'emergency stop: stop and heal all your runs, and block new ones',
+      load: async () => (await import('./stop.ts')).stopCommand(),
+    },
+    resume: {
+      summary: 'allow new runs again after `haywire stop`',
+      load: async () => (await import('./resume.ts')).resumeCommand(),
+    },
+    heal: {
+      summary: 'undo the faults that crashed runs left behind',
+      load: async () => (await import('./heal.ts')).healCommand(),
+    },
   },
   'Work with results:': {
-    report: async () => (await import('./report.ts')).reportCommand(),
-    dashboard: async () => (await import('./dashboard.ts')).dashboardCommand(),
-    judge: async () => (await import('./judge.ts')).judgeCommand(),
-    'acceptance-report': async () => (await import('./acceptance-report.ts')).acceptanceReportCommand(),
-    verify: async () => (await import('./verify.ts')).verifyCommand(),
-    parse: async () => (await import('./parse.ts')).parseCommand(),
+    report: {
+      summary: "regenerate a run's HTML, JUnit and Allure reports, or compare runs",
+      load: async () => (await import('./report.ts')).reportCommand(),
+    },
+    dashboard: {
+      summary: 'replay a run on the dashboard, or follow one that is still running',
+      load: async () => (await import('./dashboard.ts')).dashboardCommand(),
+    },
+    judge: {
+      summary: 'run the checks again on a recorded run, without a cluster',
+      load: async () => (await import('./judge.ts')).judgeCommand(),
+    },
+    'acceptance-report': {
+      summary: 'write an acceptance report (HTML and PDF) for a customer to sign',
+      load: async () => (await import('./acceptance-report.ts')).acceptanceReportCommand(),
+    },
+    verify: {
+      summary: 'check that an acceptance report and its evidence are unchanged',
+      load: async () => (await import('./verify.ts')).verifyCommand(),
+    },
+    parse: {
+      summary: "convert a product's CLI output on stdin to JSON",
+      load: async () => (await import('./parse.ts')).parseCommand(),
+    },
   },
   'Use several machines:': {
-    fleet: async () => (await import('./fleet.ts')).fleetCommand(),
-    merge: async () => (await import('./merge.ts')).mergeCommand(),
+    fleet: {
+      summary: 'distribute runs over several machines through a job queue',
+      load: async () => (await import('./fleet.ts')).fleetCommand(),
+    },
+    merge: {
+      summary: 'combine the shards of `run --shard` into one verdict and one report',
+      load: async () => (await import('./merge.ts')).mergeCommand(),
+    },
   },
 }
+
+const entries = Object.entries(groups).flatMap(([heading, commands]) =>
+  Object.entries(commands).map(([name, entry]) => ({ heading, name, ...entry })),
+)
 
 /** The other commands, and `explore report`, only read and write files. */
 const needLinux = ['run', 'lab', 'doctor', 'engine', 'target', 'stop', 'heal', 'test-checks', 'explore', 'fleet']
 
-/** Builds the program with only the command `asked`, or with all commands if there is no such command. */
-export async function buildProgram(asked?: string): Promise<Command> {
+/**
+ * Builds the program. With `args`, it loads only the command that they name and merely lists the others, because
+ * loading them all takes ten times as long as starting Node.
+ */
+export async function buildProgram(args?: readonly string[]): Promise<Command> {
+  const asked = args?.find(word => entries.some(({ name }) => name === word))
   const program = new Command('haywire')
     .description(
       'Haywire tests high-availability clusters. ' +
@@ -81,9 +153,18 @@ export async function buildProgram(asked?: string): Promise<Command> {
     .showHelpAfterError('(run with --help for usage)')
     .commandsGroup('Help:')
     .helpCommand(true)
+    .configureHelp({ subcommandTerm: command => command.name() })
     // Otherwise `explore` would take the --json that is meant for `explore report`.
     .enablePositionalOptions(asked === 'explore')
-  for (const command of await loadCommands(asked)) program.addCommand(command)
+  for (const { heading, name, summary, load } of entries) {
+    const command = args === undefined || name === asked ? await load() : new Command(name)
+    program.addCommand(
+      command
+        .summary(summary)
+        .description(command.description() || summary)
+        .helpGroup(heading),
+    )
+  }
   for (const command of program.commands.filter(command => needLinux.includes(command.name())))
     command.hook('preAction', (_, action) => {
       const why = action.name() === 'report' ? undefined : whyNotLinux()
@@ -92,15 +173,4 @@ export async function buildProgram(asked?: string): Promise<Command> {
   const withItsOwn = (command: Command): Command[] => [command, ...command.commands.flatMap(withItsOwn)]
   for (const command of withItsOwn(program)) acceptOldFlags(command.exitOverride())
   return program
-}
-
-/** Loads only the named command, because scripts call `haywire parse` thousands of times. Help needs all of them. */
-function loadCommands(asked: string | undefined): Promise<Command[]> {
-  const all = Object.entries(groups).flatMap(([heading, commands]) =>
-    Object.entries(commands).map(([name, load]) => ({ heading, name, load })),
-  )
-  const named = all.filter(({ name }) => name === asked)
-  return Promise.all(
-    (named.length > 0 ? named : all).map(async ({ heading, load }) => (await load()).helpGroup(heading)),
-  )
 }

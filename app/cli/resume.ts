@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { resumeRuns, stoppedSince } from '../../harness/host/stopped.ts'
 
 export function resumeCommand(): Command {
-  return new Command('resume').description('allow new runs again after `haywire stop`').action(() => {
+  return new Command('resume').action(() => {
     const since = stoppedSince()
     resumeRuns()
     process.stdout.write(

@@ -24,7 +24,6 @@ import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
-    .summary('run scenarios against a real cluster or a twin')
     .description(
       'Run scenarios against a real cluster, or against a twin (a test cluster that Haywire starts in ' +
         'containers).',

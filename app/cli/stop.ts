@@ -18,7 +18,6 @@ const registersWithinMs = 1000
 
 export function stopCommand(): Command {
   return new Command('stop')
-    .description('emergency stop: stop and heal all your runs, and block new ones')
     .option('--json', 'print the result as JSON')
     .action(async ({ json }: { json?: boolean }) => {
       const say = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)

@@ -6,7 +6,6 @@ import { examples } from './help.ts'
 
 export function targetCommand(): Command {
   return new Command('target')
-    .description('create or check the target file that describes your cluster')
     .addHelpText('after', examples('target new', 'target check my-cluster.yaml'))
     .addCommand(newCommand())
     .addCommand(checkCommand())

@@ -69,7 +69,6 @@ interface Options extends Asked {
 
 export function testChecksCommand(): Command {
   return new Command('test-checks')
-    .summary('test the checks themselves, by planting known defects in a twin')
     .description(
       'Plant known defects in a twin (a test cluster in containers). ' +
         'The right check must catch each defect, and a twin without defects must pass.',

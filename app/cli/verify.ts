@@ -19,7 +19,6 @@ interface Options {
 
 export function verifyCommand(): Command {
   return new Command('verify')
-    .description('check that an acceptance report and its evidence are unchanged')
     .argument('<report>', "the report's folder, or a PDF or HTML file in it")
     .option('--runs <folder>', 'folder that contains its runs (default: in or next to the report, or runs/)')
     .option('--digest <digest>', 'expected digest, as printed on the signature page')

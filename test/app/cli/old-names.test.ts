@@ -13,7 +13,7 @@ const pathOf = (command: Command): string[] => (command.parent ? [...pathOf(comm
 /** Parses a command line as `haywire` does, and returns what the command's action would get. */
 async function parsed(line: string): Promise<{ command: string; args: unknown[]; options: object } | undefined> {
   const args = withCurrentCommand(line.split(' '))
-  const program = await buildProgram(args[0])
+  const program = await buildProgram(args)
   let result: Awaited<ReturnType<typeof parsed>>
   for (const command of descendants(program).slice(1))
     command.action(() => {
