@@ -1,14 +1,7 @@
 // Defines checks: pure functions from a history to pass, fail or unknown, with a reason. Unknown is never a pass.
-import type {
-  LimitValues,
-  History,
-  HistoryEvent,
-  Outcome,
-  RunEvent,
-  ScenarioEvent,
-  VerdictEvent,
-} from './history/history.ts'
-import { outlineOf } from './history/outline.ts'
+import { viewsIn } from './history/frames.ts'
+import type { LimitValues, History, Outcome, RunEvent, ScenarioEvent, VerdictEvent } from './history/history.ts'
+import { readerOf } from './history/reader.ts'
 import type { Need } from './needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
@@ -145,43 +138,5 @@ export function worst(outcomes: Outcome[]): Outcome {
  * extends to the next scenario or the end of the history.
  */
 export function scenariosOf(history: History): ScenarioView[] {
-  const outline = outlineOf(history)
-  const run = outline.find(event => event.type === 'run')
-  const begins = outline.filter((event): event is ScenarioEvent => event.type === 'scenario' && event.phase === 'begin')
-  if (begins.length === 0)
-    return [
-      view(
-        run,
-        undefined,
-        undefined,
-        history.filter(event => event.type !== 'run'),
-      ),
-    ]
-  return begins.map((begin, index) => {
-    const next = begins[index + 1]
-    const end = outline.find(
-      (event): event is ScenarioEvent =>
-        event.type === 'scenario' &&
-        event.phase === 'end' &&
-        event.scenario === begin.scenario &&
-        event.t >= begin.t &&
-        (!next || event.t <= next.t),
-    )
-    const until = end?.t ?? next?.t ?? Infinity
-    return view(
-      run,
-      begin,
-      end,
-      history.filter(event => event.t >= begin.t && event.t <= until && event.type !== 'run'),
-    )
-  })
-}
-
-function view(
-  run: RunEvent | undefined,
-  begin: ScenarioEvent | undefined,
-  end: ScenarioEvent | undefined,
-  events: readonly HistoryEvent[],
-): ScenarioView {
-  return { scenario: begin?.scenario, run, begin, end, bounds: { ...run?.bounds, ...begin?.bounds }, events }
+  return [...viewsIn(readerOf(history))]
 }

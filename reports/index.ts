@@ -97,6 +97,6 @@ function read(
     run,
     report,
     counting,
-    page: nights => htmlReport(shown, history, new Exhibits(runDir), run, nights),
+    page: nights => htmlReport(shown, history.between(-Infinity, Infinity), new Exhibits(runDir), run, nights),
   }
 }

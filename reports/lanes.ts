@@ -1,5 +1,6 @@
 // Turns samples into the rows of a timeline, one for each observer: endpoints first, then nodes, then the cluster.
 import type { History, SampleEvent } from '../harness/history/history.ts'
+import type { HistoryReader } from '../harness/history/reader.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
 import { oneLine } from './redact.ts'
 
@@ -23,7 +24,7 @@ export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'upstream' | 'm
 
 export function rowsOf(history: History, { present }: Pick<Presentation, 'present'>, nodes: string[]): Row[] {
   const samples = history.filter((event): event is SampleEvent => event.type === 'sample')
-  const groups = Map.groupBy(samples, ({ probe, from, node }) => `${probe}|${from ?? ''}|${node ?? ''}`)
+  const groups = Map.groupBy(samples, probeOf)
   const rows = [...groups.values()].flatMap(group => rowsOfProbe(group, present, nodes))
   const order = ['door', 'node', 'replication', 'cluster']
   // The sort is stable, so equal rows keep the order of their first sample.
@@ -34,6 +35,26 @@ export function rowsOf(history: History, { present }: Pick<Presentation, 'presen
       placeIn(nodes, a) - placeIn(nodes, b) ||
       Number(a.by !== '') - Number(b.by !== ''),
   )
+}
+
+/** The few samples that give a whole run's rows and primaries: the first of each row, and each change of primary. */
+export function keySamplesIn(history: HistoryReader, { present }: Pick<Presentation, 'present'>): SampleEvent[] {
+  const kept: SampleEvent[] = []
+  const primaries = new Map<string, string>()
+  for (const part of history.parts())
+    for (const sample of part) {
+      if (sample.type !== 'sample') continue
+      const lane = understood(sample, present)
+      const { name, holder: primary = '' }: Partial<Lane> = typeof lane === 'object' ? lane : {}
+      const row = `${probeOf(sample)}|${name}`
+      if (primaries.get(row) !== primary) kept.push(sample)
+      primaries.set(row, primary)
+    }
+  return kept
+}
+
+function probeOf({ probe, from, node }: SampleEvent): string {
+  return `${probe}|${from ?? ''}|${node ?? ''}`
 }
 
 /** A row without a known node comes last. */

@@ -1,5 +1,6 @@
 // Builds the data that every report shows from a history and its verdict, so that no report interprets events itself.
-import { customChecksIn, scenariosOf, worst, type ScenarioView } from '../harness/check.ts'
+import { customChecksIn, worst } from '../harness/check.ts'
+import { framesOf, isIn, viewOf, type ScenarioFrame } from '../harness/history/frames.ts'
 import type {
   LimitValues,
   Evidence,
@@ -9,8 +10,9 @@ import type {
   RunEvent,
   StepEvent,
 } from '../harness/history/history.ts'
+import { readerOf, type HistoryReader, type HistorySource } from '../harness/history/reader.ts'
 import type { Tally, Presentation } from '../harness/presentation.ts'
-import { primariesIn, rowsOf, type Row } from './lanes.ts'
+import { keySamplesIn, primariesIn, rowsOf, type Row } from './lanes.ts'
 import { assertionsOf, sayOthers, type Assertions } from './assertions.ts'
 import type { Glossary, GlossaryCheck } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
@@ -57,8 +59,11 @@ export interface Report {
   made: Tally[]
   /** the successive primaries, if the service moves between nodes */
   holders: { name: string; nodes: string[] } | undefined
-  /** what each observer saw, for the timeline */
-  rows: Row[]
+  /**
+   * Reads the events of a period, and what each observer saw in and just around it. A whole run may not fit in memory,
+   * so call it for one scenario at a time and keep neither.
+   */
+  read: (period: { from: number; to: number }) => { events: History; rows: Row[] }
   presentation: Pick<Presentation, 'product' | 'legend' | 'allWrites'>
 }
 
@@ -170,23 +175,25 @@ export interface OutageReport extends RecordedOutage {
   breakdown: string
 }
 
-export function reportOf(history: History, run: JudgedRun, glossary: Glossary): Report {
-  const begin = history.find(event => event.type === 'run')
+/** A state at the edge of a period comes from a sample outside it. The slowest probes sample every 5 s. */
+const aroundMs = 10_000
+
+export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossary): Report {
+  const history = readerOf(source)
+  const begin = history.outline.find(event => event.type === 'run')
   const system = begin?.target.system ?? systemOf(run.scenarios[0]?.id ?? '')
   const presentation = glossary.systems[system]
   const nodes = begin?.target.nodes ?? []
-  const rows = presentation
-    ? rowsOf(
-        history,
-        presentation,
-        nodes.map(({ name }) => name),
-      )
-    : []
-  const known = { history, begin, run, glossary, rows, checks: presentation?.checks ?? [] }
-  const scenarios = scenariosOf(history).flatMap(view => {
+  const names = nodes.map(({ name }) => name)
+  const rowsIn = (events: History): Row[] => (presentation ? rowsOf(events, presentation, names) : [])
+  const rows = rowsIn(presentation ? keySamplesIn(history, presentation) : [])
+  const verdicts = Map.groupBy(recordedVerdicts(history.outline), ({ scenario }) => scenario)
+  const known = { history, verdicts, begin, run, glossary, rows, checks: presentation?.checks ?? [] }
+  const hasEvents = history.length > (begin ? 1 : 0)
+  const scenarios = framesOf(history.outline).flatMap(view => {
     // If no scenario began, the probes still show what the first one waited for.
     const judged = run.scenarios.find(({ id }) => id === (view.scenario ?? id))
-    return judged && view.events.length > 0 ? scenarioReport(view, judged, known) : []
+    return judged && hasEvents ? scenarioReport(view, judged, known) : []
   })
   const all = [...scenarios, ...neverBegun(run, scenarios, glossary)]
   return {
@@ -207,7 +214,7 @@ export function reportOf(history: History, run: JudgedRun, glossary: Glossary): 
     versions: run.versions,
     seed: run.seed,
     startedAt: begin?.clock.utc ?? run.startedAt,
-    lengthMs: history.at(-1)?.t ?? 0,
+    lengthMs: history.lastT,
     again: run.again ?? `npx haywire run ${run.scenarios.map(({ id }) => id).join(' ')} --target ${run.target}`,
     planted: run.planted ?? [],
     without: run.without ?? [],
@@ -215,7 +222,10 @@ export function reportOf(history: History, run: JudgedRun, glossary: Glossary): 
     scenarios: all,
     made: run.made,
     holders: primariesIn(rows),
-    rows,
+    read: period => {
+      const around = history.between(period.from - aroundMs, period.to + aroundMs)
+      return { events: around.filter(event => isIn(period, event)), rows: rowsIn(around) }
+    },
     presentation: {
       product: presentation?.product,
       legend: presentation?.legend ?? {},
@@ -250,7 +260,9 @@ function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary)
 }
 
 interface Known {
-  history: History
+  history: HistoryReader
+  /** by scenario */
+  verdicts: Map<string | undefined, CheckVerdict[]>
   begin: RunEvent | undefined
   run: JudgedRun
   glossary: Glossary
@@ -258,19 +270,20 @@ interface Known {
   checks: readonly GlossaryCheck[]
 }
 
-function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known): ScenarioReport {
+function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known): ScenarioReport {
   const { history, begin, run, glossary, rows } = known
   const { id, scope } = inRun
   const limits = limitsOf(view.bounds, { ...begin?.boundSources, ...view.begin?.boundSources })
   const error = view.end?.error
-  const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === id))
+  const events = history.outline.filter(event => isIn(view, event))
+  const verdicts = worstOfEach(known.verdicts.get(id) ?? [])
   const judged = checksOf(checkedIn(view, verdicts), {
     bounds: limits,
     known: [...customChecksIn(view), ...known.checks],
   })
-  const steps = stepsOf(view.events, judged)
+  const steps = stepsOf(events, judged)
   const checks = judged.map(check => ({ ...check, assertions: assertionsOf(check, steps) }))
-  const faults = faultsOf(view.events, glossary)
+  const faults = faultsOf(events, glossary)
   return {
     id,
     system: systemOf(id),
@@ -280,8 +293,8 @@ function scenarioReport(view: ScenarioView, inRun: JudgedScenario, known: Known)
     reasons: reasonsOf(inRun).map(reason => readable(reason, checks, limits)),
     endedEarly: error,
     ...(inRun.causes && { causes: inRun.causes }),
-    from: view.begin?.t ?? view.events[0]?.t ?? 0,
-    to: view.end?.t ?? view.events.at(-1)?.t ?? 0,
+    from: view.begin?.t ?? viewOf(view, history).events[0]?.t ?? 0,
+    to: Math.min(view.to, history.lastT),
     rows: rowsProven(
       [...new Set([...(view.begin?.covers ?? inRun.covers), ...steps.flatMap(step => step.rows)])],
       steps,

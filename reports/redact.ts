@@ -1,6 +1,18 @@
 // Keeps secrets out of reports, and strips terminal escape sequences from text that comes from nodes.
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  closeSync,
+  copyFileSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
+import { blocksOf } from '../harness/history/lines.ts'
 
 export const redacted = '[redacted]'
 
@@ -82,29 +94,50 @@ export function redactFolder(folder: string, secrets: string[]): string[] {
     .filter(path => statSync(path).size > 0 && redactFile(path, forms, any, redact))
 }
 
-/** One regular expression is 20 times faster than a search for each form, but needs the file to fit in a string. */
-const longestString = 2 ** 28
-
 function redactFile(path: string, forms: Buffer[], any: RegExp, redact: Redact): boolean {
-  const content = readFileSync(path)
-  if (
-    !(content.length < longestString
-      ? any.test(content.toString('latin1'))
-      : forms.some(form => content.includes(form)))
-  )
-    return false
-  if (/\.jsonl?$/.test(path))
-    writeFileSync(
-      path,
-      content
-        .toString('utf8')
-        .split('\n')
-        .map(line => redactJson(line, redact))
-        .join('\n'),
-    )
-  else if (content.includes(0)) writeFileSync(path, masked(content, forms))
-  else writeFileSync(path, redact(content.toString('utf8')))
+  if (!contains(path, any, Math.max(...forms.map(({ length }) => length)))) return false
+  if (/\.jsonl?$/.test(path)) redactLines(path, redact)
+  else {
+    const content = readFileSync(path)
+    writeFileSync(path, content.includes(0) ? masked(content, forms) : redact(content.toString('utf8')))
+  }
   return true
+}
+
+const searchedBytes = 2 ** 16
+
+/** Searches overlapping pieces, because a history may not fit in memory. A match has at most `longest` bytes. */
+function contains(path: string, pattern: RegExp, longest: number): boolean {
+  const piece = Buffer.allocUnsafe(searchedBytes + longest)
+  const descriptor = openSync(path, 'r')
+  try {
+    for (let offset = 0, length; (length = readSync(descriptor, piece, 0, piece.length, offset)) > 0;) {
+      if (pattern.test(piece.toString('latin1', 0, length))) return true
+      offset += searchedBytes
+    }
+    return false
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+/** The file is overwritten and not replaced, because a dashboard may have it open. */
+function redactLines(path: string, redact: Redact): void {
+  const copy = `${path}.redacted`
+  try {
+    writeFileSync(copy, '', { mode: statSync(path).mode })
+    for (const { text } of blocksOf(path))
+      appendFileSync(
+        copy,
+        text
+          .split('\n')
+          .map(line => redactJson(line, redact))
+          .join('\n'),
+      )
+    copyFileSync(copy, path)
+  } finally {
+    rmSync(copy, { force: true })
+  }
 }
 
 /** Only the strings of a JSON line are replaced, so that it stays JSON whatever the secret is. */

@@ -2,22 +2,21 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
-import { customChecksIn, scenariosOf } from '../../harness/check.ts'
+import { customChecksIn } from '../../harness/check.ts'
+import { framesOf } from '../../harness/history/frames.ts'
 import { HistoryError } from '../../harness/history/history.ts'
 import { headline, scopeLines } from '../../reports/terminal/end-text.ts'
-import { hasResult } from '../../reports/index.ts'
 import { plain } from '../../reports/redact.ts'
-import { readRecord } from '../../reports/verdict/open-run.ts'
+import { hasResult } from '../../reports/run-file.ts'
+import { readRecord, type FileRecord } from '../../reports/verdict/open-run.ts'
 import { sayReasons } from '../../reports/verdict/reasons.ts'
-import { recordedCustomChecks, type CheckVerdict } from '../../reports/verdict/recorded.ts'
-import { checkedIn } from '../../reports/verdict/scope.ts'
-import { verdictOf, type RunRecord, type RunVerdict } from '../../reports/verdict/verdict.ts'
+import type { CheckVerdict } from '../../reports/verdict/recorded.ts'
+import type { RunVerdict } from '../../reports/verdict/verdict.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { findRun } from '../run/folder.ts'
-import { glossary } from '../run/glossary.ts'
+import { rejudge } from '../run/rejudge.ts'
 import { strictHelp } from './help.ts'
-import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
-import { judgeScenario, knownChecks, systemIn } from '../../harness/systems/checks.ts'
+import { knownChecks, systemIn } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
 
 export function judgeCommand(): Command {
@@ -40,7 +39,7 @@ export function judgeCommand(): Command {
     .action((asked: string, { check: names, strict }: { check: string[]; strict?: boolean }) => {
       const path = historyOf(asked)
       const record = read(path, { withFolder: path !== asked && hasResult(dirname(path)) })
-      const views = scenariosOf(record.history)
+      const views = framesOf(record.history.outline)
       const custom = [...new Set(views.flatMap(customChecksIn).map(({ name }) => name))]
       const known = [...knownChecks.map(({ name }) => name), ...custom]
       const unknownNames = names.filter(name => !known.includes(name))
@@ -58,14 +57,7 @@ export function judgeCommand(): Command {
           `${path}: unknown system ${JSON.stringify(unknownSystem)}. ` +
             `This version supports ${Object.keys(systems).join(', ')}.`,
         )
-      const only = names.length > 0 ? names : undefined
-      const rejudged = [
-        ...views.flatMap(view =>
-          checkedIn(view, judgeScenario(view, only, recordedCustomChecks(record.history, view))),
-        ),
-        ...judgeBetweenScenarios(record.history, only, views),
-      ]
-      const run = verdictOf(record, glossary(), { strict, rejudged, analysed: views })
+      const { rejudged, run } = rejudge(record, { only: names.length > 0 ? names : undefined, strict })
       process.stdout.write(`${JSON.stringify([...rejudged, ...run.damage.map(asVerdict)], null, 2)}\n`)
       const repeated = custom.filter(name => rejudged.some(({ check }) => check === name))
       if (repeated.length > 0)
@@ -102,8 +94,8 @@ function historyOf(asked: string): string {
   return history
 }
 
-function read(path: string, { withFolder }: { withFolder: boolean }): RunRecord {
-  let record: RunRecord
+function read(path: string, { withFolder }: { withFolder: boolean }): FileRecord {
+  let record: FileRecord
   try {
     record = readRecord(path, withFolder ? dirname(path) : undefined)
   } catch (cause) {

@@ -9,7 +9,8 @@ import { knownChecks, tolerancesOf, type KnownCheck } from '../../harness/system
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import type { System } from '../../harness/systems/system.ts'
 import { isRunFolder, readConcluded } from '../../reports/index.ts'
-import { readHistory, type History, type StepEvent } from '../../harness/history/history.ts'
+import type { History, StepEvent } from '../../harness/history/history.ts'
+import { HistoryFile } from '../../harness/history/reader.ts'
 import { catalogue, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { acceptanceRows, coverageOf, type CoverageRow } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -131,14 +132,14 @@ function historyOf(run: string): History | undefined {
     const takes = isRunFolder(run) ? readConcluded(run).takes : undefined
     return takes
       ? Object.entries(takes).flatMap(([scenario, folder]) => stepsOf(scenario, run, folder))
-      : readHistory(join(run, 'history.jsonl'))
+      : new HistoryFile(join(run, 'history.jsonl')).outline
   }
   if (run === join(runsDir(), 'latest')) return undefined
   throw new ExitError(exitCodes.usage, `${run} is not a run folder: it has no history.jsonl`)
 }
 
 function stepsOf(scenario: string, run: string, folder: string): StepEvent[] {
-  const steps = readHistory(join(run, folder, 'history.jsonl')).filter(
+  const steps = new HistoryFile(join(run, folder, 'history.jsonl')).outline.filter(
     (event): event is StepEvent => event.type === 'step' && event.step.startsWith(`${scenario}#`),
   )
   return steps.map(step => ({

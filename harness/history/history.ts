@@ -419,7 +419,7 @@ export function endOfHistory(path: string): number {
  * was cut short because the writer was killed.
  */
 export function readHistory(path: string, { after = 0 } = {}): HistoryEvent[] {
-  return eventsOf(linesOf(path, after), path)
+  return eventsOf(linesOf(path, after), { path }).sort(byTime)
 }
 
 /** Whether the file ends in the middle of a line, which `readHistory` leaves out. */
@@ -428,14 +428,23 @@ export function hasTornLastLine(path: string): boolean {
 }
 
 export function parseHistory(text: string, path = 'history'): HistoryEvent[] {
-  return eventsOf(text.split('\n'), path)
+  return eventsOf(text.split('\n'), { path }).sort(byTime)
 }
 
-/** The last of `lines` is the text after the last line break, which may be cut short. */
-function eventsOf(lines: Iterable<string>, path: string): HistoryEvent[] {
+export function byTime(a: HistoryEvent, b: HistoryEvent): number {
+  return a.t - b.t
+}
+
+/**
+ * The events of consecutive lines, unsorted. The last of `lines` is the text after the last line break, which may be cut
+ * short. `linesBefore` is the number of lines in the file before these.
+ */
+export function eventsOf(
+  lines: Iterable<string>,
+  { path, linesBefore = 0, readRegisterLine = registerLineReader() }: LineSource,
+): HistoryEvent[] {
   const events: HistoryEvent[] = []
-  const readRegisterLine = registerLineReader()
-  let number = 0
+  let number = linesBefore
   let last: ReturnType<typeof readLine>
   for (const text of lines) {
     if (typeof last === 'string') throw new HistoryError(`${path}: line ${number}: ${last}`)
@@ -443,11 +452,18 @@ function eventsOf(lines: Iterable<string>, path: string): HistoryEvent[] {
     number += 1
     last = readRegisterLine(text) ?? readLine(text)
   }
-  return (typeof last === 'object' ? [last, ...events] : events).sort((a, b) => a.t - b.t)
+  return typeof last === 'object' ? [last, ...events] : events
+}
+
+interface LineSource {
+  path: string
+  linesBefore?: number
+  readRegisterLine?: ReturnType<typeof registerLineReader>
 }
 
 /** Returns the event, or the line's problem as a string. An empty line or an unknown type gives undefined. */
 function readLine(text: string): HistoryEvent | string | undefined {
+  if (text === '') return undefined
   let value: unknown
   try {
     value = JSON.parse(text)

@@ -14,6 +14,23 @@ export function* linesOf(path: string, after: number): Generator<string> {
   yield* linesFrom(file, after)
 }
 
+/** Whole lines of a file. Only the last block of a file may end without a line break. */
+export interface Block {
+  text: string
+  /** Reads the same bytes again. */
+  reread: () => string
+}
+
+/** Cuts a file, which may be gzipped, into blocks. The bytes of a gzipped file or a pipe stay in memory. */
+export function* blocksOf(path: string): Generator<Block> {
+  using file = open(path)
+  let offset = 0
+  for (const bytes of wholeLinesFrom(file, 0)) {
+    yield { text: bytes.toString(), reread: rereader(path, file.kept, offset, bytes.length) }
+    offset += bytes.length
+  }
+}
+
 /** The text after the last line break. */
 export function lastLineOf(path: string): string {
   using file = open(path)
@@ -27,23 +44,46 @@ export function lastLineOf(path: string): string {
 
 interface Pieces extends Disposable {
   size: number
+  /** all its bytes, if they cannot be read from the disk again */
+  kept?: Buffer
   /** The bytes at this offset; empty at the end. */
   at(offset: number): Buffer
 }
 
 function* linesFrom(file: Pieces, from: number): Generator<string, undefined> {
+  let last = ''
+  for (const bytes of wholeLinesFrom(file, from)) {
+    const lines = bytes.toString().split('\n')
+    last = lines.pop() ?? ''
+    yield* lines
+  }
+  yield last
+}
+
+function* wholeLinesFrom(file: Pieces, from: number): Generator<Buffer> {
   let unfinished: Buffer[] = []
   for (let offset = from, piece; (piece = file.at(offset)).length > 0; offset += piece.length) {
-    const end = piece.lastIndexOf('\n')
-    if (end >= 0) {
-      yield* Buffer.concat([...unfinished, piece.subarray(0, end)])
-        .toString()
-        .split('\n')
+    const end = piece.lastIndexOf('\n') + 1
+    if (end > 0) {
+      yield Buffer.concat([...unfinished, piece.subarray(0, end)])
       unfinished = []
     }
-    unfinished.push(piece.subarray(end + 1))
+    unfinished.push(piece.subarray(end))
   }
-  yield Buffer.concat(unfinished).toString()
+  yield Buffer.concat(unfinished)
+}
+
+function rereader(path: string, kept: Buffer | undefined, offset: number, length: number): () => string {
+  return () => {
+    if (kept) return kept.toString('utf8', offset, offset + length)
+    const descriptor = openSync(path, 'r')
+    try {
+      const bytes = Buffer.allocUnsafe(length)
+      return bytes.toString('utf8', 0, readSync(descriptor, bytes, 0, length, offset))
+    } finally {
+      closeSync(descriptor)
+    }
+  }
 }
 
 function open(path: string): Pieces {
@@ -64,6 +104,7 @@ function inMemory(saved: Buffer): Pieces {
   const bytes = isGzip(saved) ? gunzipSync(saved) : saved
   return {
     size: bytes.length,
+    kept: bytes,
     at: offset => bytes.subarray(offset, offset + pieceBytes),
     [Symbol.dispose]: () => undefined,
   }

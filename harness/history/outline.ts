@@ -1,7 +1,8 @@
 // The few events that give a history its structure, so that a search for one does not scan millions of operations.
 import type { History, HistoryEvent, OpEvent, SampleEvent } from './history.ts'
 
-type Outline = readonly Exclude<HistoryEvent, OpEvent | SampleEvent>[]
+export type OutlineEvent = Exclude<HistoryEvent, OpEvent | SampleEvent>
+export type Outline = readonly OutlineEvent[]
 
 const known = new WeakMap<History, { length: number; outline: Outline }>()
 
@@ -9,7 +10,11 @@ const known = new WeakMap<History, { length: number; outline: Outline }>()
 export function outlineOf(history: History): Outline {
   const entry = known.get(history)
   if (entry?.length === history.length) return entry.outline
-  const outline = history.filter(event => event.type !== 'op' && event.type !== 'sample')
+  const outline = history.filter(isInOutline)
   known.set(history, { length: history.length, outline })
   return outline
+}
+
+export function isInOutline(event: HistoryEvent): event is OutlineEvent {
+  return event.type !== 'op' && event.type !== 'sample'
 }

@@ -1,12 +1,13 @@
 // What only a whole run shows: a split brain or a failback between two scenarios, and nodes that never were primary.
-import { scenariosOf, type ScenarioView } from '../check.ts'
+import type { ScenarioView } from '../check.ts'
 import type { NamedVerdict } from '../checks/judge.ts'
 import { targetNodes } from '../checks/analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../checks/analysis/findings.ts'
-import { intervalsOf, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
+import { intervalAfter, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
 import { atTime } from '../checks/analysis/say.ts'
-import type { History } from '../history/history.ts'
-import { outlineOf } from '../history/outline.ts'
+import { framesOf, isIn, viewsIn, type ScenarioFrame, type ScenarioHead } from '../history/frames.ts'
+import type { Outline } from '../history/outline.ts'
+import { readerOf, type HistoryReader, type HistorySource } from '../history/reader.ts'
 import { dataNodesOf } from '../target.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
@@ -15,29 +16,59 @@ import { systems } from './index.ts'
  * Verdicts that belong to no scenario. Passes are omitted, so the list is usually empty. `names` restricts the checks;
  * otherwise a check applies if any scenario lists it.
  */
-export function judgeBetweenScenarios(
-  history: History,
-  names?: readonly string[],
-  views = scenariosOf(history),
-): NamedVerdict[] {
-  const scenarios = views.filter(({ begin }) => begin !== undefined)
-  const [first] = scenarios
-  if (!first) return []
-  const checks = primaryChecksOf(first)
-  // After a scenario that was cut short or is destructive, no primary is expected.
-  const intervals = intervalsOf(history, scenarios).filter(
-    ({ previous }) => previous.end?.error === undefined && checks.some(({ name }) => hasCheck(previous, name)),
-  )
-  const wanted = (name: string): boolean => names?.includes(name) ?? scenarios.some(view => hasCheck(view, name))
-  const faultCheck = 'every-fault-proven-and-healed'
-  return [
-    ...checks
-      .filter(({ name }) => wanted(name))
-      .flatMap(check => verdictOn(check.name, { broken: intervals.flatMap(one => brokenIn(check, one)) })),
-    ...((names?.includes(faultCheck) ?? true)
-      ? verdictOn(faultCheck, { missing: strayFaults(history, scenarios) })
-      : []),
-  ]
+export function judgeBetweenScenarios(source: HistorySource, names?: readonly string[]): NamedVerdict[] {
+  const history = readerOf(source)
+  const between = new BetweenScenarios(history, names)
+  for (const view of viewsIn(history)) between.add(view)
+  return between.verdicts()
+}
+
+/** `judgeBetweenScenarios` for a caller that reads the scenarios anyway. It keeps only the last one in memory. */
+export class BetweenScenarios {
+  readonly #history: HistoryReader
+  readonly #names: readonly string[] | undefined
+  readonly #scenarios: ScenarioFrame[]
+  readonly #checks: PrimaryCheck[]
+  readonly #broken: { check: PrimaryCheck; findings: Finding[] }[]
+  #previous: ScenarioView | undefined
+
+  constructor(history: HistoryReader, names?: readonly string[]) {
+    this.#history = history
+    this.#names = names
+    this.#scenarios = framesOf(history.outline).filter(({ begin }) => begin !== undefined)
+    this.#checks = this.#scenarios.slice(0, 1).flatMap(primaryChecksOf)
+    this.#broken = this.#checks
+      .filter(({ name }) => names?.includes(name) ?? this.#scenarios.some(frame => hasCheck(frame, name)))
+      .map(check => ({ check, findings: [] }))
+  }
+
+  /** Call it for each scenario, in order. */
+  add(view: ScenarioView): void {
+    this.#judgeUntil(view)
+  }
+
+  /** Call it after the last scenario. */
+  verdicts(): NamedVerdict[] {
+    if (this.#scenarios.length === 0) return []
+    this.#judgeUntil(undefined)
+    const faultCheck = 'every-fault-proven-and-healed'
+    return [
+      ...this.#broken.flatMap(({ check, findings }) => verdictOn(check.name, { broken: findings })),
+      ...((this.#names?.includes(faultCheck) ?? true)
+        ? verdictOn(faultCheck, { missing: strayFaults(this.#history.outline, this.#scenarios) })
+        : []),
+    ]
+  }
+
+  #judgeUntil(next: ScenarioView | undefined): void {
+    const previous = this.#previous
+    this.#previous = next
+    // After a scenario that was cut short or is destructive, no primary is expected.
+    if (!previous || previous.end?.error !== undefined || !this.#checks.some(({ name }) => hasCheck(previous, name)))
+      return
+    const interval = intervalAfter(this.#history, { previous, next })
+    if (interval) for (const { check, findings } of this.#broken) findings.push(...brokenIn(check, interval))
+  }
 }
 
 /** The nodes that were not seen as primary in this scenario. Undefined if no primary was seen at all. */
@@ -50,12 +81,12 @@ export function neverPrimary(view: ScenarioView): string[] | undefined {
     : dataNodesOf(targetNodes(view)).flatMap(({ name }) => (seen.includes(name) ? [] : [name]))
 }
 
-function primaryChecksOf(view: ScenarioView): PrimaryCheck[] {
+function primaryChecksOf(view: ScenarioHead): PrimaryCheck[] {
   const system = systemIn(view)
   return Object.hasOwn(systems, system) ? (systems[system]?.checks.filter(isPrimaryCheck) ?? []) : []
 }
 
-function hasCheck({ begin }: ScenarioView, name: string): boolean {
+function hasCheck({ begin }: ScenarioHead, name: string): boolean {
   return Array.isArray(begin?.promises) && begin.promises.includes(name)
 }
 
@@ -64,10 +95,9 @@ function brokenIn(check: PrimaryCheck, interval: Interval): Finding[] {
 }
 
 /** A fault outside every scenario means that the history has lost a scenario's first line. */
-function strayFaults(history: History, scenarios: readonly ScenarioView[]): Finding[] {
-  const judged = new Set(scenarios.flatMap(({ events }) => outlineOf(events)))
-  return outlineOf(history).flatMap(event =>
-    event.type === 'fault' && event.phase === 'requested' && !judged.has(event)
+function strayFaults(outline: Outline, scenarios: readonly ScenarioFrame[]): Finding[] {
+  return outline.flatMap(event =>
+    event.type === 'fault' && event.phase === 'requested' && !scenarios.some(frame => isIn(frame, event))
       ? finding(`${event.fault} on ${event.node} ${atTime(event.t)} is in no scenario, so no check judged it`, event.t)
       : [],
   )

@@ -18,7 +18,7 @@ export function timeline(
   run: AcceptanceRun,
   { t, translate }: ReportWording,
 ): Markup | false {
-  const rows = onePerThing(run.report.rows)
+  const rows = onePerThing(run.report.read({ from, to }).rows)
     .slice(0, mostLanes)
     .map(row => ({ name: row.about === 'cluster' ? translate(row.name) : row.name, bars: barsOf(row) }))
   if (rows.length === 0) return false

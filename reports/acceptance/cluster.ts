@@ -113,7 +113,7 @@ ${paperTable(
 
 /** A scenario begins only once the cluster has looked healthy. */
 function steadyRow({ history, label }: AcceptanceRun, { t, translate }: ReportWording): Markup[] {
-  const took = history.flatMap(event =>
+  const took = history.outline.flatMap(event =>
     event.type === 'scenario' && event.steadyMs !== undefined ? event.steadyMs : [],
   )
   if (took.length === 0) return []

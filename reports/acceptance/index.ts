@@ -38,7 +38,7 @@ export async function acceptanceReportOf(
   const reservations = openIssuesIn(runs, details)
   const translator = new Translator(language, glossary)
   for (const { path, history, report } of runs) {
-    translator.learn(path, history)
+    translator.learn(path, history.outline)
     translator.learnScenarios(report.scenarios)
   }
   const evidence: AcceptanceReport['evidence'] = []

@@ -1,6 +1,7 @@
 // Collects every attempt at every scenario from the runs, and decides which attempts count.
 import { join } from 'node:path'
-import type { History, RemarkEvent } from '../../harness/history/history.ts'
+import type { RemarkEvent } from '../../harness/history/history.ts'
+import type { HistoryReader } from '../../harness/history/reader.ts'
 import { Exhibits } from '../evidence.ts'
 import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
 import type { Ending } from '../run-file.ts'
@@ -17,7 +18,7 @@ export interface AcceptanceRun {
   /** judged by its own history only */
   judged: JudgedRun
   report: Report
-  history: History
+  history: HistoryReader
   remarks: RemarkEvent[]
   exhibits: Exhibits
   /** the result including its reruns; undefined for a rerun */
@@ -75,7 +76,7 @@ function takesIn(path: string, folder: string, glossary: Glossary, opening: Open
       judged: run,
       report: reportOf(history, run, glossary),
       history,
-      remarks: history.filter(event => event.type === 'remark'),
+      remarks: history.outline.filter(event => event.type === 'remark'),
       exhibits: new Exhibits(join(folder, part)),
       concluded: own === path ? concluded : undefined,
       takes: Object.fromEntries(

@@ -56,14 +56,13 @@ interface PackedScenario {
 
 export function timelineOf(history: History, report: Report): TimelineData {
   const nodes = report.target.nodes.map(({ name }) => name)
+  const { rows } = report.read({ from: -Infinity, to: Infinity })
   return {
     startUtc: report.startedAt,
     legend: report.presentation.legend,
-    rows: report.rows.map((row, index) => packedRow(row, report.rows[index - 1], nodes)),
+    rows: rows.map((row, index) => packedRow(row, rows[index - 1], nodes)),
     made: report.presentation.allWrites.flatMap(writes => madeBy(history, writes) ?? []),
-    scenarios: report.scenarios
-      .filter(({ from, to }) => to > from)
-      .map(scenario => packedScenario(scenario, report.rows)),
+    scenarios: report.scenarios.filter(({ from, to }) => to > from).map(scenario => packedScenario(scenario, rows)),
   }
 }
 

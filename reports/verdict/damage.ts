@@ -1,10 +1,9 @@
 // What shows that a history is incomplete. A run with any such damage is never a pass.
-import type { ScenarioView } from '../../harness/check.ts'
+import { framesOf, isIn, type ScenarioHead } from '../../harness/history/frames.ts'
 import type { History, HistoryEvent } from '../../harness/history/history.ts'
-import { outlineOf } from '../../harness/history/outline.ts'
-import type { Glossary } from '../glossary.ts'
+import type { HistoryReader } from '../../harness/history/reader.ts'
 import { count, precise, sayFirst } from '../say.ts'
-import { checksFor } from './scope.ts'
+import type { ObservedScenario } from './observed.ts'
 import type { CheckVerdict } from './recorded.ts'
 
 interface Expected {
@@ -14,17 +13,18 @@ interface Expected {
   countLines: boolean
 }
 
-export function damageIn(history: History, views: ScenarioView[], { fromRun, countLines }: Expected): string[] {
+export function damageIn(history: HistoryReader, { fromRun, countLines }: Expected): string[] {
   if (history.length === 0) return ['the history is empty']
-  const outline = outlineOf(history)
+  const { outline } = history
+  const views = framesOf(outline).filter(({ begin }) => begin !== undefined || !fromRun)
   const run = outline.find(event => event.type === 'run')
   const end = outline.find(event => event.type === 'end')
   const lost = end && countLines ? end.events - countedEvents(history) : 0
-  const stops = `the history stops at ${precise(history.at(-1)?.t ?? 0)}`
+  const stops = `the history stops at ${precise(history.lastT)}`
   const unended = views.filter(view => view.begin && !view.end).map(({ scenario }) => scenario)
   const outside = outline
     .filter(event => event.type === 'fault' && event.phase === 'requested')
-    .filter(({ t }) => !views.some(({ events }) => t >= (events[0]?.t ?? t) && t <= (events.at(-1)?.t ?? t)))
+    .filter(fault => !views.some(frame => isIn(frame, fault)))
   return [
     ...(fromRun && !run ? ['the first line of the history is missing'] : []),
     ...(run?.plan && !end ? [`the run has no end: ${stops}`] : []),
@@ -38,22 +38,19 @@ export function damageIn(history: History, views: ScenarioView[], { fromRun, cou
 }
 
 /** The number that the `end` event records. People may add remarks at any time. */
-export function countedEvents(history: History): number {
-  return history.filter(({ type }) => type !== 'remark' && type !== 'end').length
+export function countedEvents({ length, outline }: HistoryReader): number {
+  return length - outline.filter(({ type }) => type === 'remark' || type === 'end').length
 }
 
 /** Each check of a scenario has a verdict, unless it says why it could not be checked. */
-export function missingVerdicts(view: ScenarioView, verdicts: CheckVerdict[], glossary: Glossary): string[] {
-  const checks = checksFor(view, glossary)
+export function missingVerdicts(view: ObservedScenario, verdicts: CheckVerdict[]): string[] {
   const missing = (view.begin?.promises ?? []).filter(
-    name =>
-      !verdicts.some(({ check }) => check === name) &&
-      checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
+    name => !verdicts.some(({ check }) => check === name) && view.unwatched.get(name) === undefined,
   )
   return missing.length === 0 ? [] : [`the history lacks verdicts of ${view.scenario}: ${sayFirst(missing)}`]
 }
 
-function withoutBegin(history: History, views: ScenarioView[]): string[] {
+function withoutBegin(history: History, views: ScenarioHead[]): string[] {
   const orphaned = (event: HistoryEvent): string | string[] =>
     event.type === 'scenario' && !views.some(({ begin, end }) => event === begin || event === end) ? event.scenario : []
   return [...new Set(history.flatMap(orphaned))]

@@ -1,10 +1,11 @@
 // The figures of a run, measured in its history: outages, recovery times and what clients wrote.
-import type { Convergence, Outage, ScenarioView } from '../../harness/check.ts'
+import type { Convergence, Outage } from '../../harness/check.ts'
+import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
-import type { Glossary } from '../glossary.ts'
 import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
+import type { ObservedScenario } from './observed.ts'
 
 export interface Figures {
   outages: (Outage & InScenario)[]
@@ -16,9 +17,9 @@ export interface Figures {
   accounts: Omit<Tally, 'thing'>
 }
 
-export function figuresOf(views: ScenarioView[], { measure }: Pick<Glossary, 'measure'>): Figures {
+export function figuresOf(views: ObservedScenario[]): Figures {
   const measured = views.map(view => ({
-    ...measure(view),
+    ...view.measures,
     view,
     where: view.scenario === undefined ? {} : { scenario: view.scenario },
   }))
@@ -33,7 +34,7 @@ export function figuresOf(views: ScenarioView[], { measure }: Pick<Glossary, 'me
 }
 
 /** If no limit is set, the history records a default timeout in its place, which must not be shown as a limit. */
-export function hasNoLimit({ begin }: ScenarioView, name: string): boolean {
+export function hasNoLimit({ begin }: ScenarioHead, name: string): boolean {
   return begin?.boundSources?.[name]?.startsWith(nobodyStates) ?? false
 }
 
@@ -78,7 +79,7 @@ export function losesTooMuch({ lost, dataLoss }: Tally): boolean {
 
 export function limitOf(
   { limitName = 'outageMs' }: Outage,
-  view: ScenarioView,
+  view: ScenarioHead,
 ): Pick<InScenario, 'boundMs' | 'unbounded'> {
   const boundMs = view.bounds[limitName]
   if (boundMs === undefined) return {}

@@ -1,7 +1,8 @@
 // Opens a run's folder and judges it by its history, whatever its run.json claims.
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { hasTornLastLine, readHistory, type History } from '../../harness/history/history.ts'
+import { hasTornLastLine, type History } from '../../harness/history/history.ts'
+import { HistoryFile, type HistoryReader } from '../../harness/history/reader.ts'
 import { Exhibits } from '../evidence.ts'
 import type { Glossary } from '../glossary.ts'
 import { hasResult, isRunFolder, readRun, type RunFile, type ScenarioEnd } from '../run-file.ts'
@@ -11,8 +12,14 @@ import { combinedScope } from './scope.ts'
 import { verdictOf, type JudgedScenario, type Judging, type RunRecord } from './verdict.ts'
 
 export interface OpenRun {
-  history: History
+  history: HistoryReader
   run: JudgedRun
+}
+
+export interface FileRecord extends RunRecord {
+  history: HistoryFile
+  damage: string[]
+  stored?: RunFile
 }
 
 export interface Opening extends Pick<Judging, 'strict'> {
@@ -24,7 +31,7 @@ export interface Opening extends Pick<Judging, 'strict'> {
 export function openRun(folder: string, glossary: Glossary, judging: Judging = {}): OpenRun {
   const { history, damage, stored } = readRecord(join(folder, 'history.jsonl'), folder)
   const record = { history, stored, damage: stored ? damage : [...damage, 'the run has no run.json'] }
-  return { history, run: { ...(stored ?? headOf(history)), ...verdictOf(record, glossary, judging) } }
+  return { history, run: { ...(stored ?? headOf(history.outline)), ...verdictOf(record, glossary, judging) } }
 }
 
 /** A run with its reruns, workers and shards: each part, and their common verdict. */
@@ -59,13 +66,13 @@ export function openConcluded(
 }
 
 /** A history file. If `folder` is given, also its run.json and what is missing of its evidence. */
-export function readRecord(path: string, folder?: string): RunRecord & { damage: string[]; stored?: RunFile } {
-  const history = readHistory(path)
+export function readRecord(path: string, folder?: string): FileRecord {
+  const history = new HistoryFile(path)
   const torn = hasTornLastLine(path) ? ['the history is truncated: its last line is incomplete'] : []
   if (folder === undefined) return { history, damage: torn }
   return {
     history,
-    damage: [...torn, ...missingEvidence(history, folder)],
+    damage: [...torn, ...missingEvidence(history.outline, folder)],
     stored: hasResult(folder) ? readRun(folder) : undefined,
   }
 }

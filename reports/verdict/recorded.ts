@@ -17,8 +17,8 @@ export function recordedVerdicts(history: History): CheckVerdict[] {
 }
 
 /** A scenario's custom checks, which repeat their recorded verdicts: reading a history never runs a user's code. */
-export function recordedCustomChecks(history: History, view: ScenarioView): Check[] {
-  const verdicts = worstOfEach(recordedVerdicts(history).filter(({ scenario }) => scenario === view.scenario))
+export function recordedCustomChecks(recorded: CheckVerdict[], view: ScenarioView): Check[] {
+  const verdicts = worstOfEach(recorded.filter(({ scenario }) => scenario === view.scenario))
   return customChecksIn(view).map(check => ({
     ...check,
     applies: () => true,

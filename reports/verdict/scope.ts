@@ -1,11 +1,13 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
-import { customChecksIn, type ScenarioView } from '../../harness/check.ts'
-import type { Outcome, StepEvent } from '../../harness/history/history.ts'
+import { customChecksIn } from '../../harness/check.ts'
+import type { ScenarioHead } from '../../harness/history/frames.ts'
+import type { HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, roughly, sayFirst } from '../say.ts'
 import { withTitles } from './check-titles.ts'
 import { hasNoLimit, limitOf } from './figures.ts'
+import type { ObservedScenario } from './observed.ts'
 import { topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
 
@@ -85,23 +87,23 @@ export function notCheckedTitle(item: NotChecked): string {
  * The verdicts that count. If the target lacks what a check needs, an assertion that passes under the check's name
  * does not make it a passed check.
  */
-export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(view: ScenarioView, verdicts: V[]): V[] {
+export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(view: ScenarioHead, verdicts: V[]): V[] {
   const unseen = view.begin?.unseen ?? []
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
 }
 
 /** The scope of one scenario. It has no view if it never started. */
 export function scopeOf(
-  view: ScenarioView | undefined,
+  view: ObservedScenario | undefined,
   verdicts: CheckVerdict[],
   { glossary, without }: { glossary: Glossary; without: string[] },
 ): Scope {
   if (!view) return countedScope(verdicts, [])
   const checks = checksFor(view, glossary)
   const where = view.scenario === undefined ? {} : { scenario: view.scenario }
-  const { outages = [], convergences = [] } = glossary.measure(view)
+  const { outages = [], convergences = [] } = view.measures
   const recoveryMs = hasNoLimit(view, 'convergenceMs') ? Math.max(0, ...convergences.map(({ ms }) => ms ?? 0)) : 0
-  const neverPrimary = glossary.neverPrimary?.(view)
+  const { neverPrimary } = view
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
     ...(neverPrimary && { neverPrimary }),
@@ -109,7 +111,7 @@ export function scopeOf(
     noLimit: outages
       .filter(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
       .map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
-    caveats: [...glossary.caveats(view), ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : [])],
+    caveats: [...view.caveats, ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : [])],
   }
 }
 
@@ -157,22 +159,22 @@ export function withUntestedNodes(combined: Scope, scenarios: Scope[]): Scope {
 }
 
 /** The scenario's custom checks, and those of the system that this history is about. */
-export function checksFor(view: ScenarioView, { systems }: Glossary): readonly GlossaryCheck[] {
+export function checksFor(view: ScenarioHead, { systems }: Glossary): readonly GlossaryCheck[] {
   const system = view.run?.target?.system ?? view.scenario?.split('/')[0] ?? ''
   return [...customChecksIn(view), ...(systems[system]?.checks ?? [])]
 }
 
 function notCheckedIn(
-  view: ScenarioView,
+  view: ObservedScenario,
   verdicts: CheckVerdict[],
   { checks, without }: { checks: readonly GlossaryCheck[]; without: string[] },
 ): NotChecked[] {
   const judged = new Set(verdicts.map(({ check }) => check))
-  const steps = view.events.filter(isLeftOut)
+  const steps = view.outline.filter(isLeftOut)
   const unjudged = [
     ...(view.begin?.unseen ?? []),
     ...(view.begin?.promises ?? []).flatMap(name => {
-      const why = judged.has(name) ? undefined : checks.find(check => check.name === name)?.unwatched?.(view)
+      const why = judged.has(name) ? undefined : view.unwatched.get(name)
       return why === undefined ? [] : [{ check: name, why }]
     }),
     ...steps.map(({ check = '', unwatched }) => ({ check, why: unwatched })),
@@ -197,7 +199,7 @@ function assertionTitle({ title, messages }: StepEvent): string {
   return typeof step === 'object' ? step.text : title
 }
 
-function isLeftOut(event: ScenarioView['events'][number]): event is StepEvent & { unwatched: string } {
+function isLeftOut(event: HistoryEvent): event is StepEvent & { unwatched: string } {
   return event.type === 'step' && event.unwatched !== undefined
 }
 

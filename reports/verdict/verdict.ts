@@ -1,14 +1,15 @@
 // The one function that turns a history into a run's verdict, exit code, reasons, scope and figures. Every output uses
 // it.
-import { scenariosOf, worst, type ScenarioView } from '../../harness/check.ts'
-import type { EndEvent, Ending, History, Outcome, RunPlan } from '../../harness/history/history.ts'
-import { outlineOf } from '../../harness/history/outline.ts'
+import { worst } from '../../harness/check.ts'
+import { viewsIn } from '../../harness/history/frames.ts'
+import type { EndEvent, Ending, Outcome, RunPlan } from '../../harness/history/history.ts'
+import { readerOf, type HistorySource } from '../../harness/history/reader.ts'
 import type { Glossary } from '../glossary.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
-import { causesIn } from './causes.ts'
 import { withTitles } from './check-titles.ts'
 import { damageIn, missingVerdicts } from './damage.ts'
 import { figuresOf, type Figures } from './figures.ts'
+import { observe, type ObservedScenario } from './observed.ts'
 import { gravestEnding, overall, type Overall } from './overall.ts'
 import { failuresIn, whyOf } from './reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
@@ -21,7 +22,7 @@ export interface RunVerdict extends Overall, Figures {
 export type JudgedScenario = ScenarioEnd & Required<Pick<ScenarioEnd, 'title' | 'why' | 'failures'>> & { scope: Scope }
 
 export interface RunRecord {
-  history: History
+  history: HistorySource
   /** what is wrong with the run's files, which the events themselves cannot show */
   damage?: string[]
   /** run.json. It is only used if the history does not say how the run ended, and it never improves a verdict. */
@@ -33,22 +34,25 @@ export interface Judging {
   strict?: boolean
   /** new verdicts to use instead of the recorded ones */
   rejudged?: CheckVerdict[]
-  /** the history's scenarios, if checks have already analysed them */
-  analysed?: ScenarioView[]
+  /** the history's scenarios, if the caller has already read them */
+  observed?: ObservedScenario[]
 }
 
 export function verdictOf(
   record: RunRecord,
   glossary: Glossary,
-  { strict, rejudged, analysed }: Judging = {},
+  { strict, rejudged, observed }: Judging = {},
 ): RunVerdict {
-  const { history, stored } = record
-  const plan = outlineOf(history).find(event => event.type === 'run')?.plan
-  const end = outlineOf(history).find(event => event.type === 'end')
+  const { stored } = record
+  const history = readerOf(record.history)
+  const plan = history.outline.find(event => event.type === 'run')?.plan
+  const end = history.outline.find(event => event.type === 'end')
   const planned: Planned[] | undefined = plan?.scenarios ?? stored?.scenarios
   // A history without scenario events is one scenario, unless a run made it: then no scenario began.
-  const views = (analysed ?? scenariosOf(history)).filter(view => view.begin !== undefined || planned === undefined)
-  const recorded = recordedVerdicts(history)
+  const views = (observed ?? Array.from(viewsIn(history), view => observe(view, glossary))).filter(
+    view => view.begin !== undefined || planned === undefined,
+  )
+  const recorded = recordedVerdicts(history.outline)
   const verdicts = rejudged ?? recorded
   const without = plan?.without ?? stored?.without ?? []
   const parts = partsOf(planned ?? [], views).map((part): Part => {
@@ -62,8 +66,8 @@ export function verdictOf(
   })
   const damage = [
     ...(record.damage ?? []),
-    ...damageIn(history, views, { fromRun: planned !== undefined, countLines: !rejudged }),
-    ...(rejudged ? [] : parts.flatMap(part => missingFrom(part, glossary))),
+    ...damageIn(history, { fromRun: planned !== undefined, countLines: !rejudged }),
+    ...(rejudged ? [] : parts.flatMap(missingFrom)),
   ]
   const scenarios = parts.map(part => judged(part, { glossary, damage, without }))
   const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
@@ -81,7 +85,7 @@ export function verdictOf(
       tolerances: tolerancesOfChecks(allChecks),
     }),
     scenarios,
-    ...figuresOf(views, glossary),
+    ...figuresOf(views),
   }
 }
 
@@ -91,15 +95,15 @@ type Ended = Omit<EndEvent['scenarios'][number], 'id'>
 /** One scenario of the run. It has no view if it never began. */
 interface Part {
   head: Planned
-  view: ScenarioView | undefined
+  view: ObservedScenario | undefined
   verdicts: CheckVerdict[]
   /** how the run said that it ended */
   ended: Ended | undefined
 }
 
 /** The planned scenarios in their order, then any other that the history has. */
-function partsOf(planned: Planned[], views: ScenarioView[]): Pick<Part, 'head' | 'view'>[] {
-  const isPlanned = ({ scenario }: ScenarioView): boolean => planned.some(({ id }) => id === scenario)
+function partsOf(planned: Planned[], views: ObservedScenario[]): Pick<Part, 'head' | 'view'>[] {
+  const isPlanned = ({ scenario }: ObservedScenario): boolean => planned.some(({ id }) => id === scenario)
   return [
     ...planned.flatMap((head): Pick<Part, 'head' | 'view'>[] => {
       const own = views.filter(({ scenario }) => scenario === head.id)
@@ -128,11 +132,11 @@ function endingOf(verdicts: CheckVerdict[]): Ending {
   return endings[worst(verdicts.map(({ verdict }) => verdict))]
 }
 
-function missingFrom({ head, view, verdicts, ended }: Part, glossary: Glossary): string[] {
+function missingFrom({ head, view, verdicts, ended }: Part): string[] {
   if (!view) return ended?.ending === 'pass' ? [`the history does not contain the scenario ${head.id}`] : []
   // A scenario that stops at its first failure is judged by that check only.
   if (!view.end || (ended && ended.ending !== 'pass') || endingOf(verdicts) === 'fail') return []
-  return missingVerdicts(view, verdicts, glossary)
+  return missingVerdicts(view, verdicts)
 }
 
 function judged(
@@ -150,8 +154,8 @@ function judged(
   const verdict = gravest === 'pass' && doubt !== undefined ? 'inconclusive' : gravest
   const failures = failuresIn(verdicts)
   const asRecorded = ended?.ending === verdict ? ended : undefined
-  const causes = view && verdict !== 'pass' ? causesIn(view) : []
-  const made = view && glossary.measure(view).made
+  const causes = view && verdict !== 'pass' ? view.causes : []
+  const made = view?.measures.made
   return {
     id,
     title: view?.begin?.title ?? title ?? id,

@@ -1,14 +1,10 @@
 // A recorded run that passed, the moments in it at which a mutation can be placed, and how it is judged afterwards.
 import { globSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { glossary } from '../../app/run/glossary.ts'
+import { rejudge } from '../../app/run/rejudge.ts'
 import { scenariosOf } from '../../harness/check.ts'
 import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
 import { readHistory, type History, type HistoryEvent, type SampleEvent } from '../../harness/history/history.ts'
-import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
-import { judgeScenario } from '../../harness/systems/checks.ts'
-import { checkedIn } from '../../reports/verdict/scope.ts'
-import { verdictOf } from '../../reports/verdict/verdict.ts'
 
 export interface Span {
   from: number
@@ -43,14 +39,9 @@ export const recordings: Recording[] = globSync(join(import.meta.dirname, 'passi
 
 /** As `haywire judge` does it: the run's verdict, and the checks that did not pass. */
 export function judged(history: History): { verdict: string; notPassed: string[] } {
-  const views = scenariosOf(history)
-  const rejudged = [
-    ...views.flatMap(view => checkedIn(view, judgeScenario(view))),
-    ...judgeBetweenScenarios(history, undefined, views),
-  ]
-  const { verdict } = verdictOf({ history, damage: [] }, glossary(), { rejudged, analysed: views })
+  const { rejudged, run } = rejudge({ history, damage: [] })
   const notPassed = rejudged.filter(one => one.verdict !== 'pass')
-  return { verdict, notPassed: notPassed.map(({ check, verdict, why }) => `${check}: ${verdict}: ${why}`) }
+  return { verdict: run.verdict, notPassed: notPassed.map(({ check, verdict, why }) => `${check}: ${verdict}: ${why}`) }
 }
 
 /** A stretch of that length within `span`; `share`, from 0 to 1, says where. */

@@ -1,6 +1,6 @@
 // No secret leaves, in whatever form it travels, and no text from a node can act.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { oneLine, plain, redactFolder, redactor } from '../../reports/redact.ts'
 import { temporaryFolder } from './literal.ts'
@@ -70,6 +70,15 @@ test('a folder is redacted in place, JSON stays JSON, and binary files keep thei
     'clean.txt': 'nothing',
     'ü.txt': '[redacted] ü[redacted]',
   })
+})
+
+test('a secret is found across two pieces of a large file, and the other lines stay as they are', () => {
+  const path = join(temporaryFolder(), 'history.jsonl')
+  const lines = (secret: string): string =>
+    `{"a":"${'x'.repeat(2 ** 16 - 10)}${secret}"}\n${'{"t":2.50}\n'.repeat(9000)}`
+  writeFileSync(path, lines('open-sesame'))
+  expect(redactFolder(dirname(path), ['open-sesame'])).toEqual([path])
+  expect(readFileSync(path, 'utf8')).toBe(lines('[redacted]'))
 })
 
 test.each([

@@ -1,7 +1,6 @@
 // The parts of a run between scenarios: from the end of one scenario's watch to the first step of the next.
 import type { Check, ScenarioView } from '../../check.ts'
-import type { History } from '../../history/history.ts'
-import { outlineOf } from '../../history/outline.ts'
+import type { HistoryReader } from '../../history/reader.ts'
 import { evidenceOf, lacks } from './evidence.ts'
 import type { Finding } from './findings.ts'
 import type { RoleHistory } from './primaries.ts'
@@ -27,22 +26,22 @@ export function isPrimaryCheck(check: Check): check is PrimaryCheck {
   return 'brokenIn' in check
 }
 
-/** One after each scenario that ended. It stops at the next fault or step, which may move the primary on purpose. */
-export function intervalsOf(history: History, scenarios: readonly ScenarioView[]): Interval[] {
-  const acts = outlineOf(history).filter(
-    event => event.type === 'fault' || (event.type === 'step' && event.phase === 'begin'),
+/** None after a scenario that did not end. It stops at the next fault or step, which may move the primary on purpose. */
+export function intervalAfter(
+  history: HistoryReader,
+  { previous, next }: Pick<Interval, 'previous' | 'next'>,
+): Interval | undefined {
+  if (!previous.end) return undefined
+  const from = watchOf(previous).to
+  const over = Math.max(from, previous.end.t)
+  const act = history.outline.find(
+    event => event.t > over && (event.type === 'fault' || (event.type === 'step' && event.phase === 'begin')),
   )
-  return scenarios.flatMap((previous, index) => {
-    const ended = previous.end?.t
-    if (ended === undefined) return []
-    const from = watchOf(previous).to
-    const to = acts.find(({ t }) => t > Math.max(from, ended))?.t ?? Infinity
-    // Include the last fault event, because reasons count the time from it.
-    const events = [...evidenceOf(previous).faults.slice(-1), ...history.filter(({ t }) => t > from && t < to)]
-    const view = { ...previous, events }
-    const views = lacks(view, 'recorder') ? [view] : [view, withoutRecorder(view)]
-    return [{ previous, next: scenarios[index + 1], to, views }]
-  })
+  const to = act?.t ?? Infinity
+  const inside = history.between(from, to).filter(({ t }) => t > from && t < to)
+  // Include the last fault event, because reasons count the time from it.
+  const view = { ...previous, events: [...evidenceOf(previous).faults.slice(-1), ...inside] }
+  return { previous, next, to, views: lacks(view, 'recorder') ? [view] : [view, withoutRecorder(view)] }
 }
 
 function withoutRecorder(view: ScenarioView): ScenarioView {
