@@ -2,16 +2,13 @@
 import { closeSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
 import { resolve, sep } from 'node:path'
 import type { Evidence } from '../harness/history/history.ts'
-import { passagesAround, type Passage } from './log-passages.ts'
 
-export type Exhibit = { title: string; path: string; bytes: number } &
-  /** `passages`: the lines of a long log around the requested times */
-  (
-    | { kind: 'text'; head: string; tail: string; leftOutBytes: number; passages?: Passage[] }
-    | { kind: 'picture'; dataUri: string }
-    /** listed by name; `linked` unless a browser might run its content */
-    | { kind: 'file'; linked: boolean; why: string }
-  )
+export type Exhibit = { title: string; path: string; bytes: number } & (
+  | { kind: 'text'; head: string; tail: string; leftOutBytes: number }
+  | { kind: 'picture'; dataUri: string }
+  /** listed by name; `linked` unless a browser might run its content */
+  | { kind: 'file'; linked: boolean; why: string }
+)
 
 const shownHeadBytes = 14_000
 const shownTailBytes = 6000
@@ -31,26 +28,24 @@ export class Exhibits {
     this.#folder = realpathSync(folder)
   }
 
-  /** `moments`: the times, on the run's clock, around which to show a log's lines */
-  read({ title, path, contentType }: Evidence, moments: number[] = []): Exhibit {
+  read(evidence: Evidence): Exhibit {
+    const { title, path, contentType } = evidence
     const file = this.resolve(path)
-    if (file === undefined) return { title, path, bytes: 0, kind: 'file', linked: false, why: 'this file is missing' }
+    if (file === undefined) return this.link(evidence)
     const bytes = statSync(file).size
     if (pictureTypes.has(contentType)) return this.#picture(file, { title, path, bytes }, contentType)
-    if (/^(text\/plain|application\/(json|x-ndjson)|text\/csv)/.test(contentType)) {
-      const shown = excerpt(file, bytes)
-      const isLongLog = shown.leftOutBytes > 0 && moments.length > 0 && path.endsWith('.log')
-      const passages = isLongLog ? passagesAround(readFileSync(file, 'utf8'), moments) : undefined
-      return { title, path, bytes, kind: 'text', ...shown, ...(passages && { passages }) }
-    }
-    return {
-      title,
-      path,
-      bytes,
-      kind: 'file',
-      linked: harmless.test(path),
-      why: harmless.test(path) ? '' : 'not linked, because a browser might run it',
-    }
+    if (/^(text\/plain|application\/(json|x-ndjson)|text\/csv)/.test(contentType))
+      return { title, path, bytes, kind: 'text', ...excerpt(file, bytes) }
+    return this.link(evidence)
+  }
+
+  /** Lists the file without its content. */
+  link({ title, path }: Evidence): Exhibit {
+    const file = this.resolve(path)
+    if (file === undefined) return { title, path, bytes: 0, kind: 'file', linked: false, why: 'this file is missing' }
+    const linked = harmless.test(path)
+    const why = linked ? '' : 'not linked, because a browser might run it'
+    return { title, path, bytes: statSync(file).size, kind: 'file', linked, why }
   }
 
   #picture(

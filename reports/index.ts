@@ -3,7 +3,9 @@ import { existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateAllureReport, writeAllureResults, type AllureReport } from './ci/allure.ts'
 import { Exhibits } from './evidence.ts'
-import { htmlReport } from './html/report.ts'
+import type { Baseline } from './html/baseline.ts'
+import type { KnownFailure } from './html/known-failures.ts'
+import { htmlReport, type PageOptions } from './html/report.ts'
 import { junitXml } from './ci/junit.ts'
 import { prometheusText } from './ci/metrics.ts'
 import { markdownSummary } from './ci/summary.ts'
@@ -35,6 +37,8 @@ export async function writeReports(
     secrets,
     glossary,
     earlier = [],
+    baselines,
+    known,
     allureReport = true,
     ...opening
   }: Opening & {
@@ -42,6 +46,9 @@ export async function writeReports(
     glossary: Glossary
     /** earlier nightly runs, for the trend chart */
     earlier?: RunFile[]
+    /** by scenario id, a passing run that report.html compares with */
+    baselines?: Map<string, Baseline>
+    known?: KnownFailure[]
     /** whether to generate Allure's HTML report, which takes a few seconds */ allureReport?: boolean
   },
 ): Promise<WrittenReports> {
@@ -54,7 +61,7 @@ export async function writeReports(
   const allure = allureReport
     ? generateAllureReport(runDir)
     : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
-  writeFileSync(html, page(earlier.length > 0 ? [...earlier, run] : []))
+  writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known }))
   writeFileSync(junit, junitXml(report, counting))
   writeFileSync(join(runDir, 'summary.md'), markdownSummary(run))
   writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run))
@@ -75,7 +82,7 @@ function read(
   runDir: string,
   glossary: Glossary,
   opening: Opening,
-): { run: JudgedRun; report: Report; counting: Counting[]; page(nights: RunFile[]): string } {
+): { run: JudgedRun; report: Report; counting: Counting[]; page(options: PageOptions): string } {
   const { parts, run } = openConcluded(runDir, glossary, opening)
   const [{ history, run: first }, ...others] = parts
   const own = reportOf(history, first, glossary)
@@ -97,6 +104,6 @@ function read(
     run,
     report,
     counting,
-    page: nights => htmlReport(shown, history.between(-Infinity, Infinity), new Exhibits(runDir), run, nights),
+    page: options => htmlReport(shown, new Exhibits(runDir), { ...options, concluded: run }),
   }
 }

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { Command } from 'commander'
 import { runsThatTell } from '../../reports/trends/chance.ts'
+import { baselinesFor, type StoredRun } from '../../reports/html/baseline.ts'
 import { compare, type Side } from '../../reports/trends/compare.ts'
 import { headline } from '../../reports/terminal/end-text.ts'
 import { isRunFolder, writeReports } from '../../reports/index.ts'
@@ -16,6 +17,7 @@ import { asUsage, endingIn, findRun, runFolders } from '../run/folder.ts'
 import { runsDir } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
 import { examples, strictHelp } from './help.ts'
+import { parseKnown, unusedKnown } from './report/known.ts'
 
 interface Options {
   compare?: boolean
@@ -23,6 +25,7 @@ interface Options {
   strict?: boolean
   summary?: boolean
   earlier?: string
+  known?: string[]
   json?: boolean
 }
 
@@ -37,7 +40,15 @@ export function reportCommand(): Command {
     )
     .option('--gate', 'with --compare: exit 1 if the second build is worse, 4 if there is not enough data')
     .option('--summary', 'summarize all runs in a folder: verdicts, outage times and recovery times')
-    .option('--earlier <folder>', "folder of earlier runs; adds each scenario's trend to report.html")
+    .option(
+      '--earlier <folder>',
+      "an earlier run or a folder of runs; report.html shows each scenario's trend, and what differs from its last pass",
+    )
+    .option(
+      '--known <check=ticket>',
+      'label a failure in report.html as known, as CHECK=TICKET or SCENARIO:CHECK=TICKET; it still fails (repeatable)',
+      (entry: string, before?: string[]) => [...(before ?? []), entry],
+    )
     .option('--strict', `exit with the run's own exit code, and ${strictHelp}`)
     .option('--json', 'print the report paths, the comparison or the summary as JSON')
     .addHelpText('after', examples('report', 'report --compare runs/build-1 runs/build-2 --gate'))
@@ -50,14 +61,14 @@ export function reportCommand(): Command {
       (
         run: string | undefined,
         other: string | undefined,
-        { compare, gate = false, strict = false, summary, earlier, json = false }: Options,
+        { compare, gate = false, strict = false, summary, earlier, known = [], json = false }: Options,
       ) => {
         if (compare && summary) throw new ExitError(exitCodes.usage, 'use either --compare or --summary, not both')
         if (gate && !compare) throw new ExitError(exitCodes.usage, '--gate needs --compare')
-        if (earlier !== undefined && (compare || summary))
-          throw new ExitError(exitCodes.usage, '--earlier works only with the report of a single run')
-        if (strict && (compare || summary))
-          throw new ExitError(exitCodes.usage, '--strict works only with the report of a single run')
+        const forOneRun = Object.entries({ earlier: earlier !== undefined, strict, known: known.length > 0 })
+        const [misplaced] = forOneRun.find(([, given]) => given) ?? []
+        if (misplaced && (compare || summary))
+          throw new ExitError(exitCodes.usage, `--${misplaced} works only with the report of a single run`)
         if (compare) return compareBuilds(run, other, { json, gate })
         if (other !== undefined)
           throw new ExitError(
@@ -66,7 +77,7 @@ export function reportCommand(): Command {
               ? '--summary takes one folder: haywire report --summary FOLDER'
               : `give one run, or compare two with --compare ${run} ${other}`,
           )
-        return summary ? together(run, json) : report(run, { json, earlier, strict })
+        return summary ? together(run, json) : report(run, { json, earlier, strict, known })
       },
     )
 }
@@ -109,29 +120,30 @@ function folderOf(run: string): string {
 }
 
 /** Accepts a run folder, or a folder of runs written by `run --repeat`. */
-function sideOf(path: string): Side {
-  const folder = folderOf(path)
-  return {
-    name: basename(folder),
-    runs: runFolders(folder).map(endingIn),
-  }
+function runsIn(path: string): StoredRun[] {
+  return runFolders(folderOf(path)).map(folder => ({ folder, run: endingIn(folder) }))
 }
 
-async function report(
-  run: string | undefined,
-  { json, earlier, strict }: { json: boolean; earlier: string | undefined; strict: boolean },
-): Promise<void> {
+function sideOf(path: string): Side {
+  return { name: basename(folderOf(path)), runs: runsIn(path).map(({ run }) => run) }
+}
+
+async function report(run: string | undefined, { json, earlier, strict, known: entries = [] }: Options): Promise<void> {
+  const known = entries.map(parseKnown)
   const folder = folderOf(run ?? join(runsDir(), 'latest'))
   if (!isRunFolder(folder))
     throw new ExitError(
       exitCodes.usage,
       `${folder} is not the folder of a finished run: history.jsonl or run.json is missing`,
     )
-  const nights = earlier === undefined ? [] : sideOf(earlier).runs
+  const nights = earlier === undefined ? [] : runsIn(earlier)
+  const { baselines, unreadable } = baselinesFor(endingIn(folder), nights, glossary())
   const written = await writeReports(folder, {
     secrets: stillKnown(folder),
     glossary: glossary(),
-    earlier: nights,
+    earlier: nights.map(({ run }) => run),
+    baselines,
+    known,
     strict,
   }).catch((error: unknown) => {
     throw asUsage(folder, error)
@@ -139,6 +151,8 @@ async function report(
   const { html, junit, allureResults, redacted } = written
   const allure = await written.allure
   for (const file of redacted) process.stderr.write(`a secret was removed from ${file}\n`)
+  for (const why of unreadable) process.stderr.write(`not compared with ${oneLine(why)}\n`)
+  for (const warning of unusedKnown(known, written.run)) process.stderr.write(`${oneLine(warning)}\n`)
   process.stderr.write([headline(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'))
   if (strict) process.exitCode = written.run.exitCode
   const allureReport = allure.generated ? allure.message : null

@@ -1,13 +1,18 @@
-// Renders one scenario in report.html: its faults and outages, the timeline, the checks, and every step.
+// Renders one scenario in report.html: its failures, the timeline with the logs, faults, checks and every step.
 import { sayMs } from '../../harness/time/duration.ts'
 import type { Outcome } from '../../harness/history/history.ts'
 import { sayOthers, type Assertions } from '../assertions.ts'
 import type { Exhibit } from '../evidence.ts'
 import type { CheckReport, FaultReport, OutageReport, RowReport, ScenarioReport, StepReport } from '../model.ts'
-import { count, precise, sayLimit, sayCounted, sayOutage, triedIn } from '../say.ts'
+import { precise, sayLimit, sayCounted, sayOutage, triedIn } from '../say.ts'
 import type { ScenarioNights } from '../trends/nightly-runs.ts'
+import { failoverPart } from './failover-part.ts'
+import { failureLink, failurePart } from './failure-part.ts'
+import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
 import { html, Markup, withCode } from './markup.ts'
 import { nightsPart } from './nights.ts'
+import type { PackedScenario } from './pack.ts'
+import { timelineFigure } from './timeline-figure.ts'
 import {
   checkWords,
   endingWords,
@@ -28,7 +33,8 @@ export function scenarioSection(
     number,
     several,
     nights,
-    timeline,
+    packed,
+    known,
     shown,
   }: {
     number: number
@@ -36,8 +42,9 @@ export function scenarioSection(
     several: boolean
     /** its nightly trend, including this run */
     nights: ScenarioNights | undefined
-    /** its index in the timeline's data; -1 if there is nothing to draw */
-    timeline: number
+    /** undefined if there is nothing to draw */
+    packed: PackedScenario | undefined
+    known: KnownFailure[]
     shown: Map<StepReport, Exhibit[]>
   },
 ): Markup {
@@ -46,14 +53,18 @@ export function scenarioSection(
   )
   const { ending, title, id, from, to, reasons, faults, checks, stages, rows } = scenario
   const made = scenario.made.filter(tally => triedIn(tally) > 0)
+  const failures = packed?.failures ?? []
+  const beside = ({ name, verdict }: CheckReport): Markup | false =>
+    verdict === 'fail' && html`${failureLink(number, name, failures)}${knownLabel(knownAs(known, id, name))}`
   return html`<section class="card scenario" id="s${number}">
-<header>${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${title}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>
-${several && html`<div class="${ending}">${reasonList(reasons)}</div>`}</header>
-${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, index) => faultPart(fault, scenario, faults.findIndex(({ fault: kind }) => kind === fault.fault) === index))}`}
+<header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${title}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All scenarios</a>`}</header>
+${failurePart(scenario, { number, failures, known, anchors })}
+${several && html`<div class="${ending}">${reasonList(reasons.filter(({ verdict }) => verdict !== 'fail'))}</div>`}
+${packed && timelineFigure(scenario, number, packed)}
+${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, index) => faultPart(fault, scenario, packed && failoverPart(index, packed)))}`}
 ${made.length > 0 && html`<h3>Client writes</h3>${made.map(tallyPart)}`}
 ${nights && nightsPart(nights)}
-${timeline >= 0 && timelineFigure(scenario, timeline)}
-${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors)}
+${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors, beside)}
 ${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stageWords[stage.stage] ?? stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
 ${rows.length > 0 && rowTable(rows, anchors)}
 </section>`
@@ -67,7 +78,8 @@ export function runChecksSection(checks: CheckReport[]): Markup | false {
   )
 }
 
-function faultPart(fault: FaultReport, { outages, to }: ScenarioReport, firstOfItsKind: boolean): Markup {
+function faultPart(fault: FaultReport, { faults, outages, to }: ScenarioReport, failover?: Markup | false): Markup {
+  const firstOfItsKind = faults.find(other => other.fault === fault.fault) === fault
   const { requested, proven, healed } = fault.phases
   const told = proven
     ? `At ${sayMoment(requested?.t ?? proven.t)}, in effect for ${precise((healed?.t ?? to) - proven.t)}${healed ? '' : ' until the end'}.`
@@ -76,6 +88,7 @@ function faultPart(fault: FaultReport, { outages, to }: ScenarioReport, firstOfI
   const shared = outages.some(({ alsoFaults }) => alsoFaults?.includes(fault.id))
   return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${fault.what}</span>`}</p></div>
 ${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}
+${failover}
 <details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
 ${phaseWords.map(([phase, said]) => phaseRow(fault, phase, said))}</tbody></table></div>
 ${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div>`
@@ -124,28 +137,18 @@ function observerTable({ sightings }: OutageReport): Markup {
 ${sightings.map(({ seenBy, ms, errorMs }) => html`<tr><td>${seenBy}</td><td class="number">${sayOutage(ms, errorMs)}</td></tr>`)}</tbody></table></div>`
 }
 
-function timelineFigure({ title, outages }: ScenarioReport, timeline: number): Markup {
-  const drawn = outages.filter(({ from, to }) => from !== undefined && to !== undefined && to > from)
-  return html`<figure data-timeline="${timeline}"><h3>Timeline</h3>
-<div class="tools"><button type="button" data-do="all">All</button>${drawn.map((outage, index) => html`<button type="button" data-do="outage" data-index="${index}">Outage ${drawn.length > 1 && index + 1} (${precise(outage.ms)})</button>`)}
-<button type="button" data-do="in" aria-label="Zoom in">+</button><button type="button" data-do="out" aria-label="Zoom out">−</button><button type="button" data-do="left" aria-label="Earlier">‹</button><button type="button" data-do="right" aria-label="Later">›</button><span class="muted mouse">Drag to zoom, shift-drag to move, double-click for all.</span></div>
-<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom, n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
-<ul class="legend"></ul>
-<dl class="readout" aria-live="polite"></dl>
-<noscript><p class="muted">The timeline needs JavaScript. The rest of the report gives the results as text.</p></noscript></figure>`
-}
-
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
 
 function checkPart(
   { checks, unseen, bounds: limits, endedEarly, to }: ScenarioReport,
   anchors: Map<string, string>,
+  beside: (check: CheckReport) => Markup | false,
 ): Markup {
   const sorted = checks.toSorted((a, b) => outcomesByGravity.indexOf(a.verdict) - outcomesByGravity.indexOf(b.verdict))
   const used = limits.filter(({ name }) => checks.some(check => check.bounds.some(limit => limit.name === name)))
   return html`<h3>Checks</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
-${checkTable([...sorted.map(check => checkRow(check, anchors)), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`)])}
+${checkTable([...sorted.map(check => checkRow(check, anchors, beside(check))), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`)])}
 ${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'Set in the target file.'}</dd></div>`)}</dl></details>`}`
 }
 
@@ -168,11 +171,11 @@ function checkCell(
   return html`<td><b>${title}</b><small>${withCode(statement)}</small><small><span class="mono">${name}</span>${applied && ` · limits: ${applied}`}</small></td>`
 }
 
-function checkRow(check: CheckReport, anchors: Map<string, string>): Markup {
+function checkRow(check: CheckReport, anchors: Map<string, string>, more?: Markup | false): Markup {
   const { verdict, told, assertions, undecided, bounds: limits } = check
   return html`<tr class="${verdict}"><td>${word(verdict, checkWords[verdict])}</td>
 ${checkCell(check, limits)}
-<td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}</td></tr>`
+<td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}${more}</td></tr>`
 }
 
 /** Shows the first assertion that did not pass, and collapses the others. */
@@ -221,11 +224,9 @@ function exhibitPart(exhibit: Exhibit): Markup {
   return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><pre tabindex="0">${textOf(exhibit)}</pre></div>`
 }
 
-function textOf({ path, head, tail, leftOutBytes, passages }: Extract<Exhibit, { kind: 'text' }>): Markup {
-  const gap = (what: string): Markup =>
-    html`<span class="cut">… ${what} omitted; full transcript: ${fileLink(path, path)} …</span>`
-  if (!passages) return html`${head}${leftOutBytes > 0 && html`${gap(sayBytes(leftOutBytes))}${tail}`}`
-  return html`${passages.map(passage => ('text' in passage ? passage.text : gap(count(passage.leftOutLines, 'line'))))}`
+function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): Markup {
+  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${fileLink(path, path)} …</span>`
+  return html`${head}${leftOutBytes > 0 && html`${gap}${tail}`}`
 }
 
 /** Relative and percent-encoded, so that it can only point to a file next to the report. */

@@ -59,11 +59,16 @@ export function word(tone: Tone, text: string): Markup {
 
 const shownReasons = 8
 
-export function reasonList(reasons: Reason[]): Markup | false {
+/** `beside` adds something to the title of a check. */
+export function reasonList(reasons: Reason[], beside?: (reason: Reason) => Markup | false): Markup | false {
   return (
     reasons.length > 0 &&
-    html`<ul class="reasons">${reasons.slice(0, shownReasons).map(({ check, title, why }) => html`<li>${check && html`<b>${title} <code>${check}</code></b>`}${why}</li>`)}${reasons.length > shownReasons && html`<li>and ${reasons.length - shownReasons} more, below</li>`}</ul>`
+    html`<ul class="reasons">${reasons.slice(0, shownReasons).map(reason => html`<li>${reason.check && html`<b>${reason.title} <code>${reason.check}</code>${beside?.(reason)}</b>`}${reason.why}</li>`)}${reasons.length > shownReasons && html`<li>and ${reasons.length - shownReasons} more, below</li>`}</ul>`
   )
+}
+
+export function shortened(text: string, characters: number): string {
+  return text.length > characters ? `${text.slice(0, characters)}…` : text
 }
 
 export function sayDate(utc: string): string {

@@ -16,7 +16,7 @@ const events = [
 ] as HistoryEvent[]
 
 test('the report describes both', () => {
-  const page = htmlReport(report(events, 'fail'), events, new Exhibits(temporaryFolder()))
+  const page = htmlReport(report(events, 'fail'), new Exhibits(temporaryFolder()))
   expect(page).toContain('The &lt;b&gt;page&lt;/b&gt; is served.')
   expect(page).toContain('<dt>break-it</dt><dd>Breaks &lt;i&gt;it&lt;/i&gt;.</dd>')
 })

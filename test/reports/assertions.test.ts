@@ -33,7 +33,7 @@ function reported(...outcomes: Outcome[]): { history: HistoryEvent[]; html: stri
   const judged = scenariosOf(events).flatMap(view => stepsVerdict(view, check) ?? [])[0]
   const history = [...events, verdict(check, judged?.verdict ?? 'unknown', 'in any words', { at: judged?.at ?? [] })]
   const shown = report(history, judged?.verdict === 'fail' ? 'fail' : 'pass')
-  return { history, shown, html: htmlReport(shown, history, new Exhibits(temporaryFolder())) }
+  return { history, shown, html: htmlReport(shown, new Exhibits(temporaryFolder())) }
 }
 
 test('assertions that all passed are counted', () => {

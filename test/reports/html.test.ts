@@ -2,12 +2,12 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import type { Outage } from '../../harness/check.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { Exhibits } from '../../reports/evidence.ts'
 import { dataBlock, html } from '../../reports/html/markup.ts'
-import { timelineOf } from '../../reports/html/pack.ts'
+import { packScenario } from '../../reports/html/pack.ts'
 import { htmlReport } from '../../reports/html/report.ts'
 import { reportOf } from '../../reports/model.ts'
 import { begin, ended, glossary, judged, report, run, steps, temporaryFolder, verdict } from './literal.ts'
@@ -61,7 +61,6 @@ test('hostile text everywhere: no element but our own, and a policy that lets on
       judged(history, run('fail', { target: hostile, again: hostile, versions: { [hostile]: hostile } })),
       glossary,
     ),
-    history,
     new Exhibits(path),
   )
   expect(page.match(/<script/g)).toHaveLength(2)
@@ -74,7 +73,7 @@ test('hostile text everywhere: no element but our own, and a policy that lets on
       .digest('base64')}`
   expect([style, script]).toEqual([
     hash(/<style>([\s\S]*?)<\/style>/.exec(page)?.[1]),
-    hash(/<script>([\s\S]*?)<\/script>/.exec(page)?.[1]),
+    hash(/<script type="module">([\s\S]*?)<\/script>/.exec(page)?.[1]),
   ])
   expect(page).toContain("default-src 'none'")
   expect(page.match(/ (?:src|href)="[^"]*"/g)?.filter(link => !/"(#|\.\/evidence\/|data:image)/.test(link))).toEqual([])
@@ -95,7 +94,7 @@ test('a transcript of megabytes is cut, says so, and links to the full file', ()
     ),
     ended,
   ]
-  const page = htmlReport(report(events, 'pass'), events, new Exhibits(path))
+  const page = htmlReport(report(events, 'pass'), new Exhibits(path))
   expect(page.length).toBeLessThan(120_000)
   expect(page).toContain('5.0 MB omitted; full transcript: <a href="./evidence/long%20log.txt">')
 })
@@ -112,13 +111,12 @@ test('planted defects, disabled checks and scenarios that were not run are liste
         { id: 'ssm/products', why: 'which --short leaves out' },
       ],
     }),
-    events,
     new Exhibits(path),
   )
   expect(page).toContain('<b>Planted defect: <span class="mono">gives-up-too-late</span>.</b> It keeps &lt;/script&gt;')
   expect(page).toContain('<b>Checks disabled with --without:</b> <span class="mono">views-agree</span>.')
   expect(page).toContain('<li>ssm/blips, ssm/products: which --short leaves out</li>')
-  expect(htmlReport(report(events, 'fail'), events, new Exhibits(path))).not.toMatch(
+  expect(htmlReport(report(events, 'fail'), new Exhibits(path))).not.toMatch(
     /Planted defect|Checks disabled|<dt>Not run/,
   )
 })
@@ -127,17 +125,19 @@ test('the report of a run with reruns links to the other parts', () => {
   const path = folder()
   const events = [...begin, ...steps('pass'), ended]
   const made = (takes?: Record<string, string>): string =>
-    htmlReport(report(events, 'inconclusive'), events, new Exhibits(path), {
-      scenarios: [
-        { id: 'ssm/power-loss', verdict: 'pass', covers: [] },
-        { id: 'ssm/two', title: 'two & two', verdict: 'fail', covers: [] },
-      ],
-      outages: [{ scenario: 'ssm/two', fault: 'cut', ms: 1200, errorMs: 20 }],
-      ...(takes ? { takes } : {}),
+    htmlReport(report(events, 'inconclusive'), new Exhibits(path), {
+      concluded: {
+        scenarios: [
+          { id: 'ssm/power-loss', verdict: 'pass', covers: [] },
+          { id: 'ssm/two', title: 'two & two', verdict: 'fail', covers: [] },
+        ],
+        outages: [{ scenario: 'ssm/two', fault: 'cut', ms: 1200, errorMs: 20 }],
+        ...(takes ? { takes } : {}),
+      },
     })
   const page = made({ 'ssm/power-loss': '.', 'ssm/two': 'retakes/1' })
   expect(page).toContain('This verdict covers all parts of the run.')
-  expect(page).toContain('<td><a href="retakes/1/report.html">two &amp; two</a><small>ssm/two</small></td>')
+  expect(page).toContain('<td><a href="retakes/1/report.html#ssm/two">two &amp; two</a> <small>ssm/two</small>')
   expect(page).toMatch(/<small>ssm\/two<[^]*?>1.20 s ± 20 ms</)
   expect(page).not.toMatch(/<a [^>]*><span class="mono">ssm\/power-loss/)
   expect(made({ 'ssm/power-loss': 'retakes/1' })).toContain(
@@ -163,14 +163,11 @@ test("evidence outside of the run's folder is not read", () => {
 
 test('every sample of the VIP is in the timeline, at full resolution', () => {
   const { events, run: file } = synthetic('pass')
-  const data = timelineOf(
-    events,
-    reportOf(
-      events,
-      judged(events, file, { ...glossary, measure: () => ({ outages: file.outages as Outage[] }) }),
-      glossary,
-    ),
-  )
+  const measured = judged(events, file, { ...glossary, measure: () => ({ outages: file.outages as Outage[] }) })
+  const whole = reportOf(events, measured, glossary)
+  const source = { run: whole, exhibits: new Exhibits(folder()) }
+  const [data] = whole.scenarios.map(scenario => packScenario(scenario, source)?.timeline)
+  assert(data)
   const samples = events.filter(event => event.type === 'sample' && event.probe === 'vip-tcp')
   const bytes = (text: string): Buffer => Buffer.from(text, 'base64')
   const packed = data.rows.flatMap(({ label, strip }) =>
@@ -207,28 +204,21 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
     'page',
   ])
   // An outage stands at the door that saw it: the client's, then the harness's.
-  expect(data.scenarios.flatMap(({ outages }) => outages.map(({ row }) => data.rows[row]?.label))).toEqual([
-    'VIP by TCP from the client',
-    'VIP by TCP',
-  ])
+  expect(data.outages.map(({ row }) => data.rows[row]?.label)).toEqual(['VIP by TCP from the client', 'VIP by TCP'])
 })
 
 test('a quarter of an hour makes a page that can be mailed', () => {
   const path = folder()
   const made = synthetic('fail', { scenarios: 7 })
   writeSynthetic(path, made)
-  const page = htmlReport(
-    reportOf(made.events, judged(made.events, made.run), glossary),
-    made.events,
-    new Exhibits(path),
-  )
+  const page = htmlReport(reportOf(made.events, judged(made.events, made.run), glossary), new Exhibits(path))
   expect(page.length).toBeLessThan(10_000_000)
 })
 
 test('each observation of a wait has its own line in the table of checks', () => {
   const why = 'observed not within 30s: the VIP\n  0 ms – 9 s: nobody serves\n  9 s – 30 s: a serves'
   const history = [...begin, ended, verdict('gui-as-documented', 'fail', why)]
-  const page = htmlReport(reportOf(history, judged(history, run('fail')), glossary), history, new Exhibits(folder()))
+  const page = htmlReport(reportOf(history, judged(history, run('fail')), glossary), new Exhibits(folder()))
   expect(page).toContain(`<td class="told">${why}</td>`)
   expect(page).toMatch(/\.told \{\s*white-space: pre-line;/)
 })

@@ -174,7 +174,7 @@ test('tolerances that were applied are in run.json, on the console and in the re
     'PASSED: 1 check passed',
     'tolerances applied: lost-packet (see `haywire list`)',
   ])
-  expect(htmlReport(reportOf(events, result, known), events, new Exhibits(temporaryFolder()))).toContain(
+  expect(htmlReport(reportOf(events, result, known), new Exhibits(temporaryFolder()))).toContain(
     'lost-packet</span>: applied in no-gap. Allows: one request without an answer. Networks lose packets.',
   )
 })

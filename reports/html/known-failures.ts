@@ -1,0 +1,25 @@
+// Labels a failure that already has a ticket. The label changes no verdict and no exit code.
+import { html, type Markup } from './markup.ts'
+
+export interface KnownFailure {
+  check: string
+  /** absent: in every scenario */
+  scenario?: string
+  /** an id or a URL */
+  ticket: string
+}
+
+/** An entry for this scenario wins over one for every scenario. */
+export function knownAs(known: KnownFailure[], scenario: string, check: string | undefined): KnownFailure | undefined {
+  const isSame = (typed: string | undefined, id: string | undefined): boolean =>
+    typed?.toLowerCase() === id?.toLowerCase()
+  const entries = known.filter(entry => isSame(entry.check, check))
+  return entries.find(entry => isSame(entry.scenario, scenario)) ?? entries.find(entry => entry.scenario === undefined)
+}
+
+export function knownLabel(known: KnownFailure | undefined): Markup | false {
+  if (!known) return false
+  const { ticket } = known
+  const isLink = /^https?:\/\/\S+$/i.test(ticket)
+  return html` <span class="known">Known: ${isLink ? html`<a href="${ticket}" rel="noreferrer">${ticket}</a>` : ticket}</span>`
+}

@@ -1,0 +1,126 @@
+// The list on which a report of several scenarios opens: failures first, grouped by the check that failed.
+import type { Tally } from '../../harness/presentation.ts'
+import type { Reason, Report } from '../model.ts'
+import type { Ending, RecordedOutage, RunFile } from '../run-file.ts'
+import { count, inShort, sayOutage } from '../say.ts'
+import { reasonsOf } from '../verdict/reasons.ts'
+import { byImportance } from '../verdict/topics.ts'
+import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
+import { html, type Markup } from './markup.ts'
+import { endingWords, icon, sayLost, shortened, word } from './words.ts'
+
+/** The result of all parts of a run. */
+export type Concluded = Pick<RunFile, 'takes' | 'scenarios' | 'outages'>
+
+export interface ListedScenario {
+  id: string
+  title: string
+  ending: Ending
+  href: string
+  reasons: Reason[]
+  outages: RecordedOutage[]
+  made: Tally[]
+  /** `3 of 4`; empty if it covers no requirement, or if another part of the run has them */
+  verified: string
+}
+
+/** Each scenario once. One that ran, or was rerun, in another part of the run links to the report of that part. */
+export function listedScenarios(
+  { scenarios }: Pick<Report, 'scenarios'>,
+  concluded: Concluded | undefined,
+): ListedScenario[] {
+  const { takes, outages = [] } = concluded ?? {}
+  const isHere = (id: string): boolean => (takes?.[id] ?? '.') === '.' && scenarios.some(one => one.id === id)
+  const here = scenarios.map(({ id, title, ending, reasons, outages, made, rows }, index) => {
+    const verified =
+      rows.length > 0 ? `${rows.filter(({ outcome }) => outcome === 'pass').length} of ${rows.length}` : ''
+    return { id, title, ending, href: `#s${index + 1}`, reasons, outages, made, verified }
+  })
+  const elsewhere = (takes ? (concluded?.scenarios ?? []) : []).filter(({ id }) => !isHere(id))
+  return [
+    ...here.filter(({ id }) => !elsewhere.some(other => other.id === id)),
+    ...elsewhere.map(scenario => ({
+      id: scenario.id,
+      title: scenario.title ?? scenario.id,
+      ending: scenario.verdict,
+      href: `${takes?.[scenario.id] ?? '.'}/report.html#${scenario.id}`,
+      reasons: reasonsOf(scenario),
+      outages: outages.filter(outage => outage.scenario === scenario.id),
+      made: scenario.made ?? [],
+      verified: '',
+    })),
+  ]
+}
+
+export function overviewSection(scenarios: ListedScenario[], known: KnownFailure[]): Markup {
+  const entries = scenarios
+    .map(scenario => ({ scenario, ...causeOf(scenario, known) }))
+    .sort((a, b) => a.rank - b.rank || byImportance(a.cause?.check ?? '', b.cause?.check ?? ''))
+  const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''}`)
+  const things = [...new Set(scenarios.flatMap(({ made }) => made.map(({ thing }) => thing)))]
+  const columns = { things, requirements: scenarios.some(({ verified }) => verified !== '') }
+  return html`<section class="card overview" id="scenarios"><h2>Scenarios</h2><div class="scroll"><table class="stack">
+<thead><tr><th>Verdict</th><th>Scenario</th><th>Outage</th>${things.map(thing => html`<th class="number">${thing}s lost</th>`)}${columns.requirements && html`<th class="number">Requirements verified</th>`}</tr></thead>
+${[...groups.values()].map(
+  group =>
+    html`<tbody>${group.slice(0, 1).map(first => headingRow(first, group.length, 3 + things.length + Number(columns.requirements)))}
+${group.map(entry => scenarioRow(entry, columns, known))}</tbody>`,
+)}</table></div></section>`
+}
+
+interface Entry {
+  scenario: ListedScenario
+  rank: number
+  cause: Reason | undefined
+  isKnown: boolean
+}
+
+const ranks = ['unhealed', 'fail', 'known', 'unfit', 'inconclusive', 'interrupted', 'pass', 'skipped']
+
+/** Its most important failed check, and preferably a new one: a known failure must not hide another. */
+function causeOf({ id, ending, reasons }: ListedScenario, known: KnownFailure[]): Omit<Entry, 'scenario'> {
+  const failed = reasons
+    .filter(({ verdict }) => verdict === 'fail')
+    .sort((a, b) => byImportance(a.check ?? '', b.check ?? ''))
+  const fresh = failed.find(({ check }) => !knownAs(known, id, check))
+  const isKnown = ending === 'fail' && failed.length > 0 && !fresh
+  const cause = ending === 'unhealed' ? reasons.find(({ check }) => !check) : (fresh ?? failed[0])
+  return { rank: ranks.indexOf(isKnown ? 'known' : ending), cause: cause ?? reasons[0], isKnown }
+}
+
+function headingRow({ scenario: { ending }, cause, isKnown }: Entry, size: number, columns: number): Markup {
+  const heading = [isKnown ? 'Known failure' : endingWords[ending], cause?.title ?? cause?.check].filter(Boolean)
+  return html`<tr class="group ${ending}"><th colspan="${columns}" scope="rowgroup">${icon(ending)} ${heading.join(': ')} <span class="muted">${count(size, 'scenario')}</span></th></tr>`
+}
+
+const reasonCharacters = 240
+
+function scenarioRow(
+  { scenario, cause }: Entry,
+  columns: { things: string[]; requirements: boolean },
+  known: KnownFailure[],
+): Markup {
+  const { id, title, ending, href, reasons, outages, made, verified } = scenario
+  const label = ({ verdict, check }: Reason): Markup | false =>
+    verdict === 'fail' && knownLabel(knownAs(known, id, check))
+  const others = reasons.filter(reason => reason !== cause && reason.verdict !== 'unknown')
+  return html`<tr class="${ending}">
+<td>${word(ending, endingWords[ending])}</td>
+<td><a href="${href}">${title}</a> <small>${id}</small>
+${cause && html`<p>${shortened(inShort(cause), reasonCharacters)}${label(cause)}</p>`}
+${others.map(reason => html`<p class="muted">Also: ${reason.title ?? reason.check ?? shortened(inShort(reason), reasonCharacters)}${label(reason)}</p>`)}</td>
+<td class="nowrap" data-label="Outage">${longestOf(outages)}</td>
+${columns.things.map(thing => {
+  const tally = made.find(one => one.thing === thing)
+  return html`<td class="number" data-label="${thing}s lost">${tally ? sayLost(tally) : '–'}</td>`
+})}
+${columns.requirements && html`<td class="number" data-label="Requirements verified">${verified || '–'}</td>`}</tr>`
+}
+
+function longestOf(outages: RecordedOutage[]): Markup | undefined {
+  const [longest] = outages.toSorted((a, b) => b.ms - a.ms)
+  return (
+    longest &&
+    html`${sayOutage(longest.ms, longest.errorMs)}${outages.length > 1 && html`<small>the longest of ${outages.length}</small>`}`
+  )
+}

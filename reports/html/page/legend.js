@@ -1,0 +1,53 @@
+// @ts-check
+// Draws the timeline's legend, with only the fills that the scenario uses.
+import { results } from './client-lanes.js'
+import { colour, fillOf, hatch, penFor } from './drawing.js'
+
+/** @import { Scenario } from './data.js' */
+/** @import { Pen } from './drawing.js' */
+/** @typedef {{ word: string, fill: (context: Pen) => string | CanvasPattern, underline?: string }} LegendEntry */
+
+/** @param {Element} list @param {Scenario} scenario */
+export function drawLegend(list, scenario) {
+  list.replaceChildren(
+    ...legendOf(scenario).map(({ word, fill, underline }) => {
+      const [item, swatch] = [document.createElement('li'), document.createElement('canvas')]
+      const context = penFor(swatch, 26, 12, 2)
+      context.fillStyle = fill(context)
+      context.fillRect(0, 0, 26, 12)
+      if (underline) {
+        context.fillStyle = colour(underline)
+        context.fillRect(0, 8, 26, 4)
+      }
+      item.append(swatch, word)
+      return item
+    }),
+  )
+}
+
+/** @param {Scenario} scenario @returns {LegendEntry[]} */
+function legendOf({ faults, rows, clients, legend }) {
+  const used = new Set(rows.flatMap(({ stretches = [] }) => stretches.flatMap(([, , style]) => style.split('+'))))
+  const usual = { active: 'active', standby: 'standby', down: 'down' }
+  const { marked = 'marked', ...states } = { ...usual, good: 'OK', warning: 'degraded', bad: 'no response', ...legend }
+  /** @type {LegendEntry[]} */
+  const ofFaults = [
+    { word: 'fault being injected', fill: context => hatch(context, 'fault', 'pale') },
+    { word: 'fault in effect', fill: () => colour('fault') },
+    { word: 'fault being healed', fill: context => hatch(context, 'healed', 'pale') },
+  ]
+  /** @type {LegendEntry[]} */
+  const ofEndpoints = [
+    { word: 'responds (height: latency)', fill: () => colour('looked'), underline: 'answers' },
+    { word: 'does not respond', fill: () => colour('bad') },
+  ]
+  return [
+    ...(faults.length > 0 ? ofFaults : []),
+    ...results.filter((_, code) => clients.some(({ result }) => result.includes(code))),
+    ...(rows.some(({ strip }) => strip) ? ofEndpoints : []),
+    ...Object.entries(states)
+      .filter(([style]) => used.has(style))
+      .map(([style, word]) => ({ word, fill: (/** @type {Pen} */ context) => fillOf(context, style) })),
+    ...(used.has('marked') ? [{ word: marked, fill: () => colour('active'), underline: 'ink' }] : []),
+  ]
+}

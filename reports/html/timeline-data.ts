@@ -1,0 +1,226 @@
+// Packs one scenario for the timeline's script: every operation and endpoint sample, and other states as stretches.
+import type { History, OpEvent, SampleEvent } from '../../harness/history/history.ts'
+import type { Presentation } from '../../harness/presentation.ts'
+import type { Row, Stretch } from '../lanes.ts'
+import type { Report, ScenarioReport } from '../model.ts'
+import { oneLine } from '../redact.ts'
+import { precise, sayOutage } from '../say.ts'
+import { phaseNames, type Failover } from './failovers.ts'
+import type { FailureMoment } from './failures.ts'
+import type { Period } from './logs/passages.ts'
+
+/** One scenario. Times are in ms since the run's start. */
+export interface TimelineData extends Period {
+  startUtc: string
+  legend: Presentation['legend']
+  rows: PackedRow[]
+  clients: PackedOperations[]
+  stages: { from: number; to: number; stage: string }[]
+  steps: { from: number; to: number; title: string; outcome: string }[]
+  faults: { title: string; requested?: number; proven?: number; healed?: number; provenHealed?: number }[]
+  /** `row`: the row of the endpoint that did not respond, or -1 if no single row shows it */
+  outages: { from: number; to: number; text: string; row: number }[]
+  /** every time that a failed check cites */
+  findings: { t: number; text: string }[]
+  failures: Pick<FailureMoment, 't' | 'title' | 'from' | 'to'>[]
+  /** the phases of all failovers */
+  phases: PackedStretch[]
+}
+
+export type PackedStretch = [from: number, to: number, style: string, text: string]
+
+interface PackedRow {
+  label: string
+  /** another observer of the subject of the row above */
+  thin: boolean
+  strip?: Strip
+  stretches?: PackedStretch[]
+}
+
+/** Three columns of equal length, base64 of little-endian numbers. */
+interface Strip {
+  /** Uint32, units of 0.1 ms since the run's start */
+  t: string
+  /** Uint16, units of 10 µs; the largest stands for that much or more */
+  took: string
+  /** Uint8, index into `words` */
+  code: string
+  /** the first means that it responded */
+  words: string[]
+}
+
+/** The completed operations of one kind, in order of their results: columns as in `Strip`. */
+interface PackedOperations {
+  things: string
+  /** Uint32, units of 0.1 ms: the time of the result */
+  t: string
+  /** Uint32, units of 0.1 ms */
+  took: string
+  /** Uint8, index into `results` */
+  result: string
+}
+
+const results = ['ok', 'lost', 'fail', 'info']
+
+interface Drawn {
+  run: Pick<Report, 'startedAt' | 'target' | 'presentation'>
+  /** the events and rows of this scenario only */
+  events: History
+  rows: Row[]
+  /** the acknowledgements of the writes that were lost */
+  lost: OpEvent[]
+  failures: FailureMoment[]
+  failovers: Failover[]
+}
+
+export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData {
+  const { run, events, rows, failures, failovers } = drawn
+  const nodes = run.target.nodes.map(({ name }) => name)
+  const ops = events.filter(event => event.type === 'op')
+  const lost = new Set(drawn.lost)
+  const kinds = [
+    ...run.presentation.allWrites.map(({ create, thing }) => ({
+      things: `${thing}s`,
+      own: ops.filter(({ f, key }) => f === create && key === undefined),
+    })),
+    { things: 'register operations', own: ops.filter(({ key }) => key !== undefined) },
+  ]
+  return {
+    startUtc: run.startedAt,
+    legend: run.presentation.legend,
+    rows: rows.map((row, index) => packedRow(row, rows[index - 1], nodes)),
+    clients: kinds.flatMap(({ things, own }) => packedOperations(things, own, lost) ?? []),
+    ...eventsOf(scenario, rows),
+    failures: failures.map(({ t, title, from, to }) => ({ t, title, from, to })),
+    phases: failovers
+      .flatMap(({ phases }) => phases)
+      .map(({ kind, from, to }) => [round(from), round(to), kind, `${phaseNames[kind]} ${precise(to - from)}`]),
+  }
+}
+
+/** The part of each row that lies in the period. Rows that have no sample in it are left out. */
+export function rowsDuring({ from, to }: Period, rows: Row[]): Row[] {
+  return rows
+    .map(row => ({
+      ...row,
+      samples: row.samples.filter(({ t }) => t >= from && t <= to),
+      stretches: row.stretches.filter(stretch => stretch.to >= from && stretch.from <= to),
+    }))
+    .filter(({ samples }) => samples.length > 0)
+}
+
+function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow {
+  const thin = row.about === 'node' && above?.name === row.name
+  const label = thin ? row.by : [row.name, row.by].filter(Boolean).join(' ')
+  return row.every
+    ? { label, thin, strip: stripOf(row.samples) }
+    : {
+        label,
+        thin,
+        stretches: row.stretches.map(stretch => [
+          round(stretch.from),
+          round(stretch.to),
+          styleOf(stretch, nodes),
+          stretch.text,
+        ]),
+      }
+}
+
+/** `active`, `active+marked`, or `node1` for a stretch that names the primary or an upstream. */
+function styleOf({ style, holder: primary, upstream, marked }: Stretch, nodes: string[]): string {
+  const node = primary ?? upstream
+  return `${node === undefined ? style : `node${nodes.indexOf(node)}`}${marked ? '+marked' : ''}`
+}
+
+/** Uint32 then lasts for almost five days. */
+const inTenths = (ms: number): number => Math.max(0, Math.round(ms * 10))
+
+function stripOf(samples: SampleEvent[]): Strip {
+  const t = new Uint32Array(samples.length)
+  const took = new Uint16Array(samples.length)
+  const code = new Uint8Array(samples.length)
+  const words = ['responds']
+  samples.forEach((sample, index) => {
+    t[index] = inTenths(sample.t)
+    took[index] = Math.min(65_535, Math.round((sample.tookMs ?? 0) * 100))
+    if (sample.error === undefined) return
+    const word = oneLine(sample.error).slice(0, 60)
+    const known = words.indexOf(word, 1)
+    code[index] = known > 0 ? known : words.length < 255 ? words.push(word) - 1 : 254
+  })
+  return { t: base64(t), took: base64(took), code: base64(code), words }
+}
+
+function base64(column: Uint32Array | Uint16Array | Uint8Array): string {
+  return Buffer.from(column.buffer, column.byteOffset, column.byteLength).toString('base64')
+}
+
+function round(t: number): number {
+  return Math.round(t * 10) / 10
+}
+
+function packedOperations(things: string, ops: OpEvent[], lost: Set<OpEvent>): PackedOperations | undefined {
+  const idOf = ({ client, id }: OpEvent): string => `${client} ${id}`
+  const invoked = new Map(ops.filter(({ phase }) => phase === 'invoke').map(op => [idOf(op), op.t]))
+  const ended = ops
+    .filter(({ phase }) => phase !== 'invoke')
+    .map(op => ({
+      // An operation on a register has only one event, which has the time of its start.
+      t: op.t + (op.tookMs ?? 0),
+      took: op.tookMs ?? op.t - (invoked.get(idOf(op)) ?? op.t),
+      result: results.indexOf(lost.has(op) ? 'lost' : op.phase),
+    }))
+    .sort((a, b) => a.t - b.t)
+  if (ended.length === 0) return undefined
+  return {
+    things,
+    t: base64(Uint32Array.from(ended, ({ t }) => inTenths(t))),
+    took: base64(Uint32Array.from(ended, ({ took }) => inTenths(took))),
+    result: base64(Uint8Array.from(ended, ({ result }) => result)),
+  }
+}
+
+function eventsOf(
+  { from, to, stages, faults, outages, checks }: ScenarioReport,
+  rows: Row[],
+): Pick<TimelineData, 'from' | 'to' | 'stages' | 'steps' | 'faults' | 'outages' | 'findings'> {
+  return {
+    from,
+    to,
+    stages: stages.map((stage, index) => ({
+      from: stage.from,
+      to: stages[index + 1]?.from ?? to,
+      stage: stage.stage,
+    })),
+    steps: stages
+      .flatMap(stage => stage.steps)
+      .map(step => ({
+        from: step.from,
+        to: step.to ?? to,
+        title: oneLine(step.title),
+        outcome: step.outcome ?? '',
+      })),
+    faults: faults.map(({ title, phases }) => ({
+      title: oneLine(title),
+      requested: phases.requested?.t,
+      proven: phases.proven?.t,
+      healed: phases.healed?.t,
+      provenHealed: phases['proven-healed']?.t,
+    })),
+    outages: outages.flatMap(({ from, to, ms, errorMs, seenBy }) =>
+      from === undefined || to === undefined || to <= from
+        ? []
+        : [
+            {
+              from,
+              to,
+              text: sayOutage(ms, errorMs),
+              row: rows.findIndex(({ name, by }) => `${name} ${by}` === seenBy),
+            },
+          ],
+    ),
+    findings: checks
+      .filter(({ verdict }) => verdict === 'fail')
+      .flatMap(({ title, at }) => at.map(t => ({ t, text: title }))),
+  }
+}

@@ -1,0 +1,61 @@
+// Renders a scenario's timeline with its logs beside it, and the data that the page's script draws them from.
+import type { ScenarioReport } from '../model.ts'
+import { precise } from '../say.ts'
+import type { PackedLogs, ShownLine } from './logs/pack.ts'
+import { dataBlock, html, type Markup } from './markup.ts'
+import type { PackedScenario } from './pack.ts'
+import { sayDate, shortened } from './words.ts'
+
+export function timelineFigure({ title }: ScenarioReport, number: number, packed: PackedScenario): Markup {
+  const { timeline, logs } = packed
+  const { outages, failures } = timeline
+  const hasLogs = logs.nodes.length > 0
+  return html`<figure data-timeline="${number}" class="${hasLogs && 'with-logs'}"><div class="chart"><div class="tools"><h3>Timeline</h3>
+<button type="button" data-do="all">All</button>${failures.length > 0 && html`<button type="button" data-do="failure">First failure</button>`}${outages.map(({ from, to }, index) => html`<button type="button" data-do="outage" data-index="${index}">Outage ${outages.length > 1 && index + 1} (${precise(to - from)})</button>`)}
+<button type="button" data-do="in" aria-label="Zoom in">+</button><button type="button" data-do="out" aria-label="Zoom out">−</button><button type="button" data-do="left" aria-label="Earlier">‹</button><button type="button" data-do="right" aria-label="Later">›</button><span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
+<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom, n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
+<ul class="legend"></ul></div>
+${hasLogs && logPane(number, packed)}
+<dl class="readout" aria-live="polite"></dl>
+<figcaption class="muted">${captionOf(packed).join(' ')}</figcaption>
+${dataBlock(`timeline-${number}`, timeline)}
+<noscript><p class="muted">The timeline and the logs need JavaScript. The rest of the report gives the results as text.</p></noscript></figure>
+${excerptPart(logs)}`
+}
+
+function logPane(number: number, { logs: { nodes, compared, entries } }: PackedScenario): Markup {
+  return html`<div class="logs"><div class="tools"><h3>Logs</h3>
+<input type="search" name="text" placeholder="Filter by text" aria-label="Filter the logs by text">
+<select name="level" aria-label="Level"><option value="info">All levels</option><option value="warning">Warnings and errors</option><option value="error">Errors</option></select>
+<output class="muted"></output></div>
+<div class="tools">${nodes.map((node, index) => html`<label class="node node${index % 6}"><input type="checkbox" name="node" value="${node}" checked>${node}</label>`)}
+<label><input type="checkbox" name="fold" checked>Fold repeats</label>${compared && html`<label><input type="checkbox" name="differences">Only differences</label>`}</div>
+<ol class="lines" tabindex="0" aria-label="Log lines"></ol>
+${dataBlock(`logs-${number}`, entries)}</div>`
+}
+
+function captionOf({ logs: { nodes, notes, compared }, baseline }: PackedScenario): string[] {
+  const passing = baseline && `Compared with the passing run ${baseline.run} of ${sayDate(baseline.startedAt)}.`
+  const marks = compared
+    ? 'It has no line like those marked “new”. Only it has those marked “missing”.'
+    : 'Logs were not compared, because one of the runs has none.'
+  return [
+    ...(passing ? [passing, marks] : []),
+    ...notes,
+    ...(nodes.length + notes.length === 0
+      ? ['No logs were collected. That takes a root shell on the nodes, and on a generic cluster also onNodes.logs.']
+      : []),
+  ]
+}
+
+const printedCharacters = 400
+
+/** Paper cannot scroll, so it gets the lines at the first failure instead of the pane. */
+function excerptPart({ excerpt }: PackedLogs): Markup | false {
+  const printed = ({ t, node, program, text, differs }: ShownLine): string =>
+    `${(t / 1000).toFixed(3)} ${node} ${differs ? `[${differs}] ` : ''}${program}: ${shortened(text, printedCharacters)}`
+  return (
+    excerpt.length > 0 &&
+    html`<div class="excerpt"><h3>Log lines nearest to the first failure</h3>${excerpt.map(line => html`<p>${printed(line)}</p>`)}</div>`
+  )
+}
