@@ -1,4 +1,5 @@
-// Measures a partition of a user's container, compared with plain nft and the same rules in the same sidecar.
+// Measures a partition of a user's container, compared with the same work by hand in the same sidecar: nft with the same
+// rules, and then a command that shows that the node can still be reached.
 import { join } from 'node:path'
 import { attach } from '../app/targets/containers/attach.ts'
 import { readTargetFile } from '../app/targets/target-file.ts'
@@ -21,13 +22,15 @@ export async function containerCut(say: (line: string) => void, signal: AbortSig
       const { injectedMs, provenMs, cut } = await isolateOnce(node, `bench${round}`, bench)
       injected.push(injectedMs)
       proven.push(provenMs)
-      alone.push((await bench.access.root(node).run(nft.begin(cut), { signal })).tookMs)
+      const began = performance.now()
+      for (const command of [nft.begin(cut), '/bin/true']) await asRoot(node, command, bench)
+      alone.push(performance.now() - began)
       await asRoot(node, nft.undo(cut.lease, cut.manner), bench)
     }
   } finally {
     await bench.access.close()
   }
-  const common = { shown: 0.5, primitive: { name: 'nft alone, in its sidecar', samplesMs: alone } }
+  const common = { shown: 0.5, primitive: { name: 'nft and a second command', samplesMs: alone } }
   return [
     { name: 'partition a container', samplesMs: injected, ...common, mostRatio: 2 },
     { name: 'partition a container and prove it', samplesMs: proven, ...common },

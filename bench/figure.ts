@@ -1,7 +1,7 @@
 // A benchmark figure: Haywire's time next to that of a basic tool on the same host. The ratio varies less between hosts
 // than the times do.
 import { quantile } from '../reports/trends/spread.ts'
-import { textTable } from '../reports/trends/summary.ts'
+import { textTable } from '../reports/trends/text-table.ts'
 
 export interface Figure {
   /** what is measured, from start to end */
@@ -14,6 +14,11 @@ export interface Figure {
   primitive: { name: string; samplesMs: number[] }
   /** the highest acceptable ratio to the basic tool */
   mostRatio?: number
+}
+
+/** For a single measurement that has a fixed limit instead of a basic tool. */
+export function against(limit: number): Pick<Figure, 'shown' | 'primitive' | 'mostRatio'> {
+  return { shown: 1, primitive: { name: 'limit', samplesMs: [limit] }, mostRatio: 1 }
 }
 
 /** A figure as numbers, for programs. */

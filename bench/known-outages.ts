@@ -20,8 +20,15 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
       name: `outage of ${lengthMs / 1000} s: error of the measured length`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
+      // Neither can be more exact than the interval at which both sample, so only that ratio has a limit.
       primitive: { name: 'fping -o', samplesMs: samplesOf(({ pingErrorMs }) => pingErrorMs) },
-      mostRatio: 0.5,
+    },
+    {
+      name: `outage of ${lengthMs / 1000} s: the same error`,
+      samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
+      shown: 1,
+      primitive: { name: 'the interval of both', samplesMs: [mainEndpoint(run).everyMs] },
+      mostRatio: 1.5,
     },
     {
       name: 'notice that service is back',

@@ -11,6 +11,8 @@ import { cut } from './cut.ts'
 import { failover } from './failover.ts'
 import { figureTable, measured, type Figure, type Measured } from './figure.ts'
 import { requireFping } from './fping.ts'
+import { largeHistory, manyFaults, manyScenarios } from './growth.ts'
+import { help } from './help.ts'
 import { knownOutages } from './known-outages.ts'
 import { lateness } from './lateness.ts'
 import { millionOperations } from './million-operations.ts'
@@ -30,14 +32,21 @@ const signal = interrupts.interrupted
 /** `npm run bench -- checker` measures only that part. */
 const parts: Record<string, () => Promise<Figure[]>> = {
   async faults() {
-    await requireFping(say)
     // This goes first, because it creates the cached images that the next twin starts from.
     const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
-    return [...(await onOneTwin()), ...own]
+    return [...(await onOneTwin(faultsOnTwin)), ...own]
+  },
+  async outages() {
+    await requireFping(say)
+    return onOneTwin(bench => saying('outages', say, () => watched(bench, whileWatched)))
   },
   containers: () => saying('partitions of a container', say, () => containerCut(say, signal)),
   workload: async () => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
   checker: () => saying('a million operations', say, () => millionOperations(signal)),
+  help: () => saying('the help', say, () => help(signal)),
+  scenarios: () => saying('a run with many scenarios', say, () => manyScenarios(signal)),
+  'long-scenario': () => saying('a scenario with many faults', say, () => manyFaults(signal)),
+  'large-history': () => saying('a large history', say, () => largeHistory(signal)),
 }
 
 try {
@@ -66,23 +75,25 @@ function chosenParts(): (() => Promise<Figure[]>)[] {
   return Object.entries(parts).flatMap(([name, measure]) => (names.length === 0 || names.includes(name) ? measure : []))
 }
 
-async function onOneTwin(): Promise<Figure[]> {
+async function onOneTwin(measure: (bench: Bench, startedInMs: number) => Promise<Figure[]>): Promise<Figure[]> {
   const asked = performance.now()
   const { target, down } = await twinOf('ssm').up({ defects: [], say, signal })
   const startedInMs = performance.now() - asked
   const access = accessTo(target)
-  const bench: Bench = { target, access, signal }
   try {
-    return [
-      await saying('cuts', say, () => cut(bench)),
-      await saying('power losses', say, () => powerOff(bench)),
-      ...(await saying('outages', say, () => watched(bench, whileWatched))),
-      await start(target, startedInMs),
-    ]
+    return await measure({ target, access, signal }, startedInMs)
   } finally {
     await access.close()
     await down()
   }
+}
+
+async function faultsOnTwin(bench: Bench, startedInMs: number): Promise<Figure[]> {
+  return [
+    await saying('cuts', say, () => cut(bench)),
+    await saying('power losses', say, () => powerOff(bench)),
+    await start(bench.target, startedInMs),
+  ]
 }
 
 async function whileWatched(run: Watched): Promise<Figure[]> {
