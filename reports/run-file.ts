@@ -54,9 +54,17 @@ export interface RunFile {
   strict?: boolean
   /** the command that reruns it */
   again?: string
+  /** what each node used at the end of the run; only `--soak` measures it */
+  nodeUsage?: NodeUsage[]
   /** by scenario, the relative folder of the attempt that counts; absent if the run has only one part */
   takes?: Record<string, string>
 }
+
+/** Memory and disk space are in MiB, the latter by mount point. `error` is why the node was not measured. */
+export type NodeUsage = { node: string } & (
+  | { memoryMb: number; processes: number; usedMb: Record<string, number>; temporaryFiles?: number }
+  | { error: string }
+)
 
 export interface ScenarioEnd {
   id: string

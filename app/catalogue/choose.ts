@@ -10,6 +10,8 @@ export interface ScenarioSelection {
   /** the twin is kept after the run */
   keep?: boolean
   repeat?: number
+  /** the scenarios are repeated on one cluster for this many minutes */
+  soak?: number
   /** the run is queued for a fleet, whose other jobs need the cluster */
   queued?: boolean
 }
@@ -21,7 +23,15 @@ export interface ScenarioSelection {
 export async function chooseFor(
   names: string[],
   { system, real }: { system: string; real: string | undefined },
-  { handBack = false, destroy = false, short = false, keep = false, repeat = 1, queued = false }: ScenarioSelection,
+  {
+    handBack = false,
+    destroy = false,
+    short = false,
+    keep = false,
+    repeat = 1,
+    soak,
+    queued = false,
+  }: ScenarioSelection,
 ): Promise<CatalogueEntry[]> {
   if (handBack && destroy)
     throw new ExitError(
@@ -46,6 +56,8 @@ export async function chooseFor(
     named.length > 0 ? (await chooseScenarios(named, system)).findLast(({ destroys }) => destroys) : undefined
   if (destroying?.destroys === 'for good' && handBack)
     throw new ExitError(exitCodes.usage, `${destroying.id} leaves no cluster to hand back: run it without --hand-back`)
+  if (destroying?.destroys === 'for good' && soak)
+    throw new ExitError(exitCodes.usage, `${destroying.id} leaves no cluster for a second run: run it without --soak`)
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
@@ -56,7 +68,7 @@ export async function chooseFor(
     ({ destroys }) =>
       !destroys ||
       ((real === undefined || destroy) &&
-        !((handBack || (keep && real === undefined && named.length === 0)) && destroys === 'for good')),
+        !((handBack || soak || (keep && real === undefined && named.length === 0)) && destroys === 'for good')),
   )
   if (real !== undefined && repeat > 1 && chosen.some(({ destroys }) => destroys === 'for good'))
     throw new ExitError(

@@ -1,5 +1,5 @@
 // `haywire run`: runs scenarios against a cluster, and writes a verdict and a folder of evidence.
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { openScreen } from '../../reports/terminal/screen.ts'
 import { requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
@@ -17,7 +17,7 @@ import { variantFor, partsFor } from '../targets/variant.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { withDashboardOptions } from './dashboard-server.ts'
-import { buildName, collect, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
+import { buildName, collect, minutes, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
@@ -45,6 +45,11 @@ export function runCommand(): Command {
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
     .option('--repeat <n>', 'run n times and print a summary', positiveInteger, 1)
+    .addOption(
+      new Option('--soak <time>', 'repeat the scenarios on one cluster for this long, such as 8h, and show trends')
+        .argParser(minutes)
+        .conflicts('repeat'),
+    )
     .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
     .option('--strict', strictHelp)
     .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
@@ -123,7 +128,8 @@ async function run(typed: string[], asked: Options): Promise<void> {
     screen,
     interrupts,
   })
-  if (options.json) process.stdout.write(`${JSON.stringify(runs.length === 1 ? runs[0] : runs, null, 2)}\n`)
+  const printed = runs.length === 1 && options.soak === undefined ? runs[0] : runs
+  if (options.json) process.stdout.write(`${JSON.stringify(printed, null, 2)}\n`)
   process.exitCode = gravest([
     ...runs.map(({ exitCode }) => exitCode),
     ...(cutShort ? [exitCodes.interrupted] : []),
@@ -178,7 +184,7 @@ export function requireYes({ real }: OpenTarget, { yes }: Pick<Options, 'yes'>):
 
 /** Throws ExitError 2 for options that do not work with parallel twins. */
 function workersOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, options: Options): number {
-  const { keep, handBack, pause } = options
+  const { keep, handBack, pause, soak } = options
   const { workers, told } = workersFor({
     workers: options.workers,
     scenarios: scenarios.length,
@@ -187,6 +193,7 @@ function workersOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, opti
     forOne: [
       ...(keep ? ['--keep'] : []),
       ...(handBack ? ['--hand-back'] : []),
+      ...(soak ? ['--soak'] : []),
       ...(pause ? ['--pause'] : []),
       ...(wantsDashboard(options) ? ['--dashboard'] : []),
     ],
@@ -205,18 +212,18 @@ async function ownTwin(names: string[], defects: Defect[]): Promise<string> {
 }
 
 /**
- * Groups the scenarios by the twin that they need, with a new twin after a destructive scenario. With --keep or
- * --hand-back, all scenarios run on one twin.
+ * Groups the scenarios by the twin that they need, with a new twin after a destructive scenario. With --keep,
+ * --hand-back or --soak, all scenarios run on one twin.
  */
 function partsOf(
   scenarios: CatalogueEntry[],
   usual: OpenTarget,
-  { target, variant, keep, handBack }: Options & { target: string },
+  { target, variant, keep, handBack, soak }: Options & { target: string },
   askedByName: boolean,
 ): [Part, ...Part[]] {
   const twin = findTwin(target)
   if (!twin || variant !== undefined) return [partOn(usual, scenarios)]
-  if (keep || handBack)
+  if (keep || handBack || soak)
     return [partOn(askedByName ? openTarget(target, variantFor(twin, scenarios)) : usual, scenarios)]
   const [first, ...others] = partsFor(twin, scenarios).map(part =>
     partOn(openTarget(target, part.demonstration), part.scenarios),

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { sayLength } from '../../reports/html/words.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { count } from '../../reports/say.ts'
-import { textTable } from '../../reports/trends/summary.ts'
+import { textTable } from '../../reports/trends/text-table.ts'
 import { isDecided, isKnown, targetNameOf, sayFaults, type Exploration, type Found } from './exploration.ts'
 
 export interface Explored {

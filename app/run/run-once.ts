@@ -26,6 +26,7 @@ import { versions } from '../project.ts'
 import { endRun } from './end.ts'
 import { glossary } from './glossary.ts'
 import { guardianProgram } from './healing.ts'
+import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
 import type { FromRunner } from './runner.ts'
@@ -55,6 +56,8 @@ export interface RunOptions {
   again: string
   /** whether to generate the Allure HTML report; the Allure results are always written */
   allureReport?: boolean
+  /** whether to measure what the nodes use at the end */
+  measureNodes?: boolean
   /** shows the progress */
   screen: Screen
   /** print only one line per scenario, even for a single scenario */
@@ -190,6 +193,7 @@ export async function runOnce(options: RunOptions): Promise<{
     leftOut,
     ...(options.shard === undefined ? {} : { shard: options.shard }),
     again: options.again,
+    ...(options.measureNodes && { nodeUsage: await nodeUsageOf(target, access, interrupted) }),
   }
   try {
     const result: RunResult = { ...endRun(context, history, results), ...about }

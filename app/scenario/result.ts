@@ -46,6 +46,9 @@ export function unfinished(scenario: Head, why: string): ScenarioResult {
 
 /** All of run.json, as this version writes it. */
 export interface RunResult
-  extends RunVerdict, Required<Omit<RunFile, keyof RunVerdict | 'takes' | 'shard'>>, Pick<RunFile, 'shard'> {
+  extends
+    RunVerdict,
+    Required<Omit<RunFile, keyof RunVerdict | 'takes' | 'shard' | 'nodeUsage'>>,
+    Pick<RunFile, 'shard' | 'nodeUsage'> {
   scenarios: (JudgedScenario & Pick<ScenarioResult, 'clusterInDoubt'>)[]
 }

@@ -36,7 +36,7 @@ export function readerOf(source: HistorySource): HistoryReader {
 }
 
 /** Up to this many characters, a file's events stay in memory, so that it is parsed only once. */
-const usualKeptLength = 8_000_000
+const usualKeptLength = 16_000_000
 /** A part has about this many blocks of 64 KiB. */
 const blocksInPart = 32
 

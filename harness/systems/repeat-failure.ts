@@ -1,4 +1,5 @@
 // Repeats a failure, so that whatever each failover leaks adds up until it shows.
+import type { Access } from '../access.ts'
 import type { Cluster } from '../cluster.ts'
 import { room, roomOf } from '../probes/node-state.ts'
 import type { Story } from '../steps/story.ts'
@@ -26,11 +27,18 @@ export async function repeatFailure<T extends Target>(
     for (const { name } of measured)
       await story.measure('wear', name, async () => ({
         turn: index + 1,
-        ...readWear(
-          (await cluster.access.root(name).run(wear(cluster.access.target), { signal: story.signal })).stdout,
-        ),
+        ...(await measureWear(cluster.access, name, story.signal)),
       }))
   }
+}
+
+/** What the node uses now. It needs a root shell. */
+export async function measureWear(
+  access: Access,
+  node: string,
+  signal: AbortSignal,
+): Promise<ReturnType<typeof readWear>> {
+  return readWear((await access.root(node).run(wear(access.target), { signal })).stdout)
 }
 
 const temporaryFolders = '/tmp /var/tmp /var/crash /var/lib/systemd/coredump /var/spool/abrt'

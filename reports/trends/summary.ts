@@ -2,13 +2,15 @@
 import { sayObserver, type Tally } from '../../harness/presentation.ts'
 import { words } from '../terminal/end-text.ts'
 import { madeIn, type RunFile } from '../run-file.ts'
-import { precise, triedIn } from '../say.ts'
+import { count, precise, triedIn } from '../say.ts'
+import { soakTrends } from './soak.ts'
 import { faultIn, median, quantile, spreads, spreadsOf, type Spread } from './spread.ts'
+import { textTable } from './text-table.ts'
 
-/** Tables of the results, the outages (also by observer), the recovery times and the client writes. */
+/** Tables of the results, the outages (also by observer), the recovery times, the writes and a soak's trends. */
 export function repeatSummary(runs: RunFile[]): string {
   return [
-    `${runs.length} runs`,
+    count(runs.length, 'run'),
     ...textTable(scenariosIn(runs).map(id => [id, ...endings(id, runs)])),
     ...spreadTable('outage', spreadsOf(runs)),
     ...spreadTable(
@@ -26,6 +28,7 @@ export function repeatSummary(runs: RunFile[]): string {
       ),
     ),
     ...[...Map.groupBy(runs.flatMap(madeIn), ({ thing }) => thing).values()].flatMap(madeTable),
+    ...soakTrends(runs),
   ].join('\n')
 }
 
@@ -113,12 +116,4 @@ export function sayEndings(id: string, runs: RunFile[]): string {
     : endings(id, runs)
         .filter(part => part !== '')
         .join(', ')
-}
-
-/** Aligns the first `left` columns to the left, and the others to the right. */
-export function textTable(rows: string[][], { left = 1 } = {}): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map(row => (row[column] ?? '').length)))
-  return rows.map(row =>
-    `  ${row.map((cell, column) => (column < left ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0))).join('  ')}`.trimEnd(),
-  )
 }

@@ -5,7 +5,7 @@ import type { ComparedTime, Comparison, Loss, Side } from './compare.ts'
 import { count, precise, sayOutage } from '../say.ts'
 import { buildOf } from '../run-file.ts'
 import type { Spread } from './spread.ts'
-import { textTable } from './summary.ts'
+import { textTable } from './text-table.ts'
 
 interface BuildVerdict {
   verdict: 'worse' | 'not worse' | 'unknown'

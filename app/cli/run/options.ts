@@ -10,6 +10,8 @@ export interface Options extends DashboardFlags {
   without: string[]
   out?: string
   repeat: number
+  /** in minutes */
+  soak?: number
   rerun: number
   strict?: boolean
   pause?: boolean

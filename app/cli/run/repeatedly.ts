@@ -25,6 +25,7 @@ import { Webhook, type AnnouncedRun } from '../../run/webhook.ts'
 import type { RunResult } from '../../scenario/result.ts'
 import { openDashboard } from '../dashboard-server.ts'
 import { wantsDashboard, type Options } from './options.ts'
+import { seriesOf } from './series.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
@@ -55,6 +56,9 @@ export async function runRepeatedly(
   const { parts, leftOut, defects, options, screen, interrupts } = asked
   const { say } = screen
   const signal = interrupts.interrupted
+  const series = seriesOf(options)
+  // A soak never replaces its twin. Each scenario checks that the cluster is healthy before its first fault.
+  const soaking = options.soak !== undefined
   const presenter = options.pause ? new Presenter() : undefined
   using _keys = process.stdin.isTTY ? presenter?.listenAt(process.stdin) : undefined
   const dashboard = wantsDashboard(options)
@@ -99,10 +103,10 @@ export async function runRepeatedly(
     const { cluster, screen } = workers[number] ?? workers[0]
     const { target } = await cluster.for(part)
     const runDir = begin()
-    if (options.repeat > 1) screen.say(`run ${runs.length + 1} of ${options.repeat}: ${runDir}`)
+    if (series.several) screen.say(`${series.titleOf(runs.length + 1)}: ${runDir}`)
     await starting({ target, runDir })
     // Assume the worst until the result is known.
-    cluster.inDoubt = true
+    cluster.inDoubt = !soaking
     const { result, messages, allure } = await runOnce({
       target,
       scenarios: part.scenarios,
@@ -119,13 +123,14 @@ export async function runRepeatedly(
       screen,
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
+      ...(soaking ? { measureNodes: true, allureReport: false } : {}),
       ...(presenter ? { presenter } : {}),
       ...(dashboard && { dashboard }),
       ...interrupts,
     })
     tell(messages)
     allureReports.push(allure)
-    cluster.inDoubt = result.scenarios.some(({ clusterInDoubt }) => clusterInDoubt)
+    cluster.inDoubt &&= result.scenarios.some(({ clusterInDoubt }) => clusterInDoubt)
     last = { result, runDir }
     return last
   }
@@ -160,11 +165,17 @@ export async function runRepeatedly(
 
   try {
     // Stop if --hand-back failed: the next run would mistake the current primary for the original one.
-    while (runs.length < options.repeat && !signal.aborted && (!last || handedBack(last, options))) {
-      const out = folderOf(runs.length + 1, options)
+    while (series.wantsMore(runs.length) && !signal.aborted && (!last || handedBack(last, options))) {
+      const out = series.folderOf(runs.length + 1)
       if (out !== undefined) requireEmpty(out)
       const planned = { target: parts[0].target.described, scenarios: scenarios.map(({ id }) => id) }
       runs.push(await announced(new Webhook(say), planned, starting => runWhole(out, starting)))
+      // Written after each run, so that it can be read meanwhile and survives a crash.
+      if (series.several && series.folder) writeFileSync(join(series.folder, 'summary.txt'), `${repeatSummary(runs)}\n`)
+      const why = series.wantsMore(runs.length) && !signal.aborted ? series.whyStop(runs) : undefined
+      if (why === undefined) continue
+      say(why)
+      break
     }
   } finally {
     interrupts.stop()
@@ -178,15 +189,11 @@ export async function runRepeatedly(
       )
     for (const messages of await allureDone()) tell(messages)
   }
-  if (options.repeat > 1) {
-    const summary = repeatSummary(runs)
-    say(summary)
-    if (options.out) writeFileSync(join(options.out, 'summary.txt'), `${summary}\n`)
-  }
+  if (series.several) say(repeatSummary(runs))
   const waiting = runs.at(-1)?.scenarios.some(({ spoiled }) => spoiled !== undefined) && (options.rerun > 0 || several)
   return {
     runs,
-    cutShort: signal.aborted && (runs.length < options.repeat || waiting === true),
+    cutShort: signal.aborted && (series.wantsMore(runs.length) || waiting === true),
     trouble: gravest([exitCodes.pass, ...workers.map(({ cluster }) => cluster.trouble)]),
   }
 }
@@ -194,9 +201,4 @@ export async function runRepeatedly(
 /** False if --hand-back was given and did not succeed. */
 function handedBack({ result }: RunAttempt, { handBack }: Options): boolean {
   return !handBack || result.scenarios.some(({ onlyWith, verdict }) => onlyWith !== undefined && verdict === 'pass')
-}
-
-/** The --out folder, with a subfolder for each run if there are several. */
-function folderOf(n: number, { out, repeat }: Options): string | undefined {
-  return out === undefined || repeat === 1 ? out : join(out, `run-${String(n).padStart(String(repeat).length, '0')}`)
 }
