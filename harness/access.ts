@@ -17,6 +17,8 @@ export interface CommandOptions {
   /** after this time, the call rejects with an AccessError of kind `timeout` */
   timeoutMs?: number
   signal?: AbortSignal
+  /** how a step's evidence shows a script that wraps a user's commands: by this name, and with its output rewritten */
+  evidence?: { name: string; text?(output: string): string }
 }
 
 /** Runs commands on a machine, in a root shell or in the product's console. */

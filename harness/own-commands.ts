@@ -28,7 +28,7 @@ export async function runFor(
 said=$(mktemp -d); sh -c ${quote(command)} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
-    { signal, timeoutMs: limitMs },
+    { signal, evidence: { name: called }, timeoutMs: limitMs },
   )
   if (code === 0) return stdout.trim()
   throw new Error(`\`${called}\` on ${node} exited with ${code}: ${stdout.trim() || command}`)

@@ -9,11 +9,12 @@ export function notedShell(shell: Shell, place: string): Shell {
   return {
     stream: (command, options) => shell.stream(command, options),
     async run(command, options) {
-      const title = `${short(withoutSecrets(command))} on ${place}`
+      const { name = short(withoutSecrets(command)), text: rewritten = String } = options?.evidence ?? {}
+      const title = `${name} on ${place}`
       const keep = (text: () => string): void => note(title, { title, text })
       try {
         const result = await shell.run(command, options)
-        keep(() => asEvidence(result.stdout + result.stderr) || `(no output; exit code ${result.code})`)
+        keep(() => asEvidence(rewritten(result.stdout + result.stderr)) || `(no output; exit code ${result.code})`)
         return result
       } catch (error) {
         // An aborted command is no evidence.

@@ -106,6 +106,8 @@ async function explainedWord(
   const asked = questionsFor(access.target, node?.role === 'witness')
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
+  const partsOf = (output: string): string[] => output.split(new RegExp(`${mark} (\\d+)`))
+  const evidence = { name: 'status', text: (output: string) => sayWord(asked, partsOf(output)) }
   const { code: exitCode, stdout } = await shellOn(access, name).run(
     [
       introduced(node),
@@ -118,9 +120,9 @@ async function explainedWord(
             LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes + mark.length}`,
       ),
     ].join('\n'),
-    { signal, timeoutMs: (asked.length * answerWithinS + 2) * 1000 },
+    { signal, evidence, timeoutMs: (asked.length * answerWithinS + 2) * 1000 },
   )
-  const parts = stdout.split(new RegExp(`${mark} (\\d+)`))
+  const parts = partsOf(stdout)
   if (asked.length === 0 ? exitCode !== 0 : parts.length <= 2 * asked.length) throw new Error(`${name} gave no answer`)
   const word: ExplainedWord = { failures: {}, ...givenBy(access.target, node?.role === 'witness') }
   for (const [index, { key, service }] of asked.entries()) {
@@ -137,6 +139,18 @@ interface Question {
   key: StatusCommand
   service?: string
   command: string
+}
+
+/** `isPrimary: no`, each with what its command printed. `parts` alternates between an output and an exit code. */
+function sayWord(asked: Question[], parts: string[]): string {
+  return asked
+    .flatMap(({ key, service }, index) => {
+      const said = saidBy(Number(parts[2 * index + 1] ?? nothingSaid))
+      const name = `${statusCommandKeys[key]}${service === undefined ? '' : ` (${service})`}`
+      return [`${name}: ${said === null ? 'no answer' : said ? 'yes' : 'no'}`, parts[2 * index]?.trim()]
+    })
+    .filter(Boolean)
+    .join('\n')
 }
 
 /** The first answer for a key is the node's answer, so `holds` is that of the first service. */

@@ -206,7 +206,11 @@ export async function recordsOn(
 ): Promise<StoredRecord[]> {
   const script = `${introduced(nodeOf(access.target, node))}
 HAYWIRE_PREFIX=${quote(prefix)} sh -c ${quote(command)} </dev/null`
-  const { code, stdout, stderr } = await shellOn(access, node).run(script, { signal, timeoutMs: readMs })
+  const { code, stdout, stderr } = await shellOn(access, node).run(script, {
+    signal,
+    evidence: { name: 'records' },
+    timeoutMs: readMs,
+  })
   if (code === 0) return key === 'read' ? namesIn(stdout, prefix).map(name => ({ name })) : recordsIn(stdout, prefix)
   throw new Error(`\`onNodes.${key}\` failed on ${node}: ${sayEnded({ code, stdout, printed: stderr.trim() })}`)
 }

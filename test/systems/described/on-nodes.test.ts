@@ -1,6 +1,8 @@
 // When `holds` or `whole` fails, the user sees what it printed; what it prints never changes the answer.
 import { expect, test } from 'vitest'
 import type { Access } from '../../../harness/access.ts'
+import { notedShell } from '../../../harness/access/noted-shell.ts'
+import { NoteTaker } from '../../../harness/steps/notes.ts'
 import { askNode, askNodes, withFailures } from '../../../harness/systems/described/on-nodes.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 import { localShell } from '../../local-shell.ts'
@@ -11,8 +13,8 @@ import { pair } from './pair.ts'
 const [first = '', second = ''] = pair.nodes.map(({ name }) => name)
 const onFirst = `[ $HAYWIRE_NODE = ${first} ]`
 
-function accessWith(onNodes: DescribedTarget['onNodes']): Access<DescribedTarget> {
-  return new MemoryCluster({ root: localShell, target: { ...pair, onNodes } }) as Access as Access<DescribedTarget>
+function accessWith(onNodes: DescribedTarget['onNodes'], root = localShell): Access<DescribedTarget> {
+  return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<DescribedTarget>
 }
 
 test.each([
@@ -32,6 +34,15 @@ test.each([
   ['a command cannot be run', { holds: `${onFirst} || exit 127` }, `unhealthy; \`isPrimary\` on ${second} exited 127`],
 ])('the output is shown if %s', async (_, onNodes, message) => {
   expect(withFailures('unhealthy', await askNodes(accessWith(onNodes), untilEnd()))).toBe(message)
+})
+
+test('the evidence has the answers in words, without the script around the commands', async () => {
+  using taker = new NoteTaker()
+  const access = accessWith({ holds: 'echo standby; exit 1', whole: 'true' }, notedShell(localShell, first))
+  await taker.during(() => askNode(access, first, untilEnd()))
+  expect(taker.notes.map(({ title, text }) => [title, text()])).toEqual([
+    [`status on ${first}`, 'isPrimary: no\nstandby\nhealthCheck: yes'],
+  ])
 })
 
 test('only the end of a long output is kept', async () => {

@@ -19,13 +19,13 @@ export async function upstreamOf(
   signal: AbortSignal,
 ): Promise<Upstream> {
   const { target } = access
-  const run = (command: string) =>
+  const run = (name: string, command: string) =>
     shellOn(access, node).run(
       `${introduced(nodeOf(target, node))}
 $(command -v timeout >/dev/null && echo timeout ${answerWithinS}) sh -c ${quote(command)} </dev/null`,
-      { signal, timeoutMs: (answerWithinS + 2) * 1000 },
+      { signal, evidence: { name }, timeoutMs: (answerWithinS + 2) * 1000 },
     )
-  const { code, stdout, stderr } = await run(target.onNodes.replicatesFrom ?? '')
+  const { code, stdout, stderr } = await run('replicatesFrom', target.onNodes.replicatesFrom ?? '')
   const [printed, errors] = [plain(stdout), plain(stderr)]
   if (code !== 0 && (code !== 1 || printed + errors !== ''))
     throw new Error(`\`replicatesFrom\` failed on ${node}: ${sayEnded({ code, stdout, printed: errors || printed })}`)
@@ -35,7 +35,7 @@ $(command -v timeout >/dev/null && echo timeout ${answerWithinS}) sh -c ${quote(
   const known = find([host], target)
   if (known || !/^[a-z\d][\w.-]*$/.test(host) || isIP(host)) return known ?? unknown
   // The node's own resolver decides what the name means.
-  const resolved = await run(`getent ahosts ${quote(host)}`)
+  const resolved = await run(`address of ${host}`, `getent ahosts ${quote(host)}`)
   return find(resolved.stdout.match(/^\S+/gm) ?? [], target) ?? unknown
 }
 
