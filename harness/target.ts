@@ -181,6 +181,8 @@ export interface Target {
   dataDirectories?: string[]
   /** the services whose clocks can be skewed, by name */
   clocks?: Record<string, ServiceClock>
+  /** prints the product's version on a node, for the acceptance report */
+  versionCommand?: string
   upgrade?: OwnUpgrade | SoftwarePackage
   capabilities: {
     /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */

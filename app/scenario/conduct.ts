@@ -34,6 +34,7 @@ import { participantsIn } from './participants.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
 import type { ScenarioResult } from './result.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
+import { noteProductVersions } from './product-version.ts'
 import type { Session } from './session.ts'
 import { isSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
 import { foregone, redForGood } from './stop-early.ts'
@@ -121,6 +122,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const known = session.readInPeace
   const blind = await readInPeace(scenario, session, signal)
   if (blind) return blind
+  await noteProductVersions(session, signal)
   const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
   using baseline = new Baseline(session)
 
@@ -202,6 +204,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     type: 'scenario',
     scenario: scenario.id,
     phase: 'end',
+    ...(session.productVersions.size > 0 && { productVersions: [...session.productVersions] }),
     ...(error ? { error: messageOf(error) } : {}),
   })
   ended.abort()

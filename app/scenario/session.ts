@@ -24,6 +24,8 @@ export interface Session {
   activeAtFirst: string | undefined
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
+  /** every version that the product has reported in this run */
+  productVersions: Set<string>
   /** aborted when the run is interrupted */
   interrupted: AbortSignal
   close(): Promise<void>
@@ -50,6 +52,7 @@ export async function openSession(context: RunContext): Promise<Session> {
     journal: new Journal(context.journalPath),
     ...(lab && { ownership: lab }),
     activeAtFirst: undefined,
+    productVersions: new Set(),
     interrupted: interrupt.signal,
     async close() {
       channel.close()

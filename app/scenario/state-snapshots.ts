@@ -104,7 +104,12 @@ export function stateSnapshotsFor(scenario: Scenario, session: Session): StateSn
     twin: context.target.twin,
     mayDiffer: mayDifferIn(scenario, system, context.target, uniqueOf(context)),
     read: (only, signal) =>
-      readAll(context.target, { ...session, signal, only: reading => isCompared(reading, session) && only(reading) }),
+      readAll(context.target, {
+        ...session,
+        signal,
+        only: reading => isCompared(reading, session) && only(reading),
+        found: ({ version }) => void (version && session.productVersions.add(version)),
+      }),
   })
 }
 

@@ -4,10 +4,11 @@ import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser.ts'
 import { inspectDisks } from '../../harness/faults/data-disks.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
+import { runFor } from '../../harness/own-commands.ts'
 import { versionOf } from '../../harness/faults/upgrade.ts'
 import { openHealth } from '../../harness/systems/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
-import type { Hazard, Target } from '../../harness/target.ts'
+import { dataNodesOf, type Hazard, type Target } from '../../harness/target.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
@@ -16,7 +17,16 @@ import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-roo
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {
   /** one of these, or the path of a key in the target, such as `upgrade.version` */
-  what: 'console' | 'root' | 'power' | 'pages' | 'client' | 'health' | 'dataDirectories' | `${string}.${string}`
+  what:
+    | 'console'
+    | 'root'
+    | 'power'
+    | 'pages'
+    | 'client'
+    | 'health'
+    | 'dataDirectories'
+    | 'versionCommand'
+    | `${string}.${string}`
   node?: string
   works: boolean
   /** what was seen, or why it does not work */
@@ -77,10 +87,17 @@ export async function inspectTarget(
     ])
     // The remaining tests would only repeat that failure.
     if (!findings.every(({ works }) => works)) return findings
-    const { upgrade, nodes } = target
+    const { upgrade, nodes, versionCommand } = target
     const ofCommands = await Promise.all([
       ...(inspections?.(target) ?? []).map(({ key, see }) => inspect({ what: key }, signal => see(access, signal))),
       ...(target.dataDirectories ? [inspect({ what: 'dataDirectories' }, () => inspectDisks(access))] : []),
+      ...(versionCommand === undefined
+        ? []
+        : dataNodesOf(nodes).map(({ name: node }) =>
+            inspect({ what: 'versionCommand', node }, signal =>
+              runFor(node, 'versionCommand', versionCommand, { access, signal }),
+            ),
+          )),
       ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
         ? nodes.map(({ name: node }) =>
             inspect({ what: 'upgrade.version', node }, signal => versionOf(node, upgrade.version, { access, signal })),

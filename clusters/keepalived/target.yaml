@@ -18,6 +18,7 @@ checks:
   vip-on-primary: { command: ip -brief address, on: primary, expect: 192.0.2.10 }
   vip-not-on-standby: { command: ip -brief address, on: standbys, absent: 192.0.2.10, when: [before, after] }
 guarantees: [no-automatic-failback]
+versionCommand: dpkg-query -Wf '${Version}' keepalived
 upgrade:
   command: dpkg -i /opt/next/*.deb
   rollback: dpkg -i /opt/former/*.deb

@@ -105,6 +105,8 @@ export type ScenarioEvent = WithMessages & {
   lessEvidence?: string[]
   /** how long it took to reach the steady state */
   steadyMs?: number
+  /** with `end`: the versions that the product has reported so far in this run */
+  productVersions?: string[]
   /** Why the body ended early; absent when it ran to its end. */
   error?: string
 }

@@ -32,6 +32,8 @@ export interface Reader<T extends Target = Target> {
 export interface ReadingResult {
   /** for people, in a few words: `Normal, primary-node is active` */
   told: string
+  /** the product's version, if the reading shows it */
+  version?: string
   /** what is unexpected, although something was read */
   differs?: string
   /** other labels that this cluster may use, by the key of the system's label: a page's column names, for example */

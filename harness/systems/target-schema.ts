@@ -190,6 +190,7 @@ const common = {
     .optional(),
   dataDirectories: dataDirectories.optional(),
   clocks: z.record(z.string(), serviceClock).optional(),
+  versionCommand: z.string().min(1).optional(),
   upgrade: upgrade.optional(),
   capabilities: z
     .strictObject({

@@ -102,7 +102,8 @@ const kinds = {
     async read({ node, console, signal }) {
       const { SystemUnit: unit = {} } = await console.status(node, 'SystemUnit', signal)
       const facts = leavesOf(unit)
-      return { told: facts['Software Version'] ?? 'no version', facts }
+      const version = facts['Software Version']
+      return { told: version ?? 'no version', version, facts }
     },
   },
   capacity: {

@@ -71,7 +71,9 @@ const pages = {
       const { version, memory } = systemInformation.active
       return {
         told: `version ${version}`,
-        ...(odd === undefined ? { facts: { version, memory } } : { differs: `${odd} is not shown as documented` }),
+        ...(odd === undefined
+          ? { version, facts: { version, memory } }
+          : { differs: `${odd} is not shown as documented` }),
       }
     },
   },

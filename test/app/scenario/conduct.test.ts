@@ -69,7 +69,16 @@ function session({ access = new MemoryCluster({ target }), healthy = () => true,
     until,
     defects: [],
   }
-  return { interrupt, access, context, system, history, journal, interrupted: interrupt.signal }
+  return {
+    interrupt,
+    access,
+    context,
+    system,
+    history,
+    journal,
+    productVersions: new Set(),
+    interrupted: interrupt.signal,
+  }
 }
 
 test('a body that comes to its end, and a fault that its scope undoes: a pass', async () => {
