@@ -1,10 +1,10 @@
-// `haywire acceptance-report`: turns runs into a document that a customer can sign, as HTML and PDF.
+// `haywire acceptance-report`: turns runs into a document that a customer can sign, as PDF, HTML and Word.
 import { createPrivateKey, type KeyObject } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, dirname, relative, resolve, sep } from 'node:path'
 import { Command, Option } from 'commander'
 import { HistoryError } from '../../harness/history/history.ts'
-import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } from '../../reports/acceptance/index.ts'
+import { acceptanceReportOf, type AcceptanceOptions } from '../../reports/acceptance/index.ts'
 import { exampleDetails } from '../../reports/acceptance/details.ts'
 import { grouped } from '../../reports/acceptance/digest.ts'
 import { languages, type Language } from '../../reports/language/language.ts'
@@ -12,9 +12,10 @@ import { acceptedSystems, requirementsOf } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { haywireVersion } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
-import { readDetails } from './acceptance-report/details-file.ts'
-import { printed } from './acceptance-report/print.ts'
+import { readDetails, readLogo } from './acceptance-report/details-file.ts'
+import { Printer } from './acceptance-report/print.ts'
 import { runsAt } from './acceptance-report/runs-at.ts'
+import { writeReportFiles } from './acceptance-report/write.ts'
 import { examples } from './help.ts'
 
 interface Options {
@@ -29,7 +30,7 @@ interface Options {
 
 export function acceptanceReportCommand(): Command {
   return new Command('acceptance-report')
-    .description('write an acceptance report (HTML and PDF) for a customer to sign')
+    .description('write an acceptance report (PDF and Word) for a customer to sign')
     .argument('[runs...]', 'run folders, their names under runs/, or a folder of runs (default: the latest run)')
     .option('--details <file>', 'YAML file with the project, customer, signers and open issues')
     .option('--example', 'print a commented example of the --details file')
@@ -54,11 +55,13 @@ export function acceptanceReportCommand(): Command {
 
 async function writeAcceptanceReport(asked: string[], options: Options): Promise<void> {
   const details = options.details === undefined ? {} : readDetails(options.details)
+  const logo = options.details && details.logo ? await readLogo(options.details, details.logo) : undefined
   const key = options.key === undefined ? undefined : privateKey(options.key)
   const folders = byPath(asked.flatMap(runsAt))
   const out = newFolder(options.out ?? unused(`${[...folders.values()][0]}-book`), [...folders.values()])
   const about: AcceptanceOptions = {
     details,
+    logo,
     language: options.language,
     paper: options.paper,
     haywire: haywireVersion(),
@@ -66,26 +69,9 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
     documents: acceptedSystems().map(requirementsOf),
   }
   const report = await readable(() => acceptanceReportOf(folders, about, glossary()))
-  const { html, sealed, paper, anchors, decision, reasons } = renderAcceptanceReport(report, about)
-  const print = await printed(paper, anchors).catch((error: unknown) => {
-    const [why] = String(error instanceof Error ? error.message : error).split('\n')
-    process.stderr.write(`haywire: cannot create the PDF: ${why}. You can print book.html from any browser.\n`)
-    return undefined
-  })
-  if (print?.lacksChinese)
-    process.stderr.write(
-      'haywire: no Chinese font is installed, so the PDF shows boxes instead of Chinese text. Install one (Debian: ' +
-        'fonts-wqy-microhei) and run this command again, or print book.html on a machine that has one.\n',
-    )
-  const files = {
-    html: join(out, 'book.html'),
-    pdf: print ? join(out, 'book.pdf') : null,
-    record: join(out, 'book.json'),
-  }
-  writeFileSync(files.html, html)
-  if (print) writeFileSync(join(out, 'book.pdf'), print.pdf)
-  const { seal, content } = sealed(print?.pdf)
-  writeFileSync(files.record, content)
+  await using printer = new Printer()
+  const { decision, reasons, seal, files } = await writeReportFiles(out, report, about, printer)
+  for (const warning of printer.warnings) process.stderr.write(`haywire: ${warning}\n`)
   const summary = {
     verdict: report.verdict.decision,
     twin: report.verdict.twin,
@@ -100,6 +86,8 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
           [decision, ...reasons].join('\n  '),
           `report  ${files.pdf ?? files.html}`,
           `html    ${files.html}`,
+          `word    ${files.docx}`,
+          ...files.annex.map(({ html, pdf }) => `annex   ${pdf ?? html}`),
           `digest  ${grouped(seal)}`,
           `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
         ].join('\n'),

@@ -96,7 +96,7 @@ const groups: Record<string, Record<string, Entry>> = {
       load: async () => (await import('./judge.ts')).judgeCommand(),
     },
     'acceptance-report': {
-      summary: 'write an acceptance report (HTML and PDF) for a customer to sign',
+      summary: 'write an acceptance report (PDF and Word) for a customer to sign',
       load: async () => (await import('./acceptance-report.ts')).acceptanceReportCommand(),
     },
     verify: {

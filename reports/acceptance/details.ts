@@ -17,6 +17,8 @@ export const detailsSchema = z.strictObject({
   contract: text.optional(),
   site: text.optional(),
   product: text.optional(),
+  version: text.optional(),
+  logo: text.optional(),
   purpose: text.optional(),
   scope: text.optional(),
   outOfScope: text.optional(),
@@ -62,7 +64,9 @@ customer: Example Bank, Lugano
 supplier: Example Systems
 contract: PO 4500012345, annex C
 site: Data centre north, room 2
-product: Example Cluster 8.2
+product: Example Cluster
+version: "8.2"                    # default: what the cluster reported in the runs
+# logo: logo.png                  # PNG or JPEG, relative to this file
 
 purpose: Shows that the cluster stays available when one of its parts fails.
 scope: Loss of power, of networks and of services, one at a time.

@@ -1,7 +1,7 @@
 // Makes an acceptance report verifiable. book.json holds the record: the hash of each file of the runs, and the hash of
 // the report's text. The record's hash is the digest. It is printed on every page, so signed paper vouches for it all.
 //
-//   evidence, text of book.html → record → digest → pages → book.pdf → signature of digest and PDF
+//   evidence, annex, text of book.html → record → digest → pages → book.pdf → signature of digest and PDF
 import { createHash, createPublicKey, sign, verify, type KeyObject } from 'node:crypto'
 import { z } from 'zod'
 import { sha256 } from './evidence-list.ts'
@@ -11,6 +11,8 @@ const hash = z.string().regex(/^[0-9a-f]{64}$/)
 const inside = z
   .string()
   .refine(path => path !== '' && !path.includes('\0') && path.split('/').every(part => !['', '.', '..'].includes(part)))
+
+const file = z.strictObject({ path: inside, bytes: z.number(), sha256: hash })
 
 export const sealedSchema = z.strictObject({
   record: z.strictObject({
@@ -23,11 +25,13 @@ export const sealedSchema = z.strictObject({
     runs: z.array(
       z.strictObject({
         path: inside,
-        files: z.array(z.strictObject({ path: inside, bytes: z.number(), sha256: hash })),
+        files: z.array(file),
       }),
     ),
     /** the hash of book.html with placeholders instead of the digest */
     text: hash,
+    /** the files of the annex, beside book.html; older reports have their annex in book.html */
+    annex: z.array(file.extend({ path: z.string().regex(/^annex[\w.-]*$/) })).optional(),
   }),
   pdf: hash.nullable(),
   signature: z.strictObject({ publicKey: z.string(), value: z.string() }).optional(),

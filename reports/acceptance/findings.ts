@@ -1,5 +1,5 @@
 // Says why a cluster is not accepted outright: on the first page, in the terminal and on the dashboard.
-import { html, type Markup } from '../html/markup.ts'
+import { small, type Block, type Cell } from './blocks.ts'
 import { cut, sayChecks, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
 import { severityPhrase, type AcceptancePhrase } from './phrases.ts'
 import type { DecisionReason } from './decision.ts'
@@ -25,15 +25,15 @@ export function findingLine(finding: DecisionReason, words: ReportWording): stri
 }
 
 /** No later section lists incomplete runs, so none of them is left off. */
-export function findingList({ verdict: { findings } }: AcceptanceReport, words: ReportWording): Markup | false {
+export function findingList({ verdict: { findings }, words }: AcceptanceReport): Block[] {
   const shown = findings.filter(({ kind }, index) => index < shownFindings || kind === 'incomplete')
   const more = findings.length - shown.length
-  const items = shown.map(finding => {
+  const items = shown.map((finding): Cell => {
     const { label, text, scenario } = partsOf(finding, words)
-    return html`<li><b>${label}:</b> ${text}${scenario && html`<small>${scenario}</small>`}</li>`
+    return [{ label: `${label}:`, text }, small(scenario)]
   })
-  const rest = more > 0 && html`<li>${words.t('more-in-sections-below', { number: more })}</li>`
-  return findings.length > 0 && html`<ul class="findings">${items}${rest}</ul>`
+  if (more > 0) items.push([words.t('more-in-sections-below', { number: more })])
+  return items.length === 0 ? [] : [{ kind: 'list', items }]
 }
 
 function partsOf(

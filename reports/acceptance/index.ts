@@ -1,20 +1,25 @@
 // Assembles an acceptance report from runs and details.yaml: its data, its pages, and the record that verifies them.
 import type { KeyObject } from 'node:crypto'
+import { html } from '../html/markup.ts'
 import type { Glossary } from '../model.ts'
 import type { Language } from '../language/language.ts'
 import { Translator } from '../language/translator.ts'
 import { wordsOf, type AcceptanceReport, type Paper, type SourceDocument } from './report.ts'
 import type { Details } from './details.ts'
-import { filesIn, listedFile, sha256 } from './evidence-list.ts'
+import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
 import { findingLine } from './findings.ts'
-import { decisionWords } from './front.ts'
-import { anchorsIn, acceptanceReportPage } from './page.ts'
+import { blockHtml } from './blocks-html.ts'
+import { decisionWords } from './cover.ts'
+import type { Logo } from './logo.ts'
+import { htmlPage } from './page.ts'
+import { signedPages } from './signed-pages.ts'
 import { readRuns, testedIn } from './runs.ts'
 import { fingerprint, digestOfRecord, signedBy, withDigest, type Record, type Sealed } from './digest.ts'
 import { openIssuesIn, acceptanceDecisionOf } from './decision.ts'
 
 export interface AcceptanceOptions {
   details: Details
+  logo?: Logo
   language: Language
   paper: Paper
   haywire: string
@@ -26,7 +31,7 @@ export interface AcceptanceOptions {
 /** `folders`: the runs' folders, by their names in the report. Throws RangeError if one cannot be listed. */
 export async function acceptanceReportOf(
   folders: Map<string, string>,
-  { details, language, paper, haywire, key, documents = [] }: AcceptanceOptions,
+  { details, logo, language, paper, haywire, key, documents = [] }: AcceptanceOptions,
   glossary: Glossary,
 ): Promise<AcceptanceReport> {
   const runs = readRuns(folders, glossary)
@@ -58,6 +63,7 @@ export async function acceptanceReportOf(
     madeAt: new Date().toISOString(),
     haywire,
     details,
+    logo,
     runs,
     tested,
     documents: documents.filter(({ system }) => runs.some(({ report }) => report.target.system === system)),
@@ -74,21 +80,21 @@ function requireRuns({ retests = [] }: Details, paths: string[]): void {
     throw new RangeError(`retests: this report has no run ${strange}; its runs are: ${paths.join(', ')}`)
 }
 
+/** The pages to sign. `annex`: the files of the annex, which the digest covers. */
 export function renderAcceptanceReport(
   report: AcceptanceReport,
   { key }: AcceptanceOptions,
+  annex: Listed[] = [],
 ): {
   html: string
-  /** the print version, with page numbers in the table of contents */
-  paper: (pages?: ReadonlyMap<string, number>) => string
-  anchors: string[]
   decision: string
   /** why it is not accepted outright, one line each */
   reasons: string[]
   sealed: (pdf: Buffer | undefined) => { seal: string; content: string }
 } {
   const { words } = report
-  const page = acceptanceReportPage(report, words)
+  const decision = decisionWords(report)
+  const page = htmlPage(report, { title: decision, body: html`${signedPages(report).map(blockHtml)}` })
   const record: Record = {
     format: 1,
     document: report.document,
@@ -98,13 +104,12 @@ export function renderAcceptanceReport(
     twin: report.verdict.twin,
     runs: report.evidence,
     text: sha256(page),
+    annex,
   }
   const seal = digestOfRecord(record)
   return {
     html: withDigest(page, seal),
-    paper: pages => withDigest(acceptanceReportPage(report, words, pages), seal),
-    anchors: anchorsIn(report),
-    decision: decisionWords(report, words),
+    decision,
     reasons: report.verdict.findings.map(finding => findingLine(finding, words)),
     sealed: pdf => {
       const made: Sealed = { record, pdf: pdf ? sha256(pdf) : null }

@@ -51,7 +51,10 @@ export function matrix(report: AcceptanceReport, { t, translate }: ReportWording
     ],
     rows.map(
       ({ id, statement, source, outcome, shownBy }) =>
-        html`<tr><td class="mono">${id}</td><td>${translate(statement)}${source && html`<small>${source}</small>`}</td><td>${sign(outcome ?? 'none', translate(rowWords[outcome ?? 'none']))}</td><td>${shownBy.map((number, index) => html`${index > 0 && ', '}<a href="#scenario-${number + 1}">${scenarioLabel(number)}</a>`)}</td></tr>`,
+        html`<tr><td class="mono">${id}</td>
+<td>${translate(statement)}${source && html`<small>${source}</small>`}</td>
+<td>${sign(outcome ?? 'none', translate(rowWords[outcome ?? 'none']))}</td>
+<td>${shownBy.map(scenarioLabel).join(', ')}</td></tr>`,
     ),
   )
   return html`${sources.length > 0 && html`<p>${t('sources-below-refer')}</p><ul>${sources}</ul>`}${stated}`

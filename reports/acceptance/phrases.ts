@@ -8,7 +8,6 @@ const english = {
   'system-under-test': 'System under test',
   'entry-criteria': 'Entry criteria',
   'results-with-every-attempt': 'Results of all attempts',
-  'records-of-scenarios': 'Scenario records',
   'matrix-of-documents-statements': 'Requirements matrix',
   deviations: 'Deviations',
   reservations: 'Open issues',
@@ -36,7 +35,7 @@ const english = {
   'worst-counts-unless-later-one':
     'The worst attempt counts, unless a later one replaces it: a rerun after the test host was overloaded, or a retest that the signatories agreed on.',
   page: 'Page {page} of {pages}',
-  // The first two pages
+  // The decision and the signatures
   'accepted-on-twin': 'Accepted on a twin of {product}',
   'accepted-with-reservations': 'Accepted with reservations',
   'accepted-with-reservations-on-twin': 'Accepted with reservations on a twin of {product}',
@@ -77,8 +76,6 @@ const english = {
   'sources-below-refer': 'The sources below refer to:',
   'weaker-evidence': 'Weaker evidence',
   'tolerances-that-were-applied': 'Tolerances applied',
-  'seal-covers-report-html-and-evidence':
-    'The digest covers book.html and the evidence. Only a digital signature covers the PDF file.',
   'not-everything-that-was-done': 'Some faults could not be healed.',
   'cluster-broke-check': 'At least one check failed.',
   'tests-were-changed-on-purpose': 'The tests were deliberately altered, so they do not count for acceptance.',
@@ -98,7 +95,6 @@ const english = {
   'no-limit-stated': 'no limit set',
   'limit-allowed': 'limit {limit}',
   'data-loss-and-limit': '{time} of writes; limit {limit}',
-  'acknowledged-and-lost': 'Acknowledged {things} lost',
   'not-read-back': 'not read back',
   'number-of-all': '{number} of {all}',
   'faults-undone': 'Faults healed',
@@ -111,8 +107,6 @@ const english = {
   date: 'Date',
   signature: 'Signature',
   'what-signed': 'Digest',
-  'this-seal-sha-256-hash':
-    'This digest is the SHA-256 hash of the report’s record, which covers its text and every evidence file. Its first characters are printed on every page.',
   'no-key-has-signed-this-report':
     'This report has no digital signature. If the report or its evidence is changed, its digest no longer matches the one on this signed page.',
   'signed-with-ed25519-key-whose-public':
@@ -120,8 +114,6 @@ const english = {
   checked: 'To verify, run:',
   distribution: 'Distribution',
   changes: 'Changes',
-  revision: 'Revision',
-  change: 'Change',
   made: 'Generated on {date}',
   'broken-check': 'Failed check',
   'not-healed': 'Not healed',
@@ -131,6 +123,48 @@ const english = {
   reservation: 'Open issue',
   'not-tested': 'Not tested',
   'did-not-pass-at-first': 'Did not pass at first, and was retested',
+  'product-version': 'Product version',
+  'cluster-reports-version': 'the cluster reports {version}',
+  build: 'build {build}',
+  'writes-lost': 'Acknowledged writes lost',
+  annex: 'Annex',
+  'annex-volume': 'Annex, volume {number}',
+  'annex-has': 'A separate document has every attempt and every step, with console output and screenshots.',
+  'editable-copy': 'editable copy',
+  'digest-covers': 'This SHA-256 hash covers the text of this report (book.html), its annex and every evidence file.',
+  'digest-does-not-cover':
+    'Only a digital signature covers book.pdf. Nothing covers book.docx, which is a copy for editing.',
+  // Objectives and tests
+  'recovery-objectives': 'Recovery objectives',
+  objective: 'Objective',
+  measured: 'Measured',
+  rto: 'Recovery time (RTO)',
+  rpo: 'Data loss (RPO)',
+  'rto-explained':
+    'RTO: how long clients may be unable to read or write after a fault. The longest outage is shown for each limit.',
+  'rpo-explained':
+    'RPO: how many seconds of writes a fault may lose after the cluster has acknowledged them to a client.',
+  'after-fault': 'after the fault: {fault}',
+  'for-reads': 'until clients get answers',
+  'for-writes': 'until writes succeed',
+  'no-loss': 'no loss',
+  'test-results': 'Test results',
+  test: 'Test',
+  'number-of-attempts': '{number} attempts',
+  'expect-outage': 'An outage lasts at most {limit}.',
+  'expect-any-outage': 'No limit is set for the outage.',
+  'saw-outage': 'The longest outage lasted {time}.',
+  'saw-long-outage': 'An outage lasted {time}.',
+  'saw-no-outage': 'Clients saw no outage.',
+  'expect-no-loss': 'No acknowledged write is lost.',
+  'expect-loss': 'At most {limit} of acknowledged writes are lost.',
+  'saw-no-loss': 'None of {all, number} acknowledged writes was lost.',
+  'saw-loss': 'Of {all, number} acknowledged writes, {lost, plural, one {# was} other {# were}} lost.',
+  'saw-not-read-back': 'Not all writes were read back.',
+  'expect-checks': 'Every check passes.',
+  'saw-checks': '{passed} of {all, plural, one {# check} other {# checks}} passed.',
+  'not-passed': 'Not passed: {checks}',
+  'no-check-was-judged': 'No check was judged.',
   // The cluster, before and after
   purpose: 'Purpose',
   scope: 'Scope',
@@ -186,9 +220,10 @@ const english = {
   closed: 'Closed:',
   'blocking-to-be-fixed-before-cluster':
     'Blocking: fix before the cluster is accepted. Before go-live: fix before customers use it. Minor: fix at any time.',
-  'every-file-of-runs-below-folder':
-    'All files of each run, with paths relative to its folder. Allure reports are omitted, because they are generated from these files.',
-  file: 'File',
+  'record-lists-every-file':
+    'book.json lists every file in these folders with its SHA-256 hash, except the generated Allure reports.',
+  folder: 'Folder',
+  'number-of-files': 'Files',
   size: 'Size',
   // Records of the scenarios
   'scenario-ended-early-what-held-until':

@@ -10,6 +10,7 @@ import { precise } from '../say.ts'
 import type { Details } from './details.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import type { Listed } from './evidence-list.ts'
+import type { Logo } from './logo.ts'
 import { phrases, type AcceptancePhrase } from './phrases.ts'
 import type { AcceptanceRun, Tested } from './runs.ts'
 import type { OpenIssue, Shortfall, AcceptanceDecision } from './decision.ts'
@@ -25,6 +26,7 @@ export interface AcceptanceReport {
   madeAt: string
   haywire: string
   details: Details
+  logo: Logo | undefined
   runs: AcceptanceRun[]
   tested: Tested[]
   /** the vendors' documents for the systems that were tested */
@@ -48,18 +50,15 @@ export interface SourceDocument {
 export interface ReportWording extends Pick<Translator, 'translate' | 'translateReason' | 'messageOf'> {
   /** the report's own phrases */
   t: Translate<AcceptancePhrase>
+  /** the parts of “Page 1 of 4”, with `{page}` and `{pages}` for the numbers */
+  pageNumber: string[]
 }
 
 export function wordsOf(translator: Translator): ReportWording {
   const { translate, translateReason, messageOf } = translator
-  return { t: translator.phrases(phrases), translate, translateReason, messageOf }
-}
-
-/** The text, or a blank line to fill in by hand. */
-export function textOrBlank(text: string | undefined): Markup {
-  return text === undefined || text.trim() === ''
-    ? html`<span class="blank"></span>`
-    : html`<span class="told">${text}</span>`
+  const t = translator.phrases(phrases)
+  const pageNumber = t('page', { page: '{page}', pages: '{pages}' }).split(/(\{pages?\})/)
+  return { t, pageNumber, translate, translateReason, messageOf }
 }
 
 export function fact(name: string, value: Markup | string): Markup {
@@ -72,13 +71,10 @@ export function sign(tone: Tone, text: string): Markup {
 
 /** Column widths are fixed, in percent, so that output from a node cannot make a table wider than the paper. */
 export function paperTable(classes: string, columns: [head: string, width: number][], rows: Markup[]): Markup {
-  return html`<table class="${classes}"><colgroup>${columns.map(([, width]) => html`<col style="width:${width}%">`)}</colgroup><thead><tr>${columns.map(([head]) => html`<th>${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>`
-}
-
-export function list(items: string[] | undefined): Markup {
-  return items === undefined || items.length === 0
-    ? textOrBlank(undefined)
-    : html`<ul>${items.map(item => html`<li>${item}</li>`)}</ul>`
+  const heads = columns.some(([head]) => head !== '') && columns.map(([head]) => html`<th>${head}</th>`)
+  const widths = columns.map(([, width]) => html`<col style="width:${width}%">`)
+  return html`<table class="${classes}"><colgroup>${widths}</colgroup>
+${heads && html`<thead><tr>${heads}</tr></thead>`}<tbody>${rows}</tbody></table>`
 }
 
 /** On one line, truncated to `most` characters. */

@@ -2,7 +2,6 @@
 import { join } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import type { HistoryReader } from '../../harness/history/reader.ts'
-import { Exhibits } from '../evidence.ts'
 import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
 import type { Ending } from '../run-file.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
@@ -20,7 +19,7 @@ export interface AcceptanceRun {
   report: Report
   history: HistoryReader
   remarks: RemarkEvent[]
-  exhibits: Exhibits
+  folder: string
   /** the result including its reruns; undefined for a rerun */
   concluded: JudgedRun | undefined
   /** by scenario, the folder of the attempt that counts */
@@ -77,7 +76,7 @@ function takesIn(path: string, folder: string, glossary: Glossary, opening: Open
       report: reportOf(history, run, glossary),
       history,
       remarks: history.outline.filter(event => event.type === 'remark'),
-      exhibits: new Exhibits(join(folder, part)),
+      folder: join(folder, part),
       concluded: own === path ? concluded : undefined,
       takes: Object.fromEntries(
         Object.entries(concluded.takes ?? {}).map(([id, take]) => [id, take === '.' ? path : `${path}/${take}`]),

@@ -8,13 +8,11 @@ import { precise, sayLimit, triedIn } from '../say.ts'
 import {
   checkHeading,
   cut,
-  textOrBlank,
   momentIn,
   whyNotPassed,
   scenarioLabel,
   sign,
   paperTable,
-  type AcceptanceReport,
   sayDataLoss,
   type ReportWording,
 } from './report.ts'
@@ -24,10 +22,9 @@ import { withoutPatterns } from './pattern-words.ts'
 import { stepTable } from './steps.ts'
 import type { Tested } from './runs.ts'
 
-export function scenarioRecord({ tested }: AcceptanceReport, one: Tested, words: ReportWording): Markup {
+export function scenarioRecord(one: Tested, index: number, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
   const { run, scenario } = one.decisive
-  const index = tested.indexOf(one)
   const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
   // The reasons of checks are shown in the table of checks.
   const otherReasons = scenario.reasons.filter(({ check }) => check === undefined)
@@ -44,7 +41,7 @@ ${checks.length > 0 && html`<h4>${t('what-had-to-hold')}</h4>${checkTable(scenar
 ${scope.tolerances.length > 0 && html`<h4>${t('tolerances-that-were-applied')}</h4><ul>${scope.tolerances.map(({ check, name, allows }) => html`<li>${allows || name} <span class="mono">(${check})</span></li>`)}</ul>`}
 ${stages.length > 0 && html`<h4>${t('procedure')}</h4>${stepTable(scenario, run, words)}`}
 ${remarks.length > 0 && html`<h4>${t('remarks-of-those-present')}</h4><ul>${remarks.map(({ t: at, who, text, severity }) => html`<li>${momentIn(run, at)} <b>${who}</b>${severity && ` (${t('reservation')}, ${t(severityPhrase[severity])})`}: ${text}</li>`)}</ul>`}
-<p class="witness">${t('witnessed-by-remarks')} ${textOrBlank(undefined)}</p>
+<p class="witness">${t('witnessed-by-remarks')} <span class="blank"></span></p>
 </section>`
 }
 

@@ -1,34 +1,32 @@
 // The procedure table of a scenario: each step with what was expected and observed, and its evidence below.
 import { observedAfter } from '../../harness/steps/story.ts'
-import { html, Markup } from '../html/markup.ts'
+import { Exhibits } from '../evidence.ts'
+import { html, type Markup } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
 import type { ScenarioReport, StepReport } from '../model.ts'
-import { cut, momentIn, sign, paperTable, type ReportWording } from './report.ts'
+import { cut, fact, momentIn, sign, paperTable, type ReportWording } from './report.ts'
 import { exhibits } from './exhibits.ts'
 import { expectedWords, withoutPatterns } from './pattern-words.ts'
 import type { AcceptanceRun } from './runs.ts'
 
-const columns = 5
 const shownCharacters = 500
-/** A step with a longer text may end a page, with its evidence on the next. */
-const longText = 160
 
 export function stepTable({ stages }: ScenarioReport, run: AcceptanceRun, words: ReportWording): Markup {
   const { t } = words
+  // Each scenario has its own budget for screenshots.
+  const files = new Exhibits(run.folder)
   return paperTable(
     'steps',
     [
       [t('time'), 9],
-      [t('step'), 22],
-      [t('expected'), 35],
-      [t('seen'), 21],
-      [t('result'), 13],
+      [t('step'), 76],
+      [t('result'), 15],
     ],
-    stages.flatMap(({ steps }) => steps.map(step => stepRows(step, run, words))),
+    stages.flatMap(({ steps }) => steps.map(step => stepRows(step, run, files, words))),
   )
 }
 
-function stepRows(step: StepReport, run: AcceptanceRun, words: ReportWording): Markup {
+function stepRows(step: StepReport, run: AcceptanceRun, files: Exhibits, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
   const { title, stage, from, to, outcome, evidence } = step
   const result = outcome ?? (to === undefined ? 'unknown' : undefined)
@@ -36,15 +34,18 @@ function stepRows(step: StepReport, run: AcceptanceRun, words: ReportWording): M
   const observed = readable(step.observed ?? '')
   // Logs that are collected at the end are only listed by name.
   const kept = stage === 'judge' && evidence.length > 0
-  const asserted = !kept && (expected !== '' || observed !== '')
-  return html`<tr class="step ${evidence.length > 0 && expected.length < longText && 'shown'}"><td>${momentIn(run, from)}</td><td${new Markup(asserted ? '' : ' colspan="3"')}>${translate(title)}</td>${
-    asserted &&
-    html`<td>${cut(translateReason(expected), shownCharacters)}</td><td>${cut(outcome === 'pass' ? seenInPass(step, expected, words) : translateReason(observed), shownCharacters)}</td>`
-  }<td>${result && sign(result, translate(checkWords[result]))}</td></tr>
+  const seen = outcome === 'pass' ? seenInPass(step, expected, words) : translateReason(observed)
+  const facts = [
+    expected !== '' && fact(t('expected'), cut(translateReason(expected), shownCharacters)),
+    observed !== '' && fact(t('seen'), cut(seen, shownCharacters)),
+  ]
+  return html`<tr class="step ${evidence.length > 0 && 'shown'}"><td>${momentIn(run, from)}</td>
+<td><b>${translate(title)}</b>${!kept && html`<dl>${facts}</dl>`}</td>
+<td>${result && sign(result, translate(checkWords[result]))}</td></tr>
 ${
   evidence.length > 0 &&
-  html`<tr class="evidence"><td colspan="${columns}">${exhibits(
-    evidence.map(one => run.exhibits.read(one)),
+  html`<tr class="evidence"><td colspan="3">${exhibits(
+    evidence.map(one => files.read(one)),
     words,
     { logs: kept },
   )}</td></tr>`

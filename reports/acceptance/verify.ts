@@ -120,11 +120,13 @@ function keyIn(pem: string): KeyObject | undefined {
   }
 }
 
-const reportFiles = ['book.html', 'book.pdf', 'book.json']
+function reportFiles({ record: { annex = [] } }: Sealed): string[] {
+  return ['book.html', 'book.pdf', 'book.json', ...annex.map(({ path }) => path)]
+}
 
 function reportProblems(folder: string, sealed: Sealed, file: string | undefined): Problem[] {
-  const problems = [...textProblems(folder, sealed), ...pdfProblems(folder, sealed)]
-  if (file === undefined || reportFiles.includes(basename(file))) return problems
+  const problems = [...textProblems(folder, sealed), ...pdfProblems(folder, sealed), ...annexProblems(folder, sealed)]
+  if (file === undefined || reportFiles(sealed).includes(basename(file))) return problems
   const content = statSync(file).isFile() ? readFileSync(file) : undefined
   const copyOf = content && (sha256(content) === sealed.pdf ? 'book.pdf' : isText(content, sealed) && 'book.html')
   if (!copyOf) return [{ path: basename(file), what: 'is neither the PDF nor the HTML of this book' }, ...problems]
@@ -132,8 +134,14 @@ function reportProblems(folder: string, sealed: Sealed, file: string | undefined
   return problems.filter(({ path, what }) => path !== copyOf || what !== 'is missing')
 }
 
-function notCovered(folder: string, { pdf, record }: Sealed, { key, file }: Expected): string[] {
-  const covered = [...reportFiles, basename(file ?? ''), ...record.runs.map(({ path }) => path.split('/')[0])]
+function notCovered(folder: string, sealed: Sealed, { key, file }: Expected): string[] {
+  const { pdf, record } = sealed
+  const covered = [
+    ...reportFiles(sealed),
+    'book.docx',
+    basename(file ?? ''),
+    ...record.runs.map(({ path }) => path.split('/')[0]),
+  ]
   const others = readdirSync(folder).filter(name => !covered.includes(name))
   return [
     ...(pdf !== null && !key
@@ -141,6 +149,7 @@ function notCovered(folder: string, { pdf, record }: Sealed, { key, file }: Expe
           'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
         ]
       : []),
+    ...(existsSync(join(folder, 'book.docx')) ? ['book.docx is a copy for editing, and was not checked'] : []),
     ...(others.length > 0 ? [`other files in the folder are not part of the report: ${sayFirst(others)}`] : []),
   ]
 }
@@ -157,10 +166,18 @@ function isText(page: Buffer, { record }: Sealed): boolean {
 }
 
 function pdfProblems(folder: string, { pdf }: Sealed): Problem[] {
-  const file = ownFile(folder, 'book.pdf')
-  if (pdf === null) return file === 'is missing' ? [] : [{ path: 'book.pdf', what: 'was added' }]
-  if (typeof file === 'string') return [{ path: 'book.pdf', what: file }]
-  return sha256(file) === pdf ? [] : [{ path: 'book.pdf', what: 'differs' }]
+  if (pdf !== null) return fileProblems(folder, 'book.pdf', pdf)
+  return ownFile(folder, 'book.pdf') === 'is missing' ? [] : [{ path: 'book.pdf', what: 'was added' }]
+}
+
+function annexProblems(folder: string, { record: { annex = [] } }: Sealed): Problem[] {
+  return annex.flatMap(({ path, sha256 }) => fileProblems(folder, path, sha256))
+}
+
+function fileProblems(folder: string, path: string, hash: string): Problem[] {
+  const file = ownFile(folder, path)
+  if (typeof file === 'string') return [{ path, what: file }]
+  return sha256(file) === hash ? [] : [{ path, what: 'differs' }]
 }
 
 function ownFile(folder: string, name: string): Buffer | 'is missing' | 'is no file of its own' {

@@ -1,4 +1,6 @@
 // Reads details.yaml in any encoding, and reports mistakes with their line numbers.
+import { dirname, resolve } from 'node:path'
+import { logoIn, type Logo } from '../../../reports/acceptance/logo.ts'
 import { detailsSchema, type Details } from '../../../reports/acceptance/details.ts'
 import { detailsAliases } from '../../aliases.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -22,6 +24,14 @@ export function readDetails(path: string): Details {
   if ('value' in read) return read.value
   const hint = 'Run `haywire acceptance-report --example` for a commented example.'
   throw new ExitError(exitCodes.usage, `${path}:\n${read.mistakes}\n${hint}`)
+}
+
+/** `logo` is relative to the details file. Throws ExitError 2. */
+export async function readLogo(detailsPath: string, logo: string): Promise<Logo> {
+  const path = resolve(dirname(detailsPath), logo.replaceAll('\\', '/'))
+  const found = await logoIn(Buffer.from(readLimited(path)))
+  if (!found) throw new ExitError(exitCodes.usage, `the logo ${path} is not a PNG or JPEG picture. Save it as a PNG.`)
+  return found
 }
 
 function detailsIn(source: YamlSource): ParseResult<Details> {

@@ -1,37 +1,48 @@
-// Prints the acceptance report to PDF with Chromium, twice: the first pass finds the page numbers for the contents.
+// Prints the acceptance report and its annex to PDF, with one Chromium for all of them.
 import type { Page } from 'playwright-core'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
+import { messageOf } from '../../../harness/text/error-text.ts'
 
-export interface Printed {
-  pdf: Buffer
-  /** The text has Chinese characters, and this machine has no font for them. */
-  lacksChinese: boolean
-}
+export class Printer implements AsyncDisposable {
+  /** What the user should know about the PDFs. */
+  readonly warnings = new Set<string>()
+  readonly #browser = new KeptBrowser()
 
-/**
- * `page` renders the report, with the anchors' page numbers once they are known. Rejects with an AccessError if there
- * is no browser.
- */
-export async function printed(
-  page: (pages?: ReadonlyMap<string, number>) => string,
-  anchors: string[],
-): Promise<Printed> {
-  const kept = new KeptBrowser()
-  try {
-    const browser = await kept.launched()
-    // Text from the nodes must not run scripts or reach the network.
-    const context = await browser.newContext({ javaScriptEnabled: false, offline: true })
-    const tab = await context.newPage()
-    tab.setDefaultTimeout(120_000)
-    const print = async (html: string): Promise<Buffer> => {
-      await tab.setContent(html)
-      return tab.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true, outline: true })
+  /**
+   * `page` renders the document. With `anchors` it is printed twice: the first pass finds their page numbers for the
+   * table of contents. Returns undefined, with a warning, if it cannot be printed.
+   */
+  async print(
+    page: (pages?: ReadonlyMap<string, number>) => string,
+    anchors: string[] = [],
+  ): Promise<Buffer | undefined> {
+    try {
+      const browser = await this.#browser.launched()
+      // Text from the nodes must not run scripts or reach the network.
+      await using context = await browser.newContext({ javaScriptEnabled: false, offline: true })
+      const tab = await context.newPage()
+      tab.setDefaultTimeout(120_000)
+      const print = async (html: string): Promise<Buffer> => {
+        await tab.setContent(html)
+        return tab.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true, outline: true })
+      }
+      const html = page(anchors.length > 0 ? pagesOf(await print(page()), anchors) : undefined)
+      const pdf = await print(html)
+      if (/\p{Script=Han}/u.test(html) && !(await hasChinese(tab)))
+        this.warnings.add(
+          'no Chinese font is installed, so the PDF shows boxes instead of Chinese text. Install one (Debian: ' +
+            'fonts-wqy-microhei) and run this command again, or print book.html on a machine that has one.',
+        )
+      return pdf
+    } catch (error) {
+      const [why] = messageOf(error).split('\n')
+      this.warnings.add(`cannot create the PDF: ${why}. You can print the HTML files from any browser.`)
+      return undefined
     }
-    const pages = pagesOf(await print(page()), anchors)
-    const html = page(pages)
-    return { pdf: await print(html), lacksChinese: /\p{Script=Han}/u.test(html) && !(await hasChinese(tab)) }
-  } finally {
-    await kept.close()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#browser.close()
   }
 }
 

@@ -2,11 +2,12 @@
 import { mkdirSync, realpathSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readDetails } from '../../../app/cli/acceptance-report/details-file.ts'
+import { readDetails, readLogo } from '../../../app/cli/acceptance-report/details-file.ts'
 import { pagesOf } from '../../../app/cli/acceptance-report/print.ts'
 import { runsAt } from '../../../app/cli/acceptance-report/runs-at.ts'
 import { exampleDetails } from '../../../reports/acceptance/details.ts'
 import { temporaryFolder } from '../literal.ts'
+import { onePixel } from './picture.ts'
 
 function saved(content: string | Buffer): string {
   const path = join(temporaryFolder(), 'details.yaml')
@@ -41,6 +42,15 @@ test('a text keeps its own marks; what only YAML needs may be typed in other way
     people: [{ role: 'Witness' }],
   })
   expect(readDetails(saved('# nothing yet\n'))).toEqual({})
+})
+
+test('a logo is found beside the details, and is a picture whatever it is called', async () => {
+  const details = saved('')
+  writeFileSync(join(dirname(details), 'logo.JPG'), onePixel)
+  writeFileSync(join(dirname(details), 'logo.png'), '<svg width="1" height="1"><script/></svg>')
+  expect(await readLogo(details, '.\\logo.JPG')).toEqual({ type: 'png', data: onePixel, width: 1, height: 1 })
+  await expect(readLogo(details, 'logo.png')).rejects.toThrow('is not a PNG or JPEG picture. Save it as a PNG.')
+  await expect(readLogo(details, 'gone.png')).rejects.toThrow('gone.png cannot be read')
 })
 
 test('mistakes', () => {

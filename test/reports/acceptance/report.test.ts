@@ -12,6 +12,7 @@ import {
   renderAcceptanceReport,
   type AcceptanceOptions,
 } from '../../../reports/acceptance/index.ts'
+import { annexVolumes } from '../../../reports/acceptance/annex.ts'
 import { detailsSchema, exampleDetails, type Details } from '../../../reports/acceptance/details.ts'
 import { phrases, severityPhrase } from '../../../reports/acceptance/phrases.ts'
 import type { Glossary } from '../../../reports/glossary.ts'
@@ -81,6 +82,11 @@ async function decided(folders: string[], details: Details = {}): Promise<[strin
   const names = new Map(folders.map(folder => [folder.split('/').at(-1) ?? '', folder]))
   const { verdict } = await acceptanceReportOf(names, asked(details), glossary)
   return [verdict.decision, ...verdict.findings.map(({ kind, about }) => `${kind}: ${about}`)]
+}
+
+async function annexOf(folder: string, options = asked(), known = glossary): Promise<string> {
+  const report = await acceptanceReportOf(new Map([['a', folder]]), options, known)
+  return [...annexVolumes(report)].map(({ page }) => page()).join('')
 }
 
 describe('the verdict', () => {
@@ -217,7 +223,39 @@ test('requirements are counted against all of the document, which is named', asy
   expect(html).toContain(
     'The requirements come from: Cisco, “SSM On-Prem 8.x High Availability Cluster” (article 217212).',
   )
-  expect(html).toContain('A: account synchronization')
+  expect([...annexVolumes(report)][0]?.page()).toContain('A: account synchronization')
+})
+
+test('the first page has the version that the cluster reported, also if details.yaml names another', async () => {
+  const folder = made(join(temporaryFolder(), 'a'), 'pass', { versions: { build: 'f00d' } })
+  const path = join(folder, 'history.jsonl')
+  const end = JSON.stringify(ended)
+  writeFileSync(
+    path,
+    readFileSync(path, 'utf8').replace(end, JSON.stringify({ ...ended, productVersions: ['8-202006'] })),
+  )
+  const versionIn = async (details: Details): Promise<string[] | undefined> => {
+    const report = await acceptanceReportOf(new Map([['a', folder]]), asked(details), glossary)
+    const { html } = renderAcceptanceReport(report, asked(details))
+    return /Product version<\/dt>(.*?)<\/dd>/.exec(html)?.[1]?.match(/(?<=>)[^<]+/g) ?? undefined
+  }
+  expect(await versionIn({})).toEqual(['8-202006', 'build f00d'])
+  expect(await versionIn({ version: '8.2' })).toEqual(['8.2', 'the cluster reports 8-202006', 'build f00d'])
+})
+
+test('the annex starts a new volume after ten scenarios, and leaves none out', async () => {
+  const report = await acceptanceReportOf(
+    new Map([['a', made(join(temporaryFolder(), 'a'), 'pass')]]),
+    asked(),
+    glossary,
+  )
+  const volumes = [...annexVolumes({ ...report, tested: Array.from({ length: 21 }, () => report.tested).flat() })]
+  expect(volumes.map(({ name, anchors }) => [name, anchors.filter(id => id.startsWith('scenario-')).length])).toEqual([
+    ['annex', 10],
+    ['annex-2', 10],
+    ['annex-3', 1],
+  ])
+  expect(volumes[2]?.page()).toContain('id="scenario-21"')
 })
 
 test('the chart has the run’s clock, and draws a fault from its request', async () => {
@@ -227,10 +265,7 @@ test('the chart has the run’s clock, and draws a fault from its request', asyn
   const path = join(folder, 'history.jsonl')
   const late = (_: string, t: string): string => `{"t":${{ 0: 0, 2: 20_000, 3: 22_000 }[t] ?? Number(t) + 17_000},`
   writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/^\{"t":(\d+),/gm, late))
-  const { html } = renderAcceptanceReport(
-    await acceptanceReportOf(new Map([['a', folder]]), asked(), glossary),
-    asked(),
-  )
+  const html = await annexOf(folder)
   const [, faultAt] = /class="fault" d="M([\d.]+) /.exec(html) ?? []
   expect(html).toContain('<td>20.0 s</td>')
   expect(html).toMatch(new RegExp(`x="${faultAt}" y="\\d+">20 s<`))
@@ -243,8 +278,9 @@ test('simultaneous faults share one outage', async () => {
     measure: view => ({ outages: glossary.measure(view).outages?.map(one => ({ ...one, alsoFaults: ['f2'] })) }),
   }
   const folder = made(join(temporaryFolder(), 'a'), 'pass', { events })
-  const { html } = renderAcceptanceReport(await acceptanceReportOf(new Map([['a', folder]]), asked(), shared), asked())
-  expect(html).toMatch(/2\. power off b[^]*?<td>see fault 1, injected at the same time<\/td>/)
+  expect(await annexOf(folder, asked(), shared)).toMatch(
+    /2\. power off b[^]*?<td>see fault 1, injected at the same time<\/td>/,
+  )
 })
 
 test('a report on a twin says so in its decision, and that it does not accept the real cluster', async () => {
@@ -291,12 +327,13 @@ test('what nodes and people write stays text, also in the rule for every page', 
     await acceptanceReportOf(new Map([['a', folder]]), asked(details), glossary),
     asked(details),
   )
-  expect([...html.matchAll(/<(?:script|\/style|\/title|!--)/g)].map(String)).toEqual(['</title', '</style'])
+  for (const page of [html, await annexOf(folder, asked(details))])
+    expect([...page.matchAll(/<(?:script|\/style|\/title|!--)/g)].map(String)).toEqual(['</title', '</style'])
   expect(html).toContain('@bottom-left{content:"\\3c /style\\3e \\22 }*{a:\\5c "}')
 })
 
 test('the example has every key, and is valid', () => {
-  const all = exampleDetails.replace(/^# (retests:|  - run|    (?:replaces|reason))/gm, '$1')
+  const all = exampleDetails.replace(/^# (logo:|retests:|  - run|    (?:replaces|reason))/gm, '$1')
   const path = join(temporaryFolder(), 'details.yaml')
   writeFileSync(path, all)
   expect(Object.keys(readDetails(path)).toSorted()).toEqual(Object.keys(detailsSchema.shape).toSorted())
@@ -329,6 +366,6 @@ test('a report in French translates by id, whatever the English of the run was',
   writeFileSync(path, reworded.map(event => `${JSON.stringify(event)}\n`).join(''))
   const about: AcceptanceOptions = { ...asked(), language: 'fr' }
   const { html } = renderAcceptanceReport(await acceptanceReportOf(new Map([['a', folder]]), about, glossary), about)
-  expect(html).toContain('1. couper l’alimentation de db-7')
+  expect(await annexOf(folder, about)).toContain('1. couper l’alimentation de db-7')
   expect(html).toContain('Procès-verbal de recette')
 })

@@ -1,0 +1,110 @@
+// The annex: every attempt, and each scenario's steps with their evidence. It is made in volumes, one at a time, so
+// that memory and printing time do not grow faster than the number of scenarios.
+import { html, type Markup } from '../html/markup.ts'
+import { entryCriteria, leakedStateSection, runTable } from './cluster.ts'
+import { matrix } from './matrix.ts'
+import { htmlPage } from './page.ts'
+import type { AcceptancePhrase } from './phrases.ts'
+import { fact, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
+import { scenarioRecord } from './scenario.ts'
+import { evidence, results } from './tables.ts'
+
+export interface AnnexVolume {
+  /** `annex`, `annex-2`, … */
+  name: string
+  /** the ids in its table of contents */
+  anchors: string[]
+  /** `pages`: the page number of each anchor, which is known only for the print version */
+  page(pages?: ReadonlyMap<string, number>): string
+}
+
+interface Section {
+  id: string
+  number: string
+  title: string
+  content: Markup
+}
+
+/** A volume ends after this many scenarios, or once it has this many characters, most of which are screenshots. */
+const mostScenarios = 10
+const mostCharacters = 8_000_000
+
+const overview: [
+  id: string,
+  title: AcceptancePhrase,
+  body: (report: AcceptanceReport, words: ReportWording) => Markup,
+][] = [
+  ['reading', 'how-to-read-this-report', howToRead],
+  ['runs', 'runs', runTable],
+  ['entry', 'entry-criteria', entryCriteria],
+  ['attempts', 'results-with-every-attempt', results],
+  ['matrix', 'matrix-of-documents-statements', matrix],
+  ['left', 'what-was-left-on-cluster', leakedStateSection],
+  ['evidence', 'list-of-evidence', evidence],
+]
+
+export function* annexVolumes(report: AcceptanceReport): Generator<AnnexVolume> {
+  const { tested, words } = report
+  let sections = overview.map(([id, phrase, body], index): Section => {
+    const [number, title] = [String(index + 1), words.t(phrase)]
+    const content = html`<section id="${id}"><h2><span class="number">${number}</span> ${title}</h2>
+${body(report, words)}</section>`
+    return { id, number, title, content }
+  })
+  let [volumes, scenarios] = [0, 0]
+  for (const [index, one] of tested.entries()) {
+    const content = scenarioRecord(one, index, words)
+    sections.push({
+      id: `scenario-${index + 1}`,
+      number: scenarioLabel(index),
+      title: words.translate(one.title),
+      content,
+    })
+    scenarios += 1
+    if (
+      scenarios < mostScenarios &&
+      sections.reduce((sum, { content }) => sum + content.source.length, 0) < mostCharacters
+    )
+      continue
+    volumes += 1
+    yield volumeOf(report, volumes, sections)
+    sections = []
+    scenarios = 0
+  }
+  if (sections.length > 0) yield volumeOf(report, volumes + 1, sections)
+}
+
+function volumeOf(report: AcceptanceReport, volume: number, sections: Section[]): AnnexVolume {
+  const { t } = report.words
+  const title = volume === 1 ? t('annex') : t('annex-volume', { number: volume })
+  return {
+    name: volume === 1 ? 'annex' : `annex-${volume}`,
+    anchors: sections.map(({ id }) => id),
+    page(pages) {
+      const lines = sections.map(
+        ({ id, number, title }) =>
+          html`<li><a href="#${id}"><span>${number}</span><span>${title}</span><span>${pages?.get(id)}</span></a></li>`,
+      )
+      const body = html`<header><div><p>${t('acceptance-report')} ${report.document}</p><h1>${title}</h1></div></header>
+<nav class="contents"><h2>${t('contents')}</h2><ol>${lines}</ol></nav>
+${sections.map(({ content }) => content)}`
+      return htmlPage(report, { title, middle: title, body })
+    },
+  }
+}
+
+function howToRead({ tested }: AcceptanceReport, { t, translate }: ReportWording): Markup {
+  const kinds = new Map(
+    tested
+      .flatMap(({ decisive }) => decisive.scenario.faults)
+      .flatMap(({ fault, what }) => (what === '' ? [] : [[fault, what]])),
+  )
+  return html`<dl class="glossary">
+${fact(t('accepted'), t('every-scenario-passed-with-all-its'))}
+${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
+${fact(t('fault'), t('it-counts-only-once-something-independent'))}
+${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
+${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
+${[...kinds].map(([kind, what]) => fact(kind, translate(what)))}
+</dl>`
+}

@@ -1,0 +1,55 @@
+// Renders the blocks of the pages to sign as HTML.
+import { html, Markup } from '../html/markup.ts'
+import { icon } from '../html/words.ts'
+import { linesIn, type Block, type Cell, type Line } from './blocks.ts'
+import { places } from './digest.ts'
+import { fact, paperTable, sign } from './report.ts'
+
+export function blockHtml(block: Block): Markup {
+  switch (block.kind) {
+    case 'title': {
+      const { above, title, logo } = block
+      const source = logo && `data:image/${logo.type === 'jpg' ? 'jpeg' : 'png'};base64,${logo.data.toString('base64')}`
+      return html`<header><div><p>${above}</p><h1>${title}</h1></div>
+${source && html`<img alt="" src="${source}">`}</header>`
+    }
+    case 'heading':
+      return block.level === 2
+        ? html`<h2 class="${block.startsPage && 'starts-page'}">${block.text}</h2>`
+        : html`<h3>${block.text}</h3>`
+    case 'text':
+      return html`<div class="${block.framed ? 'notice' : 'text'}">${cell(block.lines)}</div>`
+    case 'verdict': {
+      const { tone, decision, lead } = block
+      return html`<div class="verdict ${tone}">${icon(tone)}<div><h2>${decision}</h2><p>${lead}</p></div></div>`
+    }
+    case 'facts': {
+      const facts = block.facts.map(([name, value]) => fact(name, cell(value)))
+      return html`<dl class="${block.columns === 2 ? 'facts' : 'wide'}">${facts}</dl>`
+    }
+    case 'figures': {
+      const figures = block.figures.map(({ name, value, more }) =>
+        fact(name, html`${value}${more && html`<small>${more}</small>`}`),
+      )
+      return html`<dl class="figures">${figures}</dl>`
+    }
+    case 'list':
+      return html`<ul class="findings">${block.items.map(item => html`<li>${cell(item)}</li>`)}</ul>`
+    case 'table': {
+      const rows = block.rows.map(row => html`<tr>${row.map(one => html`<td>${cell(one)}</td>`)}</tr>`)
+      return paperTable(block.look ?? 'prose', block.columns, rows)
+    }
+    case 'choices':
+      return html`<p class="boxes">${block.choices.map(choice => html`<span><i class="box"></i>${choice}</span>`)}</p>`
+    case 'digest':
+      return html`<p class="seal">${new Markup(places.whole)}</p>`
+  }
+}
+
+function cell(lines: Cell): Markup {
+  return html`${linesIn(lines).map(line)}`
+}
+
+function line({ label, text, style, tone }: Line): Markup {
+  return html`<p class="line ${style}">${label && html`<b>${label}</b> `}${tone ? sign(tone, text) : text}</p>`
+}

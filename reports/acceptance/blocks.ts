@@ -1,0 +1,60 @@
+// The pages to sign as plain data, so that the HTML, the PDF and the Word file have the same content.
+import type { Tone } from '../html/words.ts'
+import type { Logo } from './logo.ts'
+
+export type Block =
+  | { kind: 'title'; above: string; title: string; logo: Logo | undefined }
+  | { kind: 'heading'; text: string; level: 2 | 3; startsPage?: true }
+  | { kind: 'text'; lines: Cell; framed?: true }
+  | { kind: 'verdict'; tone: Tone; decision: string; lead: string }
+  | { kind: 'facts'; columns: 1 | 2; facts: [name: string, value: Cell][] }
+  | { kind: 'figures'; figures: { name: string; value: string; more?: string }[] }
+  | { kind: 'list'; items: Cell[] }
+  /** `width` is in percent. A table whose heads are all empty has no head row. */
+  | { kind: 'table'; columns: [head: string, width: number][]; rows: Cell[][]; look?: 'signing' }
+  /** boxes to tick by hand */
+  | { kind: 'choices'; choices: string[] }
+  | { kind: 'digest' }
+
+/** Lines below each other. `undefined`, `false` and `''` are left out. */
+export type Cell = (Line | string | undefined | false)[]
+
+export interface Line {
+  /** in bold, before the text */
+  label?: string
+  text: string
+  /** `blank` is a line to fill in by hand */
+  style?: 'strong' | 'small' | 'mono' | 'blank'
+  /** adds the sign of a result */
+  tone?: Tone
+}
+
+export function linesIn(cell: Cell): Line[] {
+  return cell.flatMap(line => (line ? (typeof line === 'string' ? { text: line } : line) : []))
+}
+
+export function small(text: string | undefined): Line | undefined {
+  return text ? { text, style: 'small' } : undefined
+}
+
+/** A line for each text, or one to fill in by hand. */
+export function orBlank(texts: string | string[] | undefined): Cell {
+  const lines = [texts ?? []].flat().flatMap(text => text.trim().split('\n'))
+  return lines.some(Boolean) ? lines : [{ text: '', style: 'blank' }]
+}
+
+export function heading(text: string): Block {
+  return { kind: 'heading', text, level: 2 }
+}
+
+export function pageHeading(text: string): Block {
+  return { kind: 'heading', text, level: 2, startsPage: true }
+}
+
+export function subheading(text: string): Block {
+  return { kind: 'heading', text, level: 3 }
+}
+
+export function paragraph(...lines: Cell): Block {
+  return { kind: 'text', lines }
+}

@@ -1,0 +1,207 @@
+// The first page: what was tested, the decision with its reasons, and the main figures.
+import { sayMs } from '../../harness/time/duration.ts'
+import { stableTarget } from '../ci/stable-names.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
+import { sayDate, type Tone } from '../html/words.ts'
+import { precise } from '../say.ts'
+import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
+import type { Decision } from './decision.ts'
+import { findingList } from './findings.ts'
+import { rowsIn } from './matrix.ts'
+import { lostDataIn, recoveryTimesIn } from './objectives.ts'
+import type { AcceptancePhrase } from './phrases.ts'
+import { cut, type AcceptanceReport } from './report.ts'
+import { countingIn } from './runs.ts'
+
+export function cover(report: AcceptanceReport): Block[] {
+  const { details, runs, documents, logo, words } = report
+  const { t } = words
+  const days = [...new Set(runs.map(({ report }) => report.startedAt.slice(0, 10)))]
+  const targets = [...new Set(runs.map(({ report }) => stableTarget(report.target.name)))]
+  return [
+    {
+      kind: 'title',
+      above: details.title ?? t('acceptance-test-of-high-availability-cluster'),
+      title: details.project ?? t('acceptance-report'),
+      logo,
+    },
+    {
+      kind: 'facts',
+      columns: 2,
+      facts: [
+        [t('document'), orBlank(report.document)],
+        [t('revision-status'), orBlank([details.revision, details.status].filter(Boolean).join(', '))],
+        [t('customer'), orBlank(details.customer)],
+        [t('supplier'), orBlank(details.supplier)],
+        [t('contract'), orBlank(details.contract)],
+        [t('site'), orBlank(details.site)],
+        [t('product'), orBlank(details.product ?? runs[0]?.report.presentation.product)],
+        [t('product-version'), versionOf(report)],
+        [t('cluster-tested'), [targets.join(', ')]],
+        [t('tested'), [days.length > 2 ? `${days[0]} – ${days.at(-1)}` : days.join(', ')]],
+        [t('classification'), orBlank(details.classification)],
+      ],
+    },
+    { kind: 'verdict', tone: decisionTone(report), decision: decisionWords(report), lead: leadOf(report) },
+    ...notice(report),
+    ...findingList(report),
+    ...figures(report),
+    paragraph(
+      documents.length > 0 &&
+        small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),
+    ),
+    {
+      kind: 'facts',
+      columns: 1,
+      facts: [
+        [t('distribution'), orBlank(details.distribution?.join('; '))],
+        [
+          t('changes'),
+          details.changes?.map(
+            ({ revision, date, what, by }) => `${revision}, ${date}: ${what}${by ? ` (${by})` : ''}`,
+          ) ?? [t('made', { date: sayDate(report.madeAt) })],
+        ],
+        [t('annex'), [t('annex-has')]],
+      ],
+    },
+  ]
+}
+
+/** A version from details.yaml never hides the one that the cluster itself reported. */
+function versionOf({ details, runs, words: { t } }: AcceptanceReport): Cell {
+  const joined = (versions: string[]): string => cut([...new Set(versions)].join(', '))
+  const events = runs.flatMap(({ history }) => history.outline).filter(event => event.type === 'scenario')
+  const reported = joined(events.flatMap(({ productVersions = [] }) => productVersions))
+  const builds = joined(runs.flatMap(({ report }) => report.versions.build ?? []))
+  const version = details.version ?? (reported || builds)
+  return [
+    ...orBlank(version),
+    reported !== '' && reported !== version && small(t('cluster-reports-version', { version: reported })),
+    builds !== '' && builds !== version && small(t('build', { build: builds })),
+  ]
+}
+
+const decisions: Record<
+  Decision,
+  { word: AcceptancePhrase; onTwin: AcceptancePhrase; tone: 'pass' | 'unknown' | 'fail' }
+> = {
+  accepted: { word: 'accepted', onTwin: 'accepted-on-twin', tone: 'pass' },
+  'accepted with reservations': {
+    word: 'accepted-with-reservations',
+    onTwin: 'accepted-with-reservations-on-twin',
+    tone: 'unknown',
+  },
+  refused: { word: 'refused', onTwin: 'refused-on-twin', tone: 'fail' },
+}
+
+export function decisionTone({ verdict }: AcceptanceReport): Tone {
+  return decisions[verdict.decision].tone
+}
+
+export function decisionWords(report: AcceptanceReport): string {
+  const { t } = report.words
+  const { decision, twin } = report.verdict
+  const { word, onTwin } = decisions[decision]
+  if (twin === 'none') return t(word)
+  if (!hasTwin(report))
+    return t(twin === 'all' ? 'decision-in-containers' : 'in-part-in-containers', { decision: t(word) })
+  return twin === 'all' ? t(onTwin, { product: productOf(report) }) : t('in-part-on-twins', { decision: t(word) })
+}
+
+/** Whether any run used a simulated product, as opposed to real software in containers. */
+function hasTwin({ runs }: AcceptanceReport): boolean {
+  return runs.some(({ report }) => clusterKindOf(report.target) === 'twin')
+}
+
+/** The product's name from details.yaml, or else from the runs. */
+function productOf({ details, runs }: AcceptanceReport): string {
+  const names = runs.map(({ report }) => report.presentation.product ?? report.target.name)
+  return details.product ?? [...new Set(names)].join(', ')
+}
+
+/** `ssm-twin (R1, R3)`: the clusters that Haywire started in containers, or the others. */
+function ranOn({ runs }: AcceptanceReport, twin: boolean): string {
+  const those = runs.filter(({ report }) => report.target.twin === twin)
+  return [...Map.groupBy(those, ({ report }) => stableTarget(report.target.name))]
+    .map(([name, runs]) => `${name} (${runs.map(({ label }) => label).join(', ')})`)
+    .join(', ')
+}
+
+function notice(report: AcceptanceReport): Block[] {
+  const { t } = report.words
+  const { twin } = report.verdict
+  if (twin === 'none') return []
+  const simulated = hasTwin(report)
+  const line =
+    twin === 'all'
+      ? {
+          label: t('this-no-acceptance-of-customer-cluster'),
+          text: t(simulated ? 'tests-ran-on-twin-same-kind' : 'tests-ran-in-containers'),
+        }
+      : {
+          label: t('only-part-of-tests-ran'),
+          text: [
+            t('real-clusters', { runs: ranOn(report, false) }),
+            t(simulated ? 'twins-which-same-kind-of-software' : 'runs-in-containers', { runs: ranOn(report, true) }),
+          ].join(' '),
+        }
+  return [{ kind: 'text', lines: [line], framed: true }]
+}
+
+function leadOf({ tested, verdict, words: { t } }: AcceptanceReport): string {
+  const passed = tested.filter(({ decisive }) => decisive.scenario.ending === 'pass').length
+  const kinds = new Set(verdict.findings.map(({ kind }) => kind))
+  const { passed: checks, failed, undecided, notChecked } = verdict.scope
+  const counted = [
+    t('scenarios-passed', { passed, all: tested.length }),
+    t('checks-passed-failed-undecided-not-checked', {
+      checks,
+      failed,
+      undecided,
+      notChecked: notChecked.length,
+    }),
+  ].join(' ')
+  if (verdict.decision !== 'refused') return counted
+  if (kinds.has('not healed')) return `${t('not-everything-that-was-done')} ${counted}`
+  if (kinds.has('broken')) return `${t('cluster-broke-check')} ${counted}`
+  if (kinds.has('incomplete')) return `${t('record-of-run-incomplete')} ${counted}`
+  if (kinds.has('planted') || kinds.has('taken out')) return `${t('tests-were-changed-on-purpose')} ${counted}`
+  if (kinds.has('not proven') || passed === 0) return `${t('nothing-was-seen-to-break-but')} ${counted}`
+  return `${t('blocking-reservation-open')} ${counted}`
+}
+
+function figures(report: AcceptanceReport): Block[] {
+  const { t } = report.words
+  const counting = countingIn(report.tested).map(({ scenario }) => scenario)
+  const { outage } = recoveryTimesIn(counting)[0] ?? {}
+  const data = lostDataIn(counting)
+  const faults = counting.flatMap(({ faults }) => faults)
+  const rows = rowsIn(report)
+  const share = <T>(all: T[], counts: (one: T) => unknown): string =>
+    t('number-of-all', { number: all.filter(counts).length, all: all.length })
+  const limit = (ms: number | undefined): string =>
+    ms === undefined ? t('no-limit-stated') : t('limit-allowed', { limit: sayMs(ms) })
+  const shown = [
+    outage && {
+      name: t('longest-time-without-service'),
+      value: outage.ms === 0 ? t('none-seen') : precise(outage.ms),
+      more: limit(outage.boundMs),
+    },
+    data && {
+      name: t('writes-lost'),
+      value:
+        data.lost === null ? t('not-read-back') : t('number-of-all', { number: data.lost, all: data.acknowledged }),
+      more:
+        data.limitMs > 0 && data.ms !== undefined
+          ? t('data-loss-and-limit', { time: precise(data.ms), limit: sayMs(data.limitMs) })
+          : undefined,
+    },
+    faults.length > 0 && { name: t('faults-undone'), value: share(faults, ({ phases }) => phases['proven-healed']) },
+    rows.length > 0 && {
+      name: t('statements-of-documents-proven'),
+      value: share(rows, ({ outcome }) => outcome === 'pass'),
+      more: t('number-not-tested', { number: rows.filter(({ outcome }) => outcome === undefined).length }),
+    },
+  ].filter(one => one !== undefined && one !== false)
+  return shown.length === 0 ? [] : [{ kind: 'figures', figures: shown }]
+}

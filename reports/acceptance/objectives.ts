@@ -1,0 +1,100 @@
+// The recovery time (RTO), the data loss (RPO) and split brain, each with its result. A figure within its limit passes
+// only if the checks that judge it passed.
+import { worst } from '../../harness/check.ts'
+import type { Outcome } from '../../harness/history/history.ts'
+import { nobodyStates } from '../../harness/scenario.ts'
+import type { OutageReport, ScenarioReport } from '../model.ts'
+import { losesTooMuch } from '../verdict/figures.ts'
+import { topicsOf } from '../verdict/topics.ts'
+
+/** `none`: there is no limit, or nothing was checked. */
+export type Result = Outcome | 'none'
+
+export interface RecoveryTime {
+  outage: OutageReport
+  result: Result
+}
+
+export interface LostData {
+  acknowledged: number
+  /** null if none is known to be lost, and some writes were not read back */
+  lost: number | null
+  /** the longest time of writes that one fault lost, if it is known */
+  ms: number | undefined
+  /** 0 if no loss is allowed */
+  limitMs: number
+  result: Result
+}
+
+const fromWorst: Result[] = ['fail', 'unknown', 'none', 'pass']
+
+/** The longest outage of reads and of writes for each limit, longest first. Each has the worst result of its kind. */
+export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
+  const all = scenarios.flatMap(scenario =>
+    scenario.outages
+      .flatMap(outage => withOtherKind(outage, scenario))
+      .map(outage => ({ outage, result: resultOf(outage, scenario) })),
+  )
+  return [...Map.groupBy(all, ({ outage }) => `${isOfWrites(outage)} ${outage.boundMs}`).values()]
+    .map(group => ({
+      outage: group.reduce((a, b) => (b.outage.ms > a.outage.ms ? b : a)).outage,
+      result: fromWorst.find(result => group.some(one => one.result === result)) ?? 'none',
+    }))
+    .toSorted((a, b) => b.outage.ms - a.outage.ms)
+}
+
+/** The one to show if there is room for only one: an outage over its limit, or else the longest. */
+export function leadingRecoveryTime(scenarios: ScenarioReport[]): RecoveryTime | undefined {
+  const times = recoveryTimesIn(scenarios)
+  return times.find(({ result }) => result === 'fail') ?? times[0]
+}
+
+export function isOfWrites({ affects }: Pick<OutageReport, 'affects'>): boolean {
+  return affects === 'writes'
+}
+
+/** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
+function withOtherKind(outage: OutageReport, { bounds }: ScenarioReport): OutageReport[] {
+  const kind = isOfWrites(outage) ? 'reads' : 'writes'
+  const [other] = outage.sightings
+    .filter(({ affects, ms }) => affects === kind && ms <= outage.ms)
+    .toSorted((a, b) => b.ms - a.ms)
+  if (!other) return [outage]
+  const { ms, errorMs, affects, limitName = 'outageMs' } = other
+  const limit = bounds.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
+  return [outage, { ...outage, ms, errorMs, affects, boundMs: limit?.limit }]
+}
+
+function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {
+  const { ms, boundMs } = outage
+  if (boundMs === undefined) return 'none'
+  const judge = isOfWrites(outage) ? 'writes-stall-shorter-than-bound' : 'outage-shorter-than-bound'
+  const verdicts = checks.filter(({ name }) => name === judge).map(({ verdict }) => verdict)
+  // The check may have failed for another outage, or because this one never ended.
+  if (verdicts.includes('fail')) return ms > boundMs ? 'fail' : 'unknown'
+  return verdicts.length === 0 ? 'none' : worst(verdicts)
+}
+
+/** Undefined if no write was acknowledged. */
+export function lostDataIn(scenarios: ScenarioReport[]): LostData | undefined {
+  const writing = scenarios.filter(({ made }) => made.some(({ acknowledged }) => acknowledged > 0))
+  const tallies = writing.flatMap(({ made }) => made).filter(({ acknowledged }) => acknowledged > 0)
+  if (tallies.length === 0) return undefined
+  const lost = tallies.reduce((sum, one) => sum + (one.lost?.length ?? 0), 0)
+  const unread = tallies.some(one => one.lost === null)
+  const times = tallies.map(one => (one.lost?.length === 0 ? 0 : one.dataLoss?.ms))
+  const checked = resultOn('data loss', writing)
+  return {
+    acknowledged: tallies.reduce((sum, one) => sum + one.acknowledged, 0),
+    lost: lost === 0 && unread ? null : lost,
+    ms: times.every(ms => ms !== undefined) ? Math.max(...times) : undefined,
+    limitMs: Math.max(...tallies.map(({ dataLoss }) => dataLoss?.limitMs ?? 0)),
+    result: checked === 'fail' ? 'fail' : unread || tallies.some(losesTooMuch) ? 'unknown' : checked,
+  }
+}
+
+/** The worst verdict of the checks about that topic. */
+export function resultOn(topic: 'data loss' | 'split brain', scenarios: ScenarioReport[]): Result {
+  const about = scenarios.flatMap(({ checks }) => checks).filter(({ name }) => topicsOf([name]).includes(topic))
+  return about.length === 0 ? 'none' : worst(about.map(({ verdict }) => verdict))
+}

@@ -1,0 +1,101 @@
+// What the signatories must know besides the results: deviations from a complete test, and open issues.
+import { severities } from '../../harness/history/history.ts'
+import { sayNoLimit } from '../verdict/scope.ts'
+import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
+import { severityPhrase } from './phrases.ts'
+import { momentIn, type AcceptanceReport } from './report.ts'
+import { countingIn } from './runs.ts'
+
+export function deviations({ details, tested, runs, verdict: { scope }, words }: AcceptanceReport): Block[] {
+  const { t, translate, translateReason } = words
+  const row = (what: string, which: string[], why: string): Cell[] => [
+    [which.length === 0 ? what : `${what}: ${[...new Set(which)].join(', ')}`],
+    [withoutAdvice(translateReason(why))],
+    orBlank(undefined),
+  ]
+  /** One row for all that have the same reason. */
+  const byReason = (what: string, all: { name: string; why: string }[]): Cell[][] =>
+    [...Map.groupBy(all, ({ why }) => why)].map(([why, those]) =>
+      row(
+        what,
+        those.map(({ name }) => name),
+        why,
+      ),
+    )
+  const quoted = (title: string): string => t('quoted', { text: translate(title) })
+  const skipped = tested.filter(({ decisive }) => decisive.scenario.ending === 'skipped')
+  const unseen = countingIn(tested).flatMap(({ scenario }) => scenario.unseen)
+  const leftOut = runs.flatMap(({ report }) => report.leftOut).filter(({ id }) => !tested.some(one => one.id === id))
+  const rows = [
+    ...(details.deviations ?? []).map(({ text, reason, agreedBy }) => [[text], orBlank(reason), orBlank(agreedBy)]),
+    ...runs.flatMap(({ label, report: { planted, without } }) => [
+      ...planted.map(({ name, what }) => row(t('defect-planted-on-purpose'), [`${name} (${label})`], what)),
+      ...without.map(check => row(t('check-taken-out-on-purpose'), [`${check} (${label})`], '')),
+    ]),
+    ...byReason(
+      t('not-tested'),
+      skipped.map(({ title, decisive }) => ({ name: quoted(title), why: decisive.scenario.why })),
+    ),
+    ...byReason(
+      t('not-checked'),
+      unseen.map(({ title, why }) => ({ name: quoted(title), why })),
+    ),
+    ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(caveat =>
+      row(t('weaker-evidence'), [], caveat),
+    ),
+    ...byReason(
+      t('not-part-of-these-runs'),
+      leftOut.map(({ id, why }) => ({ name: id, why })),
+    ),
+  ]
+  if (rows.length === 0) return [paragraph(t('none-known'), ...orBlank(undefined))]
+  const columns: [string, number][] = [
+    [t('deviation'), 38],
+    [t('reason'), 47],
+    [t('agreed'), 15],
+  ]
+  return [{ kind: 'table', columns, rows }]
+}
+
+/** Drops a final “(add `key` to …)”, which is meant for the author of the target file. The annex keeps it. */
+function withoutAdvice(reason: string): string {
+  return reason.replace(/ ?[(（][^()（）]*`[^()（）]*[)）]$/, '')
+}
+
+const emptyRows = 2
+
+export function openIssues({ reservations, runs, words: { t } }: AcceptanceReport): Block[] {
+  const sorted = reservations.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
+  const rows = sorted.map(({ text, who, run, t: at, severity, owner, due, closed }, index): Cell[] => {
+    const of = runs.find(({ label }) => label === run)
+    return [
+      [String(index + 1)],
+      [
+        ...orBlank(text),
+        small([who, of && `${of.label} ${momentIn(of, at ?? 0)}`].filter(Boolean).join(', ')),
+        closed !== undefined && { tone: 'pass', text: `${t('closed')} ${closed}` },
+      ],
+      [t(severityPhrase[severity])],
+      orBlank(owner),
+      orBlank(due),
+    ]
+  })
+  const empty = Array.from({ length: emptyRows }, (_, index): Cell[] => [
+    [String(rows.length + index + 1)],
+    ...Array.from({ length: 4 }, () => orBlank(undefined)),
+  ])
+  return [
+    {
+      kind: 'table',
+      columns: [
+        ['', 4],
+        [t('reservation'), 45],
+        [t('severity'), 15],
+        [t('fixed'), 19],
+        [t('until'), 17],
+      ],
+      rows: [...rows, ...empty],
+    },
+    paragraph(small(t('blocking-to-be-fixed-before-cluster'))),
+  ]
+}

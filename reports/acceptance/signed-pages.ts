@@ -1,0 +1,135 @@
+// The four pages to sign: the decision, the system with its objectives, the tests, and the signatures.
+import { stableTarget } from '../ci/stable-names.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
+import { heading, orBlank, pageHeading, paragraph, small, subheading, type Block, type Cell } from './blocks.ts'
+import { cover, decisionTone, decisionWords } from './cover.ts'
+import { deviations, openIssues } from './open-points.ts'
+import type { AcceptanceReport } from './report.ts'
+import { checkList, objectiveTable, testTable } from './results.ts'
+
+/** Many tests or open issues take more pages. */
+export function signedPages(report: AcceptanceReport): Block[] {
+  const { details, words } = report
+  const { t } = words
+  return [
+    ...cover(report),
+    pageHeading(t('purpose-and-scope')),
+    facts([
+      [t('purpose'), details.purpose],
+      [t('scope'), details.scope],
+      [t('not-in-scope'), details.outOfScope],
+      [t('references'), details.references],
+      [t('backup'), details.backup],
+      [t('agreed-time'), details.window],
+      [t('way-back'), details.rollback],
+    ]),
+    heading(t('system-under-test')),
+    ...clusters(report),
+    heading(t('recovery-objectives')),
+    ...objectiveTable(report),
+    // A longer table starts on the second page, where there is room.
+    (report.tested.length > 3 ? heading : pageHeading)(t('test-results')),
+    testTable(report),
+    subheading(t('what-had-to-hold')),
+    ...checkList(report),
+    heading(t('deviations')),
+    ...deviations(report),
+    pageHeading(t('reservations')),
+    ...openIssues(report),
+    subheading(t('conditions-of-use-and-what')),
+    facts([
+      [t('conditions'), details.conditions],
+      [t('handed-over'), details.handedOver],
+    ]),
+    heading(t('signatures')),
+    ...signatures(report),
+    subheading(t('what-signed')),
+    ...digest(report),
+  ]
+}
+
+function facts(given: [string, string | string[] | undefined][]): Block {
+  return { kind: 'facts', columns: 1, facts: given.map(([name, value]) => [name, orBlank(value)]) }
+}
+
+const clusterKinds = { twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' } as const
+
+/** Twins of one kind differ only in their suffixes and addresses, so the last one stands for all. */
+function clusters({ runs, details, words: { t } }: AcceptanceReport): Block[] {
+  const targets = new Map(
+    runs.map(({ report: { target } }) => [
+      target.twin
+        ? [stableTarget(target.name), ...target.nodes.map(({ name }) => name)].join()
+        : JSON.stringify(target),
+      target,
+    ]),
+  )
+  return [...targets.values()].flatMap((target): Block[] => [
+    subheading(`${stableTarget(target.name)} (${t(clusterKinds[clusterKindOf(target)])})`),
+    paragraph(
+      target.doors.length > 0 &&
+        `${t('clients-come')} ${target.doors.map(({ name, address }) => `${address} (${name})`).join(', ')}`,
+    ),
+    {
+      kind: 'table',
+      columns: [
+        [t('node'), 20],
+        [t('addresses'), 42],
+        [t('serial-number'), 19],
+        [t('place'), 19],
+      ],
+      rows: target.nodes.map(({ name, addresses }) => [
+        [name],
+        [
+          Object.entries(addresses)
+            .map(([network, address]) => `${address} (${network})`)
+            .join(', '),
+        ],
+        orBlank(details.nodes?.[name]?.serial),
+        orBlank(details.nodes?.[name]?.place),
+      ]),
+    },
+  ])
+}
+
+function signatures(report: AcceptanceReport): Block[] {
+  const { t } = report.words
+  const people = report.details.people ?? [{ role: t('customer') }, { role: t('supplier') }, { role: t('witness') }]
+  return [
+    paragraph(
+      t('by-rules-of-this-report-what'),
+      { tone: decisionTone(report), text: decisionWords(report), style: 'strong' },
+      t('those-who-sign-have-decided'),
+    ),
+    { kind: 'choices', choices: [t('accepted'), t('accepted-with-reservations'), t('refused')] },
+    {
+      kind: 'table',
+      look: 'signing',
+      columns: [
+        [t('role'), 18],
+        [t('name-company'), 30],
+        [t('date'), 16],
+        [t('signature'), 36],
+      ],
+      rows: people.map(({ role, name, company }): Cell[] => [
+        [{ text: role, style: 'strong' }],
+        [name, small(company)],
+        [],
+        [],
+      ]),
+    },
+  ]
+}
+
+function digest({ fingerprint, words: { t } }: AcceptanceReport): Block[] {
+  return [
+    paragraph(t('digest-covers')),
+    { kind: 'digest' },
+    paragraph(
+      t(fingerprint === undefined ? 'no-key-has-signed-this-report' : 'signed-with-ed25519-key-whose-public'),
+      fingerprint !== undefined && { text: fingerprint, style: 'mono' },
+      `${t('checked')} haywire verify REPORT --digest DIGEST${fingerprint === undefined ? '' : ' --public-key KEY'}`,
+      t('digest-does-not-cover'),
+    ),
+  ]
+}

@@ -1,0 +1,126 @@
+// The pages to sign say what was expected and observed, never call an unproven objective met, and are the same in Word.
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
+import { describe, expect, test } from 'vitest'
+import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
+import { glossary } from '../../../app/run/glossary.ts'
+import type { Outcome } from '../../../harness/history/history.ts'
+import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
+import { acceptanceReportOf, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
+import { recoveryTimesIn } from '../../../reports/acceptance/objectives.ts'
+import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
+import { objectiveTable, testTable } from '../../../reports/acceptance/results.ts'
+import { verifyAcceptanceReport } from '../../../reports/acceptance/verify.ts'
+import type { ScenarioReport } from '../../../reports/model.ts'
+import { temporaryFolder } from '../literal.ts'
+import { recordRun, type Happened } from '../verdict/runs.ts'
+import { onePixel } from './picture.ts'
+
+const options: AcceptanceOptions = {
+  details: { project: 'R&D <w:p>\u0000\uFFFF' },
+  logo: { type: 'png', data: onePixel, width: 1, height: 1 },
+  language: 'en',
+  paper: 'a4',
+  haywire: '0.1.0',
+  key: undefined,
+}
+
+const reportOn = (folder: string): Promise<AcceptanceReport> =>
+  acceptanceReportOf(new Map([['run', folder]]), options, glossary())
+
+function rowsOf(block: Block | undefined): string[][] {
+  const rows = block?.kind === 'table' ? block.rows : []
+  return rows.map(row =>
+    row.map(cell =>
+      linesIn(cell)
+        .map(({ text }) => text)
+        .join(' '),
+    ),
+  )
+}
+
+test('a test that lost a write, in plain sentences', async () => {
+  expect(rowsOf(testTable(await reportOn(recordRun({ found: [17] }))))).toEqual([
+    [
+      'S1',
+      'a partition loses nothing',
+      'An outage lasts at most 30 s. No acknowledged write is lost. Every check passes. At the end, every ' +
+        'acknowledged account exists exactly once, through the VIP and on every server. No refused account exists.',
+      'The longest outage lasted 4.00 s. Of 2 acknowledged writes, 1 was lost. 1 of 2 checks passed. ' +
+        'Not passed: “No data loss”.',
+      'Failed',
+    ],
+  ])
+})
+
+test.each<[Happened, string[]]>([
+  [{}, ['no loss', 'no loss None of 2 acknowledged writes was lost.', 'Passed']],
+  [{ found: [17] }, ['no loss', 'Of 2 acknowledged writes, 1 was lost.', 'Failed']],
+  [{ found: null }, ['no loss', 'Not all writes were read back.', 'Inconclusive']],
+  [{ sparse: true }, ['–', 'not measured', 'Not checked']],
+])('the RPO of %j', async (happened, expected) => {
+  const [table] = objectiveTable(await reportOn(recordRun(happened)))
+  expect(rowsOf(table).at(-1)).toEqual(['Data loss (RPO)', ...expected])
+})
+
+test.each<[number, number | undefined, Outcome | undefined, string]>([
+  [4000, 30_000, 'pass', 'pass'],
+  [40_000, 30_000, 'fail', 'fail'],
+  [40_000, 30_000, 'unknown', 'unknown'],
+  [4000, 30_000, 'fail', 'unknown'],
+  [4000, 30_000, undefined, 'none'],
+  [4000, undefined, 'pass', 'none'],
+])('an outage of %i ms with the limit %s, whose check is %s, has the RTO result %s', (ms, boundMs, verdict, result) => {
+  const checks = verdict ? [{ name: 'outage-shorter-than-bound', verdict }] : []
+  expect(
+    recoveryTimesIn([{ outages: [{ ms, boundMs, sightings: [] }], checks } as never as ScenarioReport]),
+  ).toMatchObject([{ result }])
+})
+
+test('an outage over its limit is not hidden by a longer write stall that is within its own', () => {
+  const reads = { ms: 17_000, affects: 'reads' }
+  const scenario = {
+    outages: [{ ms: 18_000, boundMs: 20_000, affects: 'writes', sightings: [reads] }],
+    bounds: [{ name: 'outageMs', limit: 15_000, source: 'the target file' }],
+    checks: [
+      { name: 'outage-shorter-than-bound', verdict: 'fail' },
+      { name: 'writes-stall-shorter-than-bound', verdict: 'pass' },
+    ],
+  }
+  expect(recoveryTimesIn([scenario as ScenarioReport])).toMatchObject([
+    { outage: { ms: 18_000, boundMs: 20_000 }, result: 'pass' },
+    { outage: { ms: 17_000, boundMs: 15_000 }, result: 'fail' },
+  ])
+})
+
+describe('the files', () => {
+  async function written(pdf: Buffer | undefined): Promise<{ out: string; runs: string[] }> {
+    const [folder, out] = [recordRun(), temporaryFolder()]
+    await writeReportFiles(out, await reportOn(folder), options, { print: async () => pdf })
+    return { out, runs: [dirname(folder)] }
+  }
+
+  test('the Word file has the logo and the text of the pages, also without a browser', async () => {
+    const { out } = await written(undefined)
+    expect(readdirSync(out).toSorted()).toEqual(['annex.html', 'book.docx', 'book.html', 'book.json'])
+    const parts = unzipSync(readFileSync(join(out, 'book.docx')))
+    const document = strFromU8(parts['word/document.xml'] ?? new Uint8Array())
+    for (const text of ['>R&amp;D &lt;w:p&gt;<', 'The longest outage lasted 4.00 s.', 'Recovery time (RTO)'])
+      expect(document).toContain(text)
+    expect(Object.values(parts).some(part => onePixel.equals(part))).toBe(true)
+  })
+
+  test('the digest covers the annex, and says that it does not cover the Word file', async () => {
+    const { out, runs } = await written(Buffer.from('%PDF'))
+    const verified = await verifyAcceptanceReport(out, runs, { file: join(out, 'annex.pdf') })
+    expect(verified.problems).toEqual([])
+    expect(verified.notCovered).toContain('book.docx is a copy for editing, and was not checked')
+    writeFileSync(join(out, 'annex.pdf'), '%PDF of something else')
+    rmSync(join(out, 'annex.html'))
+    expect((await verifyAcceptanceReport(out, runs)).problems).toEqual([
+      { path: 'annex.html', what: 'is missing' },
+      { path: 'annex.pdf', what: 'differs' },
+    ])
+  })
+})
