@@ -10,6 +10,7 @@ import type {
 } from '../../harness/history/history.ts'
 import type { DataLoss, Lane } from '../../harness/presentation.ts'
 import type { Decision } from '../acceptance/decision.ts'
+import type { LostData, Result } from '../acceptance/objectives.ts'
 import type { ClusterKind } from '../cluster-kind.ts'
 import type { Ending } from '../run-file.ts'
 
@@ -127,4 +128,9 @@ export interface EndChange {
   /** why it is not accepted outright, the most serious first */
   reasons: string[]
   scenarios: { title: string; ending: Ending; why: string }[]
+  /** an outage that exceeded its limit, or else the longest; absent if none was measured */
+  outage?: { ms: number; limitMs?: number; result: Result }
+  /** absent if no write was acknowledged */
+  data?: LostData
+  splitBrain: Result
 }

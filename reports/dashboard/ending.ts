@@ -3,7 +3,8 @@ import { basename } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import type { ReportWording } from '../acceptance/report.ts'
 import { findingLine } from '../acceptance/findings.ts'
-import { readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
+import { leadingRecoveryTime, lostDataIn, resultOn } from '../acceptance/objectives.ts'
+import { countingIn, readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
 import { openIssuesIn, acceptanceDecisionOf } from '../acceptance/decision.ts'
 import type { Glossary } from '../glossary.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
@@ -35,7 +36,10 @@ export class RunEnd {
 
   change(words: ReportWording): EndChange {
     const parts = this.#parts
-    const { decision, findings, scope } = acceptanceDecisionOf(testedIn(parts), parts, openIssuesIn(parts, {}))
+    const tested = testedIn(parts)
+    const counting = countingIn(tested).map(({ scenario }) => scenario)
+    const shown = leadingRecoveryTime(counting)
+    const { decision, findings, scope } = acceptanceDecisionOf(tested, parts, openIssuesIn(parts, {}))
     const { passed, failed, undecided, notChecked } = scope
     return {
       of: 'end',
@@ -43,7 +47,13 @@ export class RunEnd {
       decision,
       vetoed: findings.some(({ severity }) => severity === 'blocking'),
       checks: { passed, failed, undecided, notChecked: notChecked.length },
-      reasons: findings.map(finding => findingLine(finding, words)),
+      // A cause may quote a command or an exit code, which mean nothing to an audience.
+      reasons: findings.map(({ shortfall, ...finding }) =>
+        findingLine({ ...finding, shortfall: shortfall && { ...shortfall, causes: [] } }, words),
+      ),
+      outage: shown && { ms: shown.outage.ms, limitMs: shown.outage.boundMs, result: shown.result },
+      data: lostDataIn(counting),
+      splitBrain: resultOn('split brain', counting),
       scenarios: this.run.scenarios.map(({ title, verdict, why }) => ({ title, ending: verdict, why })),
     }
   }

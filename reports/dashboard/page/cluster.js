@@ -172,7 +172,7 @@ function links(lines) {
     ...lines.map(({ from, to, cut }) =>
       svg('path', {
         d: to === undefined ? `M${from} 0 V5` : `M${from} 0 C${from} 6 ${to} 4 ${to} 10`,
-        class: cut || to === undefined ? 'cut' : 'whole',
+        class: cut ? 'cut' : to === undefined ? 'unknown' : 'whole',
       }),
     ),
   )

@@ -7,8 +7,9 @@ import { drawControls, listenToControls } from './controls.js'
 import { byId, write } from './dom.js'
 import { drawEvidence } from './evidence.js'
 import { drawMade, drawOutage } from './figures.js'
+import { drawKeyResults } from './key-results.js'
 import { drawNotes } from './notes.js'
-import { drawResult } from './result.js'
+import { drawResult, showAllResults } from './result.js'
 import { drawStory } from './story.js'
 import { Tape } from './tape.js'
 import { say, sayClock, sayDate, speak } from './words.js'
@@ -47,6 +48,12 @@ void follow(
   (state, why) => {
     // Without a connection the current state is unknown, so stop the clock.
     if (state === 'lost' && page.clock.lasts) page.clock.hear({ t: page.clock.nowT, lasts: false })
+    if (state === 'refused' && drawing === 0) {
+      // Nothing else can be shown, so the reason takes the place of the headline.
+      document.body.classList.add('refused')
+      write(byId('sentence'), why ?? '')
+      return
+    }
     write(
       byId('link'),
       state === 'connected' || page.tape.at(Infinity).end ? '' : state === 'lost' ? say('no-connection') : (why ?? ''),
@@ -72,6 +79,7 @@ function draw() {
   write(byId('clock'), sayClock(moment.nowT))
   drawStory(moment)
   drawResult(moment)
+  drawKeyResults(byId('key-results'), moment, end => showAllResults(end, moment.verdicts))
   drawCluster(byId('cluster'), moment)
   drawOutage(moment)
   drawNotes(byId('notes'), moment)

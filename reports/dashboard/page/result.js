@@ -1,7 +1,8 @@
 // @ts-check
-// Draws the result of each check after a scenario has ended, failures first.
+// Lists the result of each check, failures first: between two scenarios, and on request on the last screen.
+import { open } from './dialogs.js'
 import { byId, element, redraw } from './dom.js'
-import { endings } from './story.js'
+import { endings, markOf } from './story.js'
 import { say } from './words.js'
 
 /** @import { Moment } from './tape.js' */
@@ -9,22 +10,21 @@ import { say } from './words.js'
 /** @param {Moment} moment */
 export function drawResult({ scenario, verdicts, end }) {
   const place = byId('result')
-  const several = end !== undefined && end.scenarios.length > 1
-  place.hidden = !several && (scenario?.phase !== 'end' || verdicts.length === 0)
+  place.hidden = end !== undefined || scenario?.phase !== 'end' || verdicts.length === 0
   byId('cluster').hidden = !place.hidden
-  if (place.hidden) return
-  const isNew = redraw(place, [verdicts, several && end], () =>
-    several
-      ? [
-          list(
-            end.scenarios.map(({ title, ending, why }) =>
-              line(ending, title, ending === 'pass' ? '' : ending === 'fail' ? why : `${say(endings[ending])}: ${why}`),
-            ),
-          ),
-        ]
-      : checkLists(verdicts),
+  if (!place.hidden && redraw(place, verdicts, () => checkLists(verdicts))) fit(place)
+}
+
+/**
+ * The scenarios if there are several, otherwise the checks.
+ * @param {import('../change.ts').EndChange} end @param {Moment['verdicts']} verdicts
+ */
+export function showAllResults({ scenarios }, verdicts) {
+  const lines = scenarios.map(({ title, ending, why }) =>
+    line(ending, title, ending === 'pass' ? '' : ending === 'fail' ? why : `${say(endings[ending])}: ${why}`),
   )
-  if (isNew) fit(place)
+  const lists = lines.length > 1 || verdicts.length === 0 ? [list(lines)] : checkLists(verdicts)
+  open(say('all-results'), element('div.results', ...lists))
 }
 
 /** Picks the largest font size at which everything fits, down to a readable minimum. @param {HTMLElement} place */
@@ -61,10 +61,9 @@ const list = lines => element('ul', ...lines)
 
 /** @param {string} kind @param {string} text @param {string} [why] */
 function line(kind, text, why = '') {
-  const mark = kind === 'pass' ? '✓' : kind === 'fail' || kind === 'unhealed' ? '✗' : '?'
   const item = element(
     `li.${kind}`,
-    element('b.mark', mark),
+    element('b.mark', markOf(kind)),
     element('div', element('p', text), why === '' ? undefined : element('p.why', why)),
   )
   if (why !== '') item.classList.add('told')

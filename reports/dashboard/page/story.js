@@ -145,6 +145,11 @@ export const endings = /** @type {const} */ ({
   interrupted: 'stopped-before-its-end',
 })
 
+/** @param {string} result */
+export function markOf(result) {
+  return result === 'pass' ? '✓' : result === 'fail' || result === 'unhealed' ? '✗' : '?'
+}
+
 const decisions = /** @type {const} */ ({
   accepted: { word: 'accepted', mood: 'pass' },
   'accepted with reservations': { word: 'accepted-with-reservations', mood: 'unknown' },

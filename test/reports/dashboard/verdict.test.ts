@@ -4,12 +4,15 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { historyLine, type HistoryEvent, type Severity } from '../../../harness/history/history.ts'
 import { outageNow } from '../../../reports/dashboard/page/figures.js'
+import { keyResults } from '../../../reports/dashboard/page/key-results.js'
 import { sayGoLive } from '../../../reports/dashboard/page/story.js'
 import { Tape } from '../../../reports/dashboard/page/tape.js'
 import { speak } from '../../../reports/dashboard/page/words.js'
 import { phrases } from '../../../reports/dashboard/phrases.ts'
 import { ChangeBuilder } from '../../../reports/dashboard/change-builder.ts'
 import type { RunFile } from '../../../reports/run-file.ts'
+import { glossary as realGlossary } from '../../../app/run/glossary.ts'
+import { recordRun, type Happened } from '../verdict/runs.ts'
 import { replayed } from './dashboard.ts'
 import { begin, ended, glossary, run, temporaryFolder, verdict } from '../literal.ts'
 
@@ -44,6 +47,20 @@ test.each<[RunFile['verdict'], Parameters<typeof recorded>[1], Severity | undefi
   const remarks = severity ? [{ type: 'remark', who: 'Ann', text: 'slow', severity } as const] : []
   const moment = (await replayed(recorded(ending, more), glossary, remarks)).at(Infinity)
   expect(moment.end && sayGoLive(moment.end, moment)).toBe(headline)
+})
+
+test.each<[Happened, string, string]>([
+  [{}, 'pass', 'none'],
+  [{ found: [17] }, 'fail', 'yes'],
+  [{ found: null }, 'unknown', 'inconclusive'],
+  [{ sparse: true }, 'none', 'not checked'],
+])('the last screen after %j has three results, and only a proven one is green', async (happened, result, value) => {
+  const { end } = (await replayed(recordRun(happened), realGlossary())).at(Infinity)
+  expect(end && keyResults(end)).toMatchObject([
+    { name: 'outage', value: '4.0 s', more: happened.sparse ? 'no limit set' : 'limit 30 s' },
+    { name: 'data loss', value, result },
+    { value: 'not checked', result: 'none' },
+  ])
 })
 
 test('a verdict has the short name of its check, and the header says what kind of cluster it is', async () => {
