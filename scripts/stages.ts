@@ -39,18 +39,22 @@ const run = $({
   quiet: true,
 })
 
-/** Runs a script of package.json. At the end it prints the stages' durations, and the test counts that CI reads. */
-export async function script(work: () => Promise<{ code: number; counts?: Counts }>): Promise<void> {
-  const { code, counts } = await work().catch((error: unknown) => {
+/**
+ * Runs a script of package.json. At the end it prints the stages' durations, the test counts that CI reads, and `next`,
+ * what the user can do now.
+ */
+export async function script(work: () => Promise<{ code: number; counts?: Counts; next?: string }>): Promise<void> {
+  const { code, counts, next } = await work().catch((error: unknown) => {
     if (!(error instanceof Interrupted)) throw error
     say(`\n${error.message}`)
-    return { code: 130, counts: undefined }
+    return { code: 130, counts: undefined, next: undefined }
   })
   say(`\n${times()}`)
   if (counts) {
     say('')
     process.stdout.write(`${summary(counts)}\n`)
   }
+  if (next !== undefined) say(`\n${next}`)
   process.exitCode = code
 }
 
