@@ -1,5 +1,5 @@
-// `npm run pictures`: draws the README's pictures from the recorded run that is kept in scripts/pictures.
-// `npm run pictures -- RUN` first replaces that recording with the run in the folder RUN.
+// `npm run pictures`: draws the pictures in docs/images from the recorded runs that are kept in scripts/pictures.
+// `npm run pictures -- RUN [FAILED_RUN]` first replaces those recordings with the runs in these folders.
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,16 +7,20 @@ import { chromium } from 'playwright-core'
 import { findBrowser } from '../harness/access/browser.ts'
 import { dashboardAnimation } from './pictures/dashboard.ts'
 import { keepRecording, unpackRecording } from './pictures/recording.ts'
-import { timelineStill } from './pictures/timeline.ts'
+import { failureStill, timelineStill } from './pictures/report.ts'
 
 const images = 'docs/images'
-const pictures = { 'dashboard.gif': dashboardAnimation, 'timeline.png': timelineStill }
+const pictures = [
+  ['dashboard.gif', dashboardAnimation, 'failover'],
+  ['timeline.png', timelineStill, 'failover'],
+  ['report.png', failureStill, 'data-loss'],
+] as const
 
-const [newRun] = process.argv.slice(2)
-if (newRun !== undefined) keepRecording(newRun)
+const [newRun, newFailedRun] = process.argv.slice(2)
+if (newRun !== undefined) keepRecording('failover', newRun)
+if (newFailedRun !== undefined) keepRecording('data-loss', newFailedRun)
 
 using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-pictures-'))
-const runDir = unpackRecording(folder.path)
 mkdirSync(images, { recursive: true })
 const executablePath = findBrowser()
 if (!executablePath) throw new Error('The pictures need Chromium. Run `npx haywire doctor --fix`.')
@@ -26,8 +30,8 @@ await using browser = await chromium.launch({
   args: ['--disable-partial-raster', '--disable-gpu', '--disable-background-networking'],
 })
 const context = await browser.newContext({ locale: 'en-US', timezoneId: 'UTC', bypassCSP: true })
-for (const [name, draw] of Object.entries(pictures)) {
-  const picture = await draw(await context.newPage(), runDir)
+for (const [name, draw, recording] of pictures) {
+  const picture = await draw(await context.newPage(), unpackRecording(recording, folder.path))
   writeFileSync(join(images, name), picture)
   process.stdout.write(`${images}/${name}  ${Math.round(picture.length / 1000)} KB\n`)
 }

@@ -42,7 +42,7 @@ export function reportCommand(): Command {
     .option('--summary', 'summarize all runs in a folder: verdicts, outage times and recovery times')
     .option(
       '--earlier <folder>',
-      "an earlier run or a folder of runs; report.html shows each scenario's trend, and what differs from its last pass",
+      "an earlier run or a folder of runs; report.html shows each scenario's trend and what differs from its last pass",
     )
     .option(
       '--known <check=ticket>',

@@ -6,6 +6,7 @@ import { reportOf, type Glossary } from '../model.ts'
 import { isRunFolder, type RunFile } from '../run-file.ts'
 import { openRun } from '../verdict/open-run.ts'
 import { failoversOf, type Failover } from './failovers.ts'
+import { firstOfEachPattern } from './logs/meaning.ts'
 import { landmarksOf } from './logs/pack.ts'
 import { mergedLogsOf, type LogLine } from './logs/read.ts'
 import { rowsDuring } from './timeline-data.ts'
@@ -70,7 +71,7 @@ function passedIn(folder: string, ids: string[], glossary: Glossary): [id: strin
       const baseline = {
         run: report.run,
         startedAt: report.startedAt,
-        lines: [...Map.groupBy(lines, ({ pattern }) => pattern).values()].flatMap(([first]) => first ?? []),
+        lines: firstOfEachPattern(lines),
         landmarks: landmarksOf(scenario),
         failovers: failoversOf(scenario, rowsDuring(scenario, rows), lines),
       }

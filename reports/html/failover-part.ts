@@ -1,30 +1,35 @@
 // Renders the phases of a failover, next to those of a passing run if there is one.
 import { precise } from '../say.ts'
 import { phaseNames, type Failover, type Phase } from './failovers.ts'
+import { timeButton } from './failure-part.ts'
 import { html, type Markup } from './markup.ts'
 import type { PackedScenario } from './pack.ts'
-import { sayMoment } from './words.ts'
 
 /** `fault` is the fault's index in its scenario. */
 export function failoverPart(fault: number, { failovers, baseline }: PackedScenario): Markup | false {
   const [own, usual] = [failovers, baseline?.failovers].map(all => all?.find(failover => failover.fault === fault))
   if (!own)
-    return (
-      usual !== undefined &&
-      html`<p class="failover"><mark>No failover. In the passing run, this fault caused one of ${precise(lengthOf(usual.phases))}.</mark></p>`
-    )
-  const compared = (ms: number, phases: Phase[] | undefined): Markup | false =>
-    baseline !== undefined && html`<td class="nowrap" data-label="Passing run">${comparison(ms, phases)}</td>`
-  const totalMs = lengthOf(own.phases)
-  return html`<div class="failover">${phaseBar(own)}<div class="scroll"><table class="stack">
-<thead><tr><th>Failover to ${own.node}</th><th class="number">Took</th>${baseline && html`<th>Passing run</th>`}<th>Ended when</th></tr></thead><tbody>
-${own.phases.map(
-  ({ kind, from, to, until }) =>
-    html`<tr><td class="nowrap"><span class="swatch ${kind}"></span>${phaseNames[kind]}</td><td class="number" data-label="Took">${precise(to - from)}</td>${compared(to - from, usual && sameAs(kind, usual))}
-<td><button type="button" data-at="${to}">${sayMoment(to)}</button> ${until}</td></tr>`,
-)}
-${own.phases.length > 1 && html`<tr><td><b>Total</b></td><td class="number" data-label="Took"><b>${precise(totalMs)}</b></td>${compared(totalMs, usual?.phases)}<td></td></tr>`}</tbody></table></div>
-${baseline && !usual && html`<p><mark>In the passing run, this fault caused no failover.</mark></p>`}</div>`
+    return usual !== undefined && note(`No failover. In the passing run it took ${precise(lengthOf(usual.phases))}.`)
+  const row = (name: Markup, phases: Phase[], before: Phase[] | undefined, until?: Markup): Markup =>
+    html`<tr><td class="nowrap">${name}</td><td class="number" data-label="Took">${precise(lengthOf(phases))}</td>
+${baseline && html`<td class="nowrap" data-label="Passing run">${comparison(lengthOf(phases), before)}</td>`}
+<td>${until}</td></tr>`
+  const rows = own.phases.map(phase =>
+    row(
+      html`<span class="swatch ${phase.kind}"></span>${phaseNames[phase.kind]}`,
+      [phase],
+      usual && sameAs(phase.kind, usual),
+      html`${timeButton(phase.to)} ${phase.until}`,
+    ),
+  )
+  return html`<div class="failover">${phaseBar(own)}<div class="scroll"><table class="stack"><thead><tr>
+<th>Failover to ${own.node}</th><th class="number">Took</th>${baseline && html`<th>Passing run</th>`}<th>Ended</th>
+</tr></thead><tbody>${rows}${rows.length > 1 && row(html`<b>Total</b>`, own.phases, usual?.phases)}</tbody></table>
+</div></div>${baseline && !usual && note('In the passing run, this fault caused no failover.')}`
+}
+
+function note(text: string): Markup {
+  return html`<p class="failover"><mark>${text}</mark></p>`
 }
 
 function lengthOf(phases: Phase[]): number {
@@ -43,12 +48,14 @@ function comparison(ms: number, usual: Phase[] = []): Markup | string {
   const usualMs = lengthOf(usual)
   const [shorter, longer] = [Math.min(ms, usualMs), Math.max(ms, usualMs)]
   const differs = longer - shorter >= marked.ms && longer >= shorter * marked.factor
-  return html`${precise(usualMs)}${differs && html` <mark>now ${precise(longer - shorter)} ${ms > usualMs ? 'slower' : 'faster'}</mark>`}`
+  const change = `now ${precise(longer - shorter)} ${ms > usualMs ? 'slower' : 'faster'}`
+  return html`${precise(usualMs)}${differs && html` <mark>${change}</mark>`}`
 }
 
 function phaseBar({ phases }: Failover): Markup {
   const start = phases[0]?.from ?? 0
-  return html`<svg viewBox="0 0 ${Math.ceil(lengthOf(phases)) || 1} 1" preserveAspectRatio="none" aria-hidden="true">${phases.map(
+  const width = Math.ceil(lengthOf(phases)) || 1
+  return html`<svg viewBox="0 0 ${width} 1" preserveAspectRatio="none" aria-hidden="true">${phases.map(
     ({ kind, from, to }) =>
       html`<rect class="${kind}" x="${Math.round(from - start)}" width="${Math.round(to - from)}" height="1"/>`,
   )}</svg>`

@@ -2,14 +2,11 @@
 import type { Reason, ScenarioReport } from '../model.ts'
 import type { FailureMoment, Proof } from './failures.ts'
 import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
+import type { Lead } from './logs/leads.ts'
 import { html, Markup } from './markup.ts'
 import { icon, sayMoment } from './words.ts'
 
-export function failureAnchor(number: number, check: string): string {
-  return `s${number}-${check}`
-}
-
-/** A link to a failed check, which also zooms the timeline to it. Nothing if the check did not fail. */
+/** A link to a failed check, which also zooms the timeline to it. Nothing if the check cites no time. */
 export function failureLink(number: number, check: string, failures: FailureMoment[]): Markup | false {
   const moment = failures.find(failure => failure.check === check)
   return (
@@ -31,26 +28,47 @@ export function failurePart({ id, reasons }: ScenarioReport, context: Context): 
   const momentOf = ({ check }: Reason): FailureMoment | undefined => context.failures.find(one => one.check === check)
   const timeOf = (reason: Reason): number => momentOf(reason)?.t ?? Number.MAX_VALUE
   const failed = reasons.filter(({ verdict }) => verdict === 'fail').sort((a, b) => timeOf(a) - timeOf(b))
+  const parts = failed.map((reason, index) => {
+    const { check = '', title, why } = reason
+    const moment = momentOf(reason)
+    const attributes = [
+      moment && html` data-failure="${context.failures.indexOf(moment)}"`,
+      index === 0 && new Markup(' open'),
+    ]
+    return html`<details id="${failureAnchor(context.number, check)}"${attributes}>
+<summary>${icon('fail')} <b>${title}</b> <code>${check}</code>
+${moment && html`<span class="at">at ${sayMoment(moment.t)}</span>`}${knownLabel(knownAs(context.known, id, check))}
+</summary><p>${why}</p>${moment && [leadList(moment.leads), proofTable(moment.proof, context.anchors)]}</details>`
+  })
+  return parts.length > 0 && html`<div class="failures fail">${parts}</div>`
+}
+
+/** A time that moves the timeline's cursor, and the logs with it. */
+export function timeButton(t: number): Markup {
+  return html`<button type="button" data-at="${t}">${(t / 1000).toFixed(3)} s</button>`
+}
+
+function failureAnchor(number: number, check: string): string {
+  return `s${number}-${check}`
+}
+
+function leadList(leads: Lead[]): Markup | false {
+  const items = leads.map(({ t, node, text }) => html`<li>${timeButton(t)} ${node}: <code>${text}</code></li>`)
   return (
-    failed.length > 0 &&
-    html`<div class="failures fail">${failed.map((reason, index) => {
-      const { check = '', title, why } = reason
-      const moment = momentOf(reason)
-      return html`<details id="${failureAnchor(context.number, check)}"${moment && html` data-failure="${context.failures.indexOf(moment)}"`}${new Markup(index === 0 ? ' open' : '')}>
-<summary>${icon('fail')} <b>${title}</b> <code>${check}</code>${moment && html` <span class="at">at ${sayMoment(moment.t)}</span>`}${knownLabel(knownAs(context.known, id, check))}</summary>
-<p>${why}</p>${moment && proofTable(moment.proof, context.anchors)}</details>`
-    })}</div>`
+    leads.length > 0 &&
+    html`<div class="leads">Later log lines that mention discarded or recovered data:<ul>${items}</ul></div>`
   )
 }
 
 function proofTable(proof: Proof[], anchors: Map<string, string>): Markup | false {
+  const rows = proof.map(({ t, source, observed, step }) => {
+    const linked = step === undefined ? source : html`<a href="#${anchors.get(step) ?? ''}">${source}</a>`
+    return html`<tr><td class="number">${timeButton(t)}</td><td>${linked}</td><td>${observed}</td></tr>`
+  })
   return (
     proof.length > 0 &&
     html`<details class="proof"><summary>Proof from the history</summary><div class="scroll"><table class="stack">
-<thead><tr><th class="number">At</th><th>Source</th><th>Observed</th></tr></thead><tbody>
-${proof.map(
-  ({ t, source, observed, step }) =>
-    html`<tr><td class="number"><button type="button" data-at="${t}">${(t / 1000).toFixed(3)} s</button></td><td>${step === undefined ? source : html`<a href="#${anchors.get(step) ?? ''}">${source}</a>`}</td><td>${observed}</td></tr>`,
-)}</tbody></table></div></details>`
+<thead><tr><th class="number">At</th><th>Source</th><th>Observed</th></tr></thead>
+<tbody>${rows}</tbody></table></div></details>`
   )
 }

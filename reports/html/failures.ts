@@ -3,6 +3,8 @@ import type { History, HistoryEvent, OpEvent, SampleEvent } from '../../harness/
 import type { Row } from '../lanes.ts'
 import type { ScenarioReport } from '../model.ts'
 import { count, precise } from '../say.ts'
+import { leadsAfter, type Lead } from './logs/leads.ts'
+import type { LogLine } from './logs/read.ts'
 import { shortened } from './words.ts'
 
 export interface FailureMoment {
@@ -13,6 +15,8 @@ export interface FailureMoment {
   from: number
   to: number
   proof: Proof[]
+  /** for lost writes: log lines about discarded or recovered data */
+  leads: Lead[]
 }
 
 export interface Proof {
@@ -29,6 +33,7 @@ interface Recorded {
   rows: Row[]
   /** the acknowledgements of the writes that were lost, in order of time */
   lost: OpEvent[]
+  lines: LogLine[]
 }
 
 /** In order of time. A check that cites no time has no moment. */
@@ -39,7 +44,8 @@ export function failuresOf(scenario: ScenarioReport, recorded: Recorded): Failur
       const lastLost = lastOfFirstLoss(recorded.lost, at)
       const t = Math.min(Math.max(lastLost ?? Math.min(...at), scenario.from), scenario.to)
       const cited = lastLost === undefined ? at : [...at, lastLost]
-      return { check: name, title, t, ...periodAround(t, at, scenario), proof: proofAt(cited, recorded) }
+      const leads = lastLost === undefined ? [] : leadsAfter(t, recorded.lines)
+      return { check: name, title, t, ...periodAround(t, at, scenario), proof: proofAt(cited, recorded), leads }
     })
     .sort((a, b) => a.t - b.t)
 }

@@ -20,6 +20,6 @@ export function knownAs(known: KnownFailure[], scenario: string, check: string |
 export function knownLabel(known: KnownFailure | undefined): Markup | false {
   if (!known) return false
   const { ticket } = known
-  const isLink = /^https?:\/\/\S+$/i.test(ticket)
-  return html` <span class="known">Known: ${isLink ? html`<a href="${ticket}" rel="noreferrer">${ticket}</a>` : ticket}</span>`
+  const shown = /^https?:\/\/\S+$/i.test(ticket) ? html`<a href="${ticket}" rel="noreferrer">${ticket}</a>` : ticket
+  return html` <span class="known">Known: ${shown}</span>`
 }

@@ -59,13 +59,14 @@ export function overviewSection(scenarios: ListedScenario[], known: KnownFailure
   const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''}`)
   const things = [...new Set(scenarios.flatMap(({ made }) => made.map(({ thing }) => thing)))]
   const columns = { things, requirements: scenarios.some(({ verified }) => verified !== '') }
+  const figures = [...things.map(thing => `${thing}s lost`), ...(columns.requirements ? ['Requirements verified'] : [])]
+  const bodies = [...groups.values()].map(group => {
+    const heading = group[0] && headingRow(group[0], group.length, 3 + figures.length)
+    return html`<tbody>${heading}${group.map(entry => scenarioRow(entry, columns, known))}</tbody>`
+  })
   return html`<section class="card overview" id="scenarios"><h2>Scenarios</h2><div class="scroll"><table class="stack">
-<thead><tr><th>Verdict</th><th>Scenario</th><th>Outage</th>${things.map(thing => html`<th class="number">${thing}s lost</th>`)}${columns.requirements && html`<th class="number">Requirements verified</th>`}</tr></thead>
-${[...groups.values()].map(
-  group =>
-    html`<tbody>${group.slice(0, 1).map(first => headingRow(first, group.length, 3 + things.length + Number(columns.requirements)))}
-${group.map(entry => scenarioRow(entry, columns, known))}</tbody>`,
-)}</table></div></section>`
+<thead><tr><th>Verdict</th><th>Scenario</th><th>Outage</th>${figures.map(name => html`<th class="number">${name}</th>`)}
+</tr></thead>${bodies}</table></div></section>`
 }
 
 interface Entry {
@@ -90,10 +91,11 @@ function causeOf({ id, ending, reasons }: ListedScenario, known: KnownFailure[])
 
 function headingRow({ scenario: { ending }, cause, isKnown }: Entry, size: number, columns: number): Markup {
   const heading = [isKnown ? 'Known failure' : endingWords[ending], cause?.title ?? cause?.check].filter(Boolean)
-  return html`<tr class="group ${ending}"><th colspan="${columns}" scope="rowgroup">${icon(ending)} ${heading.join(': ')} <span class="muted">${count(size, 'scenario')}</span></th></tr>`
+  return html`<tr class="group ${ending}"><th colspan="${columns}" scope="rowgroup">
+${icon(ending)} ${heading.join(': ')} <span class="muted">${count(size, 'scenario')}</span></th></tr>`
 }
 
-const reasonCharacters = 240
+const reasonCharacters = 180
 
 function scenarioRow(
   { scenario, cause }: Entry,
@@ -104,11 +106,12 @@ function scenarioRow(
   const label = ({ verdict, check }: Reason): Markup | false =>
     verdict === 'fail' && knownLabel(knownAs(known, id, check))
   const others = reasons.filter(reason => reason !== cause && reason.verdict !== 'unknown')
+  const said = (reason: Reason): string => shortened(inShort(reason), reasonCharacters)
   return html`<tr class="${ending}">
 <td>${word(ending, endingWords[ending])}</td>
 <td><a href="${href}">${title}</a> <small>${id}</small>
-${cause && html`<p>${shortened(inShort(cause), reasonCharacters)}${label(cause)}</p>`}
-${others.map(reason => html`<p class="muted">Also: ${reason.title ?? reason.check ?? shortened(inShort(reason), reasonCharacters)}${label(reason)}</p>`)}</td>
+${cause && html`<p>${said(cause)}${label(cause)}</p>`}
+${others.map(reason => html`<p class="muted">Also: ${reason.title ?? said(reason)}${label(reason)}</p>`)}</td>
 <td class="nowrap" data-label="Outage">${longestOf(outages)}</td>
 ${columns.things.map(thing => {
   const tally = made.find(one => one.thing === thing)
@@ -119,8 +122,6 @@ ${columns.requirements && html`<td class="number" data-label="Requirements verif
 
 function longestOf(outages: RecordedOutage[]): Markup | undefined {
   const [longest] = outages.toSorted((a, b) => b.ms - a.ms)
-  return (
-    longest &&
-    html`${sayOutage(longest.ms, longest.errorMs)}${outages.length > 1 && html`<small>the longest of ${outages.length}</small>`}`
-  )
+  const ofHowMany = outages.length > 1 && html`<small>the longest of ${outages.length}</small>`
+  return longest && html`${sayOutage(longest.ms, longest.errorMs)}${ofHowMany}`
 }

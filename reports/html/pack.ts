@@ -33,7 +33,7 @@ export function packScenario(scenario: ScenarioReport, source: Source): PackedSc
   const rows = rowsDuring(scenario, around)
   const lost = lostWritesIn(events, scenario, run)
   const logs = mergedLogsOf(scenario, { events, run, exhibits })
-  const failures = failuresOf(scenario, { events, rows, lost })
+  const failures = failuresOf(scenario, { events, rows, lost, lines: logs.lines })
   const failovers = failoversOf(scenario, rows, logs.lines)
   return {
     timeline: timelineOf(scenario, { run, events, rows, lost, failures, failovers }),

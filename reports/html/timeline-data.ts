@@ -25,6 +25,8 @@ export interface TimelineData extends Period {
   failures: Pick<FailureMoment, 't' | 'title' | 'from' | 'to'>[]
   /** the phases of all failovers */
   phases: PackedStretch[]
+  /** by the style of each of those phases */
+  phaseNames: Record<string, string>
 }
 
 export type PackedStretch = [from: number, to: number, style: string, text: string]
@@ -78,12 +80,13 @@ export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData
   const nodes = run.target.nodes.map(({ name }) => name)
   const ops = events.filter(event => event.type === 'op')
   const lost = new Set(drawn.lost)
+  const phases = failovers.flatMap(failover => failover.phases)
   const kinds = [
     ...run.presentation.allWrites.map(({ create, thing }) => ({
       things: `${thing}s`,
       own: ops.filter(({ f, key }) => f === create && key === undefined),
     })),
-    { things: 'register operations', own: ops.filter(({ key }) => key !== undefined) },
+    { things: 'register ops', own: ops.filter(({ key }) => key !== undefined) },
   ]
   return {
     startUtc: run.startedAt,
@@ -92,9 +95,13 @@ export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData
     clients: kinds.flatMap(({ things, own }) => packedOperations(things, own, lost) ?? []),
     ...eventsOf(scenario, rows),
     failures: failures.map(({ t, title, from, to }) => ({ t, title, from, to })),
-    phases: failovers
-      .flatMap(({ phases }) => phases)
-      .map(({ kind, from, to }) => [round(from), round(to), kind, `${phaseNames[kind]} ${precise(to - from)}`]),
+    phaseNames: Object.fromEntries(phases.map(({ kind }) => [kind, phaseNames[kind].toLowerCase()])),
+    phases: phases.map(({ kind, from, to }) => [
+      round(from),
+      round(to),
+      kind,
+      `${phaseNames[kind]} ${precise(to - from)}`,
+    ]),
   }
 }
 

@@ -1,35 +1,60 @@
 // Renders a scenario's timeline with its logs beside it, and the data that the page's script draws them from.
 import type { ScenarioReport } from '../model.ts'
 import { precise } from '../say.ts'
-import type { PackedLogs, ShownLine } from './logs/pack.ts'
+import type { PackedLogs } from './logs/pack.ts'
 import { dataBlock, html, type Markup } from './markup.ts'
 import type { PackedScenario } from './pack.ts'
+import type { TimelineData } from './timeline-data.ts'
 import { sayDate, shortened } from './words.ts'
 
 export function timelineFigure({ title }: ScenarioReport, number: number, packed: PackedScenario): Markup {
   const { timeline, logs } = packed
-  const { outages, failures } = timeline
   const hasLogs = logs.nodes.length > 0
-  return html`<figure data-timeline="${number}" class="${hasLogs && 'with-logs'}"><div class="chart"><div class="tools"><h3>Timeline</h3>
-<button type="button" data-do="all">All</button>${failures.length > 0 && html`<button type="button" data-do="failure">First failure</button>`}${outages.map(({ from, to }, index) => html`<button type="button" data-do="outage" data-index="${index}">Outage ${outages.length > 1 && index + 1} (${precise(to - from)})</button>`)}
-<button type="button" data-do="in" aria-label="Zoom in">+</button><button type="button" data-do="out" aria-label="Zoom out">−</button><button type="button" data-do="left" aria-label="Earlier">‹</button><button type="button" data-do="right" aria-label="Later">›</button><span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
-<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom, n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
+  return html`<figure data-timeline="${number}" class="${hasLogs && 'with-logs'}">
+<div class="chart"><div class="tools"><h3>Timeline</h3>${zoomButtons(timeline)}
+<span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
+<canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom,
+n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
 <ul class="legend"></ul></div>
-${hasLogs && logPane(number, packed)}
+${hasLogs && logPane(number, logs)}
 <dl class="readout" aria-live="polite"></dl>
 <figcaption class="muted">${captionOf(packed).join(' ')}</figcaption>
 ${dataBlock(`timeline-${number}`, timeline)}
-<noscript><p class="muted">The timeline and the logs need JavaScript. The rest of the report gives the results as text.</p></noscript></figure>
-${excerptPart(logs)}`
+<noscript><p class="muted">The timeline and the logs need JavaScript. The results below are text.</p></noscript>
+</figure>${excerptPart(logs)}`
 }
 
-function logPane(number: number, { logs: { nodes, compared, entries } }: PackedScenario): Markup {
+/** Of more outages, only the longest get a button. */
+const mostButtons = 6
+
+function zoomButtons({ outages, failures }: TimelineData): Markup {
+  const longest = outages.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, mostButtons)
+  const toOutages = outages.map((outage, index) => {
+    const { from, to } = outage
+    const name = `Outage${outages.length > 1 ? ` ${index + 1}` : ''} (${precise(to - from)})`
+    const button = html`<button type="button" data-do="outage" data-index="${index}">${name}</button>`
+    return longest.includes(outage) && button
+  })
+  return html`<button type="button" data-do="all">All</button>
+${failures.length > 0 && html`<button type="button" data-do="failure">First failure</button>`}${toOutages}
+<button type="button" data-do="in" aria-label="Zoom in">+</button>
+<button type="button" data-do="out" aria-label="Zoom out">−</button>
+<button type="button" data-do="left" aria-label="Earlier">‹</button>
+<button type="button" data-do="right" aria-label="Later">›</button>`
+}
+
+function logPane(number: number, { nodes, compared, entries }: PackedLogs): Markup {
+  const nodeBoxes = nodes.map((node, index) => {
+    const box = html`<input type="checkbox" name="node" value="${node}" checked>`
+    return html`<label class="node node${index % 6}">${box}${node}</label>`
+  })
   return html`<div class="logs"><div class="tools"><h3>Logs</h3>
-<input type="search" name="text" placeholder="Filter by text" aria-label="Filter the logs by text">
-<select name="level" aria-label="Level"><option value="info">All levels</option><option value="warning">Warnings and errors</option><option value="error">Errors</option></select>
+<input type="search" name="text" placeholder="Filter: word !without" aria-label="Filter the logs by text">
+<select name="level" aria-label="Level"><option value="info">All levels</option>
+<option value="warning">Warnings and errors</option><option value="error">Errors</option></select>
 <output class="muted"></output></div>
-<div class="tools">${nodes.map((node, index) => html`<label class="node node${index % 6}"><input type="checkbox" name="node" value="${node}" checked>${node}</label>`)}
-<label><input type="checkbox" name="fold" checked>Fold repeats</label>${compared && html`<label><input type="checkbox" name="differences">Only differences</label>`}</div>
+<div class="tools">${nodeBoxes}<label><input type="checkbox" name="fold" checked>Fold repeats</label>
+${compared && html`<label><input type="checkbox" name="differences">Only differences</label>`}</div>
 <ol class="lines" tabindex="0" aria-label="Log lines"></ol>
 ${dataBlock(`logs-${number}`, entries)}</div>`
 }
@@ -37,7 +62,7 @@ ${dataBlock(`logs-${number}`, entries)}</div>`
 function captionOf({ logs: { nodes, notes, compared }, baseline }: PackedScenario): string[] {
   const passing = baseline && `Compared with the passing run ${baseline.run} of ${sayDate(baseline.startedAt)}.`
   const marks = compared
-    ? 'It has no line like those marked “new”. Only it has those marked “missing”.'
+    ? 'Lines marked “new” occur only in this run, and lines marked “missing” only in the passing run.'
     : 'Logs were not compared, because one of the runs has none.'
   return [
     ...(passing ? [passing, marks] : []),
@@ -52,10 +77,9 @@ const printedCharacters = 400
 
 /** Paper cannot scroll, so it gets the lines at the first failure instead of the pane. */
 function excerptPart({ excerpt }: PackedLogs): Markup | false {
-  const printed = ({ t, node, program, text, differs }: ShownLine): string =>
-    `${(t / 1000).toFixed(3)} ${node} ${differs ? `[${differs}] ` : ''}${program}: ${shortened(text, printedCharacters)}`
-  return (
-    excerpt.length > 0 &&
-    html`<div class="excerpt"><h3>Log lines nearest to the first failure</h3>${excerpt.map(line => html`<p>${printed(line)}</p>`)}</div>`
-  )
+  const lines = excerpt.map(({ t, node, program, text, differs }) => {
+    const message = `${differs ? `[${differs}] ` : ''}${program}: ${shortened(text, printedCharacters)}`
+    return html`<p>${(t / 1000).toFixed(3)} ${node} ${message}</p>`
+  })
+  return lines.length > 0 && html`<div class="excerpt"><h3>Log lines nearest to the first failure</h3>${lines}</div>`
 }

@@ -41,6 +41,10 @@ export function patternMaker(nodes: string[]): (program: string, text: string) =
       .slice(0, comparedCharacters)
 }
 
+export function firstOfEachPattern<Line extends { pattern: string }>(lines: Line[]): Line[] {
+  return [...Map.groupBy(lines, ({ pattern }) => pattern).values()].flatMap(([first]) => first ?? [])
+}
+
 function anyOf(...patterns: RegExp[]): RegExp {
   return new RegExp(patterns.map(({ source }) => source).join('|'))
 }

@@ -22,11 +22,14 @@ export const results = [
 /** @param {Pen} context @param {{ y: number, height: number }} lane @param {Plot} plot @param {Scenario} scenario */
 export function shadeFaults(context, { y, height }, { xOf }, { faults, to }) {
   context.fillStyle = colour('fault-shade')
-  for (const { requested, proven = requested, healed = to } of faults)
-    if (proven !== undefined) context.fillRect(xOf(proven), y, xOf(healed) - xOf(proven), height)
+  // One path, so that faults that overlap are no darker than one.
+  context.beginPath()
+  for (const { proven, healed = to } of faults)
+    if (proven !== undefined) context.rect(xOf(proven), y, xOf(healed) - xOf(proven), height)
+  context.fill()
 }
 
-/** How many operations ended with each result in the period. @param {Operations} ops @param {number} from @param {number} to */
+/** Counts the operations by their result. @param {Operations} ops @param {number} from @param {number} to */
 export function resultsBetween({ t, result }, from, to) {
   const counts = results.map(() => 0)
   for (const code of result.subarray(lowerBound(t, from), lowerBound(t, to))) counts[code] = (counts[code] ?? 0) + 1
@@ -63,7 +66,7 @@ export function drawThroughput(context, { ops, y, height }, plot) {
 /** The logarithmic scale, in ms. */
 const latencies = { least: 1, most: 60_000 }
 
-/** One dot for each operation, at the time when it was sent. @param {Pen} context @param {ClientLane} lane @param {Plot} plot */
+/** One dot for each operation, where it was sent. @param {Pen} context @param {ClientLane} lane @param {Plot} plot */
 export function drawLatency(context, { ops, y, height }, plot) {
   const { least, most } = latencies
   const yOf = (/** @type {number} */ ms) =>

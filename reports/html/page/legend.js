@@ -26,7 +26,7 @@ export function drawLegend(list, scenario) {
 }
 
 /** @param {Scenario} scenario @returns {LegendEntry[]} */
-function legendOf({ faults, rows, clients, legend }) {
+function legendOf({ faults, phaseNames, rows, clients, legend }) {
   const used = new Set(rows.flatMap(({ stretches = [] }) => stretches.flatMap(([, , style]) => style.split('+'))))
   const usual = { active: 'active', standby: 'standby', down: 'down' }
   const { marked = 'marked', ...states } = { ...usual, good: 'OK', warning: 'degraded', bad: 'no response', ...legend }
@@ -43,11 +43,17 @@ function legendOf({ faults, rows, clients, legend }) {
   ]
   return [
     ...(faults.length > 0 ? ofFaults : []),
+    ...Object.entries(phaseNames).map(filled),
     ...results.filter((_, code) => clients.some(({ result }) => result.includes(code))),
     ...(rows.some(({ strip }) => strip) ? ofEndpoints : []),
     ...Object.entries(states)
       .filter(([style]) => used.has(style))
-      .map(([style, word]) => ({ word, fill: (/** @type {Pen} */ context) => fillOf(context, style) })),
+      .map(filled),
     ...(used.has('marked') ? [{ word: marked, fill: () => colour('active'), underline: 'ink' }] : []),
   ]
+}
+
+/** @param {[style: string, word: string]} entry @returns {LegendEntry} */
+function filled([style, word]) {
+  return { word, fill: context => fillOf(context, style) }
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The pane beside the timeline: all nodes' log lines between the scenario's own events, filtered and kept at the cursor.
+// The pane beside the timeline: all nodes' log lines and the scenario's own events, filtered and kept at the cursor.
 import { lowerBound, sayClock } from './data.js'
 import { phasesOf } from './readout.js'
 
@@ -134,7 +134,7 @@ function markersOf({ faults, failures, rows, from }) {
         .filter(({ word }) => word === 'requested' || word === 'healed')
         .map(({ word, at }) => marker('fault', at, `${word === 'healed' ? 'Healed' : 'Fault'}: ${fault.title}`)),
     ),
-    ...failures.map(({ t, title }) => marker('failure', t, `Check failed: ${title}`)),
+    ...failures.map(({ t, title }) => marker('failure', t, `Failed check: ${title}`)),
     ...rows.flatMap(({ label, thin, stretches = [] }) =>
       stretches
         .filter(([t, , style], index) => {

@@ -11,7 +11,7 @@ const timelines = new Map()
 /** @type {Set<Element>} */
 const withLogs = new Set()
 
-/** Unpacking takes time, so a report of many scenarios unpacks only those that are looked at. @param {HTMLElement} figure */
+/** Unpacking takes time, so it waits until the scenario is looked at. @param {HTMLElement} figure */
 function timelineIn(figure) {
   const timeline = timelines.get(figure) ?? new Timeline(figure, unpackTimeline(figure.dataset.timeline ?? ''))
   timelines.set(figure, timeline)
@@ -94,8 +94,9 @@ function recolour() {
 }
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', recolour)
 
-/** For print: light theme, the whole scenario, high resolution, and every section expanded. @type {HTMLDetailsElement[]} */
+/** @type {HTMLDetailsElement[]} */
 let folded = []
+// For print: light theme, the whole scenario, high resolution, and every section expanded.
 addEventListener('beforeprint', () => {
   document.documentElement.classList.add('paper')
   recolour()

@@ -10,7 +10,7 @@ function lanesOf({ faults, phases, clients, rows }) {
   return [
     { kind: 'stages', label: 'Stage', height: 20 },
     { kind: 'steps', label: 'Assertions', height: 16 },
-    ...faults.map(fault => ({ kind: 'fault', label: fault.title, height: 20, fault })),
+    ...[...new Set(faults.map(({ title }) => title))].map(label => ({ kind: 'faults', label, height: 20 })),
     ...(phases.length > 0 ? [{ kind: 'band', label: 'Failover', height: 18, stretches: phases }] : []),
     ...clients.flatMap(ops => [
       { kind: 'throughput', label: `${ops.things} per second`, height: 42, shaded: true, ops },
@@ -365,8 +365,13 @@ export class Timeline {
     }
   }
 
-  draw_fault(context, { fault, height }, y) {
-    const { requested, proven, healed, provenHealed } = fault
+  /** Repetitions of a fault share a lane. */
+  draw_faults(context, { label, height }, y) {
+    for (const fault of this.scenario.faults) if (fault.title === label) this.drawFault(context, fault, y, height)
+  }
+
+  drawFault(context, fault, y, height) {
+    const { title, requested, proven, healed, provenHealed } = fault
     const end = provenHealed ?? this.scenario.to
     const bar = (from, to, style) => {
       if (from === undefined || to === undefined) return
@@ -386,9 +391,10 @@ export class Timeline {
       Math.min(this.x(healed ?? end), this.width),
     ]
     if (to - from > 60 && proven !== undefined) {
+      const isLabelCut = this.gutter() > 0 && context.measureText(title).width > this.gutter() - 20
       context.fillStyle = colour('on-dark')
       context.fillText(
-        fit(context, `in effect ${sayMs((healed ?? end) - proven)}`, to - from - 10),
+        fit(context, `${isLabelCut ? `${title}, ` : ''}in effect ${sayMs((healed ?? end) - proven)}`, to - from - 10),
         from + 6,
         y + height / 2 + 0.5,
       )

@@ -20,6 +20,7 @@ test("a split brain is shown from the heal before it, with both nodes' samples a
         { t: 50_000, source: 'a', observed: 'primary' },
         { t: 50_000, source: 'b', observed: 'primary' },
       ],
+      leads: [],
     },
   ])
 })
@@ -30,10 +31,12 @@ test('a data loss is shown at the last write that was lost, and the plot has eve
     { t, type: 'op', id, client: 'c', f: 'write', value, phase },
   ]
   const more = [write(1, 1100, 'kept'), write(2, 6100, 'lost'), write(3, 9900, 'lost'), write(4, 12_100, 'x', 'info')]
-  const { failures, timeline } = packed(literalRun({ failsAt: [6100], more: more.flat() }))
+  const lines = [5000, 45_000, 46_000].flatMap(t => [logLine(t, `rewinding to ${t}`), logLine(t, 'up')])
+  const { failures, timeline } = packed(literalRun({ failsAt: [6100], more: more.flat(), logs: { a: lines } }))
   expect(failures).toMatchObject([
     { t: 9900, proof: [6100, 9900].map(t => ({ t, source: 'c', observed: 'write lost: acknowledged, later lost' })) },
   ])
+  expect(failures[0]?.leads).toEqual([{ t: 45_000, node: 'a', text: 'rewinding to 45000' }])
   const { took, result } = timeline.clients[0] ?? { took: '', result: '' }
   expect([...Buffer.from(result, 'base64')]).toEqual([0, 1, 1, 3])
   expect([...new Uint32Array(Uint8Array.from(Buffer.from(took, 'base64')).buffer)]).toEqual([200, 400, 600, 800])
@@ -103,7 +106,7 @@ test('the list has failures first, by cause, and a known failure hides no new on
     ],
     [{ check: loss, ticket: 'OPS-1' }],
   )
-  const shown = [...String(list).matchAll(/scope="rowgroup">.*?<\/svg> (.*?) <span|<a href="#">(.*?)</g)]
+  const shown = [...String(list).matchAll(/scope="rowgroup">\n.*?<\/svg> (.*?) <span|<a href="#">(.*?)</g)]
   expect(shown.map(([, heading, title]) => heading ?? `  ${title}`)).toEqual([
     'Not healed',
     '  broken',
