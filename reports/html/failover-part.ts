@@ -12,7 +12,7 @@ export function failoverPart(fault: number, { failovers, baseline }: PackedScena
     return usual !== undefined && note(`No failover. In the passing run it took ${precise(lengthOf(usual.phases))}.`)
   const row = (name: Markup, phases: Phase[], before: Phase[] | undefined, until?: Markup): Markup =>
     html`<tr><td class="nowrap">${name}</td><td class="number" data-label="Took">${precise(lengthOf(phases))}</td>
-${baseline && html`<td class="nowrap" data-label="Passing run">${comparison(lengthOf(phases), before)}</td>`}
+${baseline && html`<td data-label="Passing run">${comparison(lengthOf(phases), before)}</td>`}
 <td>${until}</td></tr>`
   const rows = own.phases.map(phase =>
     row(

@@ -86,7 +86,7 @@ function faultPart(fault: FaultReport, { faults, outages, to }: ScenarioReport, 
     : html`${word('unknown', 'Never took effect')}${requested && `, requested at ${sayMoment(requested.t)}`}.`
   const outage = outages.find(({ id }) => id === fault.id)
   const shared = outages.some(({ alsoFaults }) => alsoFaults?.includes(fault.id))
-  return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${fault.what}</span>`}</p></div>
+  return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${withCode(fault.what)}</span>`}</p></div>
 ${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}
 ${failover}
 <details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>

@@ -5,6 +5,7 @@ import type { Row, Stretch } from '../lanes.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { oneLine } from '../redact.ts'
 import { precise, sayOutage } from '../say.ts'
+import { column, durationColumn, timeColumn, type Column } from './columns.ts'
 import { phaseNames, type Failover } from './failovers.ts'
 import type { FailureMoment } from './failures.ts'
 import type { Period } from './logs/passages.ts'
@@ -39,27 +40,24 @@ interface PackedRow {
   stretches?: PackedStretch[]
 }
 
-/** Three columns of equal length, base64 of little-endian numbers. */
+/** Three columns of equal length. */
 interface Strip {
-  /** Uint32, units of 0.1 ms since the run's start */
-  t: string
-  /** Uint16, units of 10 µs; the largest stands for that much or more */
-  took: string
-  /** Uint8, index into `words` */
-  code: string
+  t: Column
+  took: Column
+  /** an index into `words` */
+  code: Column
   /** the first means that it responded */
   words: string[]
 }
 
-/** The completed operations of one kind, in order of their results: columns as in `Strip`. */
+/** The completed operations of one kind, in order of their results. */
 interface PackedOperations {
   things: string
-  /** Uint32, units of 0.1 ms: the time of the result */
-  t: string
-  /** Uint32, units of 0.1 ms */
-  took: string
-  /** Uint8, index into `results` */
-  result: string
+  /** the time of the result */
+  t: Column
+  took: Column
+  /** an index into `results` */
+  result: Column
 }
 
 const results = ['ok', 'lost', 'fail', 'info']
@@ -139,27 +137,24 @@ function styleOf({ style, holder: primary, upstream, marked }: Stretch, nodes: s
   return `${node === undefined ? style : `node${nodes.indexOf(node)}`}${marked ? '+marked' : ''}`
 }
 
-/** Uint32 then lasts for almost five days. */
-const inTenths = (ms: number): number => Math.max(0, Math.round(ms * 10))
+/** Further distinct errors are shown as one. */
+const mostWords = 255
 
 function stripOf(samples: SampleEvent[]): Strip {
-  const t = new Uint32Array(samples.length)
-  const took = new Uint16Array(samples.length)
-  const code = new Uint8Array(samples.length)
   const words = ['responds']
-  samples.forEach((sample, index) => {
-    t[index] = inTenths(sample.t)
-    took[index] = Math.min(65_535, Math.round((sample.tookMs ?? 0) * 100))
-    if (sample.error === undefined) return
-    const word = oneLine(sample.error).slice(0, 60)
+  const codes = samples.map(({ error }) => {
+    if (error === undefined) return 0
+    const word = words.length < mostWords ? oneLine(error).slice(0, 60) : 'no response'
     const known = words.indexOf(word, 1)
-    code[index] = known > 0 ? known : words.length < 255 ? words.push(word) - 1 : 254
+    return known > 0 ? known : words.push(word) - 1
   })
-  return { t: base64(t), took: base64(took), code: base64(code), words }
-}
-
-function base64(column: Uint32Array | Uint16Array | Uint8Array): string {
-  return Buffer.from(column.buffer, column.byteOffset, column.byteLength).toString('base64')
+  return {
+    t: timeColumn(samples.map(({ t }) => t)),
+    // The time of a failure is only its timeout.
+    took: durationColumn(samples.map(({ tookMs = 0, error }) => (error === undefined ? tookMs : 0))),
+    code: column(codes),
+    words,
+  }
 }
 
 function round(t: number): number {
@@ -181,9 +176,9 @@ function packedOperations(things: string, ops: OpEvent[], lost: Set<OpEvent>): P
   if (ended.length === 0) return undefined
   return {
     things,
-    t: base64(Uint32Array.from(ended, ({ t }) => inTenths(t))),
-    took: base64(Uint32Array.from(ended, ({ took }) => inTenths(took))),
-    result: base64(Uint8Array.from(ended, ({ result }) => result)),
+    t: timeColumn(ended.map(({ t }) => t)),
+    took: durationColumn(ended.map(({ took }) => took)),
+    result: column(ended.map(({ result }) => result)),
   }
 }
 

@@ -68,7 +68,7 @@ function captionOf({ logs: { nodes, notes, compared }, baseline }: PackedScenari
     ...(passing ? [passing, marks] : []),
     ...notes,
     ...(nodes.length + notes.length === 0
-      ? ['No logs were collected. That takes a root shell on the nodes, and on a generic cluster also onNodes.logs.']
+      ? ['There are no log lines. To collect them, Haywire needs a root shell, and onNodes.logs on a generic cluster.']
       : []),
   ]
 }

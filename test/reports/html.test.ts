@@ -8,6 +8,7 @@ import type { HistoryEvent } from '../../harness/history/history.ts'
 import { Exhibits } from '../../reports/evidence.ts'
 import { dataBlock, html } from '../../reports/html/markup.ts'
 import { packScenario } from '../../reports/html/pack.ts'
+import { timesOf, unpackColumn } from '../../reports/html/page/data.js'
 import { htmlReport } from '../../reports/html/report.ts'
 import { reportOf } from '../../reports/model.ts'
 import { begin, ended, glossary, judged, report, run, steps, temporaryFolder, verdict } from './literal.ts'
@@ -169,15 +170,14 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
   const [data] = whole.scenarios.map(scenario => packScenario(scenario, source)?.timeline)
   assert(data)
   const samples = events.filter(event => event.type === 'sample' && event.probe === 'vip-tcp')
-  const bytes = (text: string): Buffer => Buffer.from(text, 'base64')
   const packed = data.rows.flatMap(({ label, strip }) =>
     strip
       ? {
           label,
-          t: bytes(strip.t).length / 4,
-          took: bytes(strip.took).length / 2,
-          code: bytes(strip.code).length,
-          failed: bytes(strip.code).filter(byte => byte > 0).length,
+          t: timesOf(strip).t.length,
+          took: timesOf(strip).took.length,
+          code: unpackColumn(strip.code).length,
+          failed: unpackColumn(strip.code).filter(byte => byte > 0).length,
         }
       : [],
   )

@@ -22,7 +22,7 @@ export interface LogLine {
 }
 
 export interface MergedLogs {
-  /** the nodes whose logs were collected */
+  /** the nodes whose logs were collected; empty if there is no line at all */
   nodes: string[]
   /** in order of time */
   lines: LogLine[]
@@ -56,7 +56,7 @@ export function mergedLogsOf(scenario: ScenarioReport, { events, run, exhibits }
   })
   const samples = events.filter((event): event is SampleEvent => event.type === 'sample' && event.probe === 'logs')
   return {
-    nodes: read.map(({ node }) => node),
+    nodes: read.some(({ lines }) => lines.length > 0) ? read.map(({ node }) => node) : [],
     lines: read.flatMap(({ lines }) => lines).sort((a, b) => a.t - b.t),
     notes: [...new Set([...samples.flatMap(gapsIn), ...read.flatMap(({ notes }) => notes)])],
   }
@@ -84,9 +84,9 @@ function entriesIn(file: string): Entry[] {
   })
 }
 
-/** The journal dates its lines. The lines of a plain file were all recorded with one time, and have its path. */
+/** The journal dates its lines. The lines of a plain file were all recorded with one time, with its path and no pid. */
 function dated(all: Entry[], scenario: ScenarioReport, startMs: number): { entries: Entry[]; notes: string[] } {
-  const logs = [...Map.groupBy(all, ({ program }) => (program.startsWith('/') ? program : ''))].map(
+  const logs = [...Map.groupBy(all, ({ program }) => (/^\/.*[^\]]$/.test(program) ? program : ''))].map(
     ([path, entries]) => {
       if (path === '' || entries.some(({ t }) => t !== entries[0]?.t)) return { entries, notes: [] }
       const stamped = datedByStamps(entries, scenario, startMs)

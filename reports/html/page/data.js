@@ -11,25 +11,38 @@
 export function unpackTimeline(number) {
   /** @type {TimelineData} */
   const data = dataIn(`timeline-${number}`)
-  const tenths = (/** @type {string} */ text) => Float64Array.from(new Uint32Array(bytesOf(text).buffer), t => t / 10)
   return {
     ...data,
     rows: data.rows.map(({ strip, ...row }) => ({
       ...row,
-      strip: strip && {
-        words: strip.words,
-        t: tenths(strip.t),
-        took: Float64Array.from(new Uint16Array(bytesOf(strip.took).buffer), took => took / 100),
-        code: bytesOf(strip.code),
-      },
+      strip: strip && { ...timesOf(strip), code: unpackColumn(strip.code), words: strip.words },
     })),
-    clients: data.clients.map(({ things, t, took, result }) => ({
-      things,
-      t: tenths(t),
-      took: tenths(took),
-      result: bytesOf(result),
-    })),
+    clients: data.clients.map(ops => ({ ...timesOf(ops), result: unpackColumn(ops.result), things: ops.things })),
   }
+}
+
+/** Reverses `timeColumn` and `durationColumn` of columns.ts. @param {{ t: string, took: string }} columns */
+export function timesOf({ t, took }) {
+  let tenths = 0
+  return {
+    t: unpackColumn(t).map(distance => (tenths += distance) / 10),
+    took: unpackColumn(took).map(units => units / 100),
+  }
+}
+
+/** @param {string} column */
+export function unpackColumn(column) {
+  const numbers = []
+  let [number, weight] = [0, 1]
+  for (const byte of bytesOf(column)) {
+    number += (byte % 128) * weight
+    weight *= 128
+    if (byte >= 128) continue
+    numbers.push(number)
+    number = 0
+    weight = 1
+  }
+  return Float64Array.from(numbers)
 }
 
 /** @param {string} number @returns {Promise<LogEntry[]>} */

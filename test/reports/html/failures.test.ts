@@ -4,6 +4,7 @@ import { parseKnown, unusedKnown } from '../../../app/cli/report/known.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { baselinesFor } from '../../../reports/html/baseline.ts'
 import { overviewSection, type ListedScenario } from '../../../reports/html/overview.ts'
+import { timesOf, unpackColumn } from '../../../reports/html/page/data.js'
 import { htmlReport } from '../../../reports/html/report.ts'
 import type { Ending } from '../../../reports/run-file.ts'
 import { generic, literalRun, logLine, packed } from './runs.ts'
@@ -37,9 +38,12 @@ test('a data loss is shown at the last write that was lost, and the plot has eve
     { t: 9900, proof: [6100, 9900].map(t => ({ t, source: 'c', observed: 'write lost: acknowledged, later lost' })) },
   ])
   expect(failures[0]?.leads).toEqual([{ t: 45_000, node: 'a', text: 'rewinding to 45000' }])
-  const { took, result } = timeline.clients[0] ?? { took: '', result: '' }
-  expect([...Buffer.from(result, 'base64')]).toEqual([0, 1, 1, 3])
-  expect([...new Uint32Array(Uint8Array.from(Buffer.from(took, 'base64')).buffer)]).toEqual([200, 400, 600, 800])
+  const plotted = timeline.clients.map(ops => [timesOf(ops).t, timesOf(ops).took, unpackColumn(ops.result)])
+  expect(plotted.flat().map(numbers => [...numbers])).toEqual([
+    [1100, 6100, 9900, 12_100],
+    [20, 40, 60, 80],
+    [0, 1, 1, 3],
+  ])
 })
 
 const served = { kind: 'first-request', from: 15_000, to: 16_000, until: 'clients were served again' }
