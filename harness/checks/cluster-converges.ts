@@ -7,6 +7,7 @@ import { faultFreePeriods, ended, faultsOf, isUnsettled, sinceFault } from './an
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
 import { atTime, limitOf, listed, margin, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { during } from './analysis/sorted.ts'
 import { watchOf } from './analysis/watch.ts'
 
 export interface ConvergenceFacts<T> {
@@ -173,13 +174,8 @@ function judgeFaultFreePeriods<T>(view: ScenarioView, facts: ConvergenceFacts<T>
     .filter(sample => !isOvertaken(view, sample))
     .sort((a, b) => a.t - b.t)
   return healedIn(view, nodes).map(calm => {
-    const unheard = [...nodes.keys()].filter(
-      node =>
-        !own.some(
-          sample =>
-            sample.node === node && sample.t <= calm.to && sample.t >= Math.max(calm.from, calm.to - facts.limitMs),
-        ),
-    )
+    const last = during({ from: Math.max(calm.from, calm.to - facts.limitMs), to: calm.to }, own)
+    const unheard = [...nodes.keys()].filter(node => !last.some(sample => sample.node === node))
     return unheard.length > 0
       ? {
           calm,
@@ -233,8 +229,7 @@ function converged(
   limit: AppliedLimit,
 ): Omit<Judged, 'calm'> {
   const heal = `the heal ${atTime(from)}`
-  const inFaultFreePeriod = (samples: HealthObservation[]): HealthObservation[] =>
-    samples.filter(({ t }) => t >= from && t <= to)
+  const inFaultFreePeriod = (samples: HealthObservation[]): HealthObservation[] => during({ from, to }, samples)
   const bad = [...inFaultFreePeriod(own), ...inFaultFreePeriod(objections)]
     .filter(({ why }) => why !== undefined)
     .sort((a, b) => a.t - b.t)

@@ -2,7 +2,7 @@
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
-import { evidenceOf, isRecord, readingsOf, type ProbeReading } from './analysis/evidence.ts'
+import { evidenceOf, isRecord, memoized, readingsOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { isDown, lossesOf } from './analysis/losses.ts'
@@ -71,13 +71,20 @@ function isPartitioned(view: ScenarioView, t: number): boolean {
  * which another check reports.
  */
 function agesOfAbsent(view: ScenarioView, { t, value = [] }: ProbeReading<unknown[]>): number[] {
-  const done = evidenceOf(view).ops.filter(({ phase }) => phase === 'ok')
-  const kept = new Set(
-    done.flatMap(({ f, value: names }): unknown[] => (f === 'read' && Array.isArray(names) ? names : [])),
-  )
-  const absent = new Set(value.filter(name => kept.has(name)))
-  return done.filter(op => op.f === 'write' && absent.has(op.value)).map(op => t - op.t)
+  const { kept, writes } = recordsOf(view)
+  return [...new Set(value)]
+    .flatMap(name => (kept.has(name) ? (writes.get(name) ?? []) : []))
+    .map(op => t - op.t)
+    .sort((a, b) => b - a)
 }
+
+/** The names that were read back at the end, and the acknowledged writes by name. */
+const recordsOf = memoized(view => {
+  const done = evidenceOf(view).ops.filter(({ phase }) => phase === 'ok')
+  const names = done.flatMap(({ f, value }): unknown[] => (f === 'read' && Array.isArray(value) ? value : []))
+  const written = done.filter(({ f }) => f === 'write')
+  return { kept: new Set(names), writes: Map.groupBy(written, ({ value }) => value) }
+})
 
 function stale(view: ScenarioView, t: number, agesMs: number[]): Finding[] {
   // The oldest comes first.

@@ -95,14 +95,15 @@ export function analyzeEndpoints(
         : [],
     ),
   })
-  const servicesOf = (view: ScenarioView): Observer[] =>
+  const servicesOf = memoized((view): Observer[] =>
     [...Map.groupBy(surfacesOf(view), withoutNode)].flatMap(([name, surfaces]) => {
       const affects = surfaces[0]?.kind === 'kept' ? ('kept connections' as const) : ('reads' as const)
       const observers = surfaces.map(one => ({ ...observerOf(view, one), affects, away: exclusionsOf(view, one) }))
       if (surfaces.every(({ door: endpoint }) => endpoint.node === undefined)) return observers
       const readings = observers.flatMap(observer => observer.readings).sort((a, b) => a.t - b.t)
       return { name, affects, readings, interruptions: whileNoNodeServed(observers) }
-    })
+    }),
+  )
   return {
     doorsIn,
     surfacesOf,

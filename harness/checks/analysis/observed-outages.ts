@@ -3,6 +3,7 @@ import type { Outage, ScenarioView } from '../../check.ts'
 import { evidenceOf } from './evidence.ts'
 import { ended } from './faults.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
+import { countWhile } from './sorted.ts'
 import type { TimeWindow } from './watch.ts'
 
 /** A probe or workload, with the periods in which its attempts failed. */
@@ -74,8 +75,11 @@ function coarseness({ readings }: Observer, { began }: JointFault, view: Scenari
   const until = jointFaultsOf(view).find(next => next.began > began)?.began ?? evidenceOf(view).last
   let previous: number | undefined
   let widest = 0
-  for (const { t } of readings) {
-    if (t > until) break
+  const first = Math.max(0, countWhile(readings, ({ t }) => t < began) - 1)
+  for (const { t } of readings.slice(
+    first,
+    countWhile(readings, ({ t }) => t <= until),
+  )) {
     if (previous !== undefined && t >= began) widest = Math.max(widest, t - previous)
     previous = t
   }
