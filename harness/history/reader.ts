@@ -1,4 +1,5 @@
 // Gives access to a history of any length: its outline stays in memory, and samples and operations are read on demand.
+import { setFlagsFromString } from 'node:v8'
 import { byTime, eventsOf, HistoryError, type History, type HistoryEvent } from './history.ts'
 import { blocksOf } from './lines.ts'
 import { isInOutline, outlineOf, type Outline, type OutlineEvent } from './outline.ts'
@@ -74,10 +75,7 @@ export class HistoryFile implements HistoryReader {
       textLength += text.length
       scenarios += block.outline.filter(event => event.type === 'scenario' && event.phase === 'begin').length
       if (!this.#keepsAll) block.events = undefined
-      else if (scenarios > 1 && textLength > keptLength) {
-        this.#keepsAll = false
-        for (const earlier of this.#blocks) earlier.events = undefined
-      }
+      else if (scenarios > 1 && textLength > keptLength) this.#keepNothing()
     }
     this.#summarize()
   }
@@ -100,6 +98,13 @@ export class HistoryFile implements HistoryReader {
   add(...events: OutlineEvent[]): void {
     this.#blocks.push(indexed(events, () => events))
     this.#summarize()
+  }
+
+  #keepNothing(): void {
+    this.#keepsAll = false
+    for (const block of this.#blocks) block.events = undefined
+    // Otherwise V8 lets the events of finished scenarios pile up to four times the memory that is in use.
+    setFlagsFromString('--heap-growing-percent=30')
   }
 
   #summarize(): void {

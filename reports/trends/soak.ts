@@ -12,8 +12,10 @@ interface Trend {
   say: (value: number) => string
 }
 
-/** With fewer runs, a trend cannot be told from the nodes' alternating roles. */
-const fewestRuns = 6
+/** With this many runs, noise alone makes one figure in 70 look rising; with 6 runs, one in 6. */
+const fewestRuns = 12
+/** This share of the runs in each third may be outliers. */
+const outliers = 1 / 8
 const bars = '▁▂▃▄▅▆▇█'
 const mostBars = 20
 /** The bars span at least this share of the largest value, so that noise looks flat. */
@@ -74,14 +76,14 @@ function usageTrends(runs: RunFile[]): Trend[] {
   }))
 }
 
-/** A figure is rising if each value of its last third is above each of its first third, beyond their errors. */
+/** A figure is rising if its last third is above its first third, apart from outliers and beyond the errors. */
 function rowOf({ title, points, say }: Trend): string[] {
   const third = Math.max(1, Math.floor(points.length / 3))
   const [first, last] = [points.slice(0, third), points.slice(-third)]
-  const rising =
-    points.length >= fewestRuns &&
-    Math.min(...last.map(({ value, error }) => value - error)) >
-      Math.max(...first.map(({ value, error }) => value + error))
+  const ignored = Math.floor(third * outliers)
+  const highest = first.map(({ value, error }) => value + error).sort((a, b) => b - a)[ignored] ?? Infinity
+  const lowest = last.map(({ value, error }) => value - error).sort((a, b) => a - b)[ignored] ?? 0
+  const rising = points.length >= fewestRuns && lowest > highest
   return [oneLine(title), barsOf(points), say(meanOf(first)), say(meanOf(last)), rising ? 'rising' : '']
 }
 

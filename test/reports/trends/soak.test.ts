@@ -32,10 +32,16 @@ test('only what grows steadily is rising', () => {
   `)
 })
 
-test('five runs show no trend, and say so', () => {
-  const lines = soakTrends(soak(5))
+test('one slow failover at the start does not hide a trend', () => {
+  const [first, ...others] = soak(24)
+  const slow = { ...first!, outages: [{ fault: 'power-off', node: 'a', ms: 60_000, errorMs: 10 }] }
+  expect(soakTrends([slow, ...others]).find(line => line.includes('power-off'))).toMatch(/rising$/)
+})
+
+test('eleven runs show no trend, and say so', () => {
+  const lines = soakTrends(soak(11))
   expect(lines.filter(line => line.endsWith('rising'))).toEqual([])
-  expect(lines).toContain('  A trend needs at least 6 runs.')
+  expect(lines).toContain('  A trend needs at least 12 runs.')
 })
 
 test('runs that are not of one soak have no trends', () => {
