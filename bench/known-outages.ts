@@ -20,14 +20,14 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
       name: `outage of ${lengthMs / 1000} s: error of the measured length`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
-      // Neither can be more exact than the interval at which both sample, so only that ratio has a limit.
+      // No limit: both sample at the same rate, so an undisturbed fping is as exact as Haywire.
       primitive: { name: 'fping -o', samplesMs: samplesOf(({ pingErrorMs }) => pingErrorMs) },
     },
     {
-      name: `outage of ${lengthMs / 1000} s: the same error`,
+      name: `outage of ${lengthMs / 1000} s: error in sampling intervals`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
-      primitive: { name: 'the interval of both', samplesMs: [mainEndpoint(run).everyMs] },
+      primitive: { name: 'one interval', samplesMs: [mainEndpoint(run).everyMs] },
       mostRatio: 1.5,
     },
     {

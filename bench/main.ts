@@ -10,12 +10,10 @@ import { containerCut } from './container-cut.ts'
 import { cut } from './cut.ts'
 import { failover } from './failover.ts'
 import { figureTable, measured, type Figure, type Measured } from './figure.ts'
+import { fileParts, partsNamed } from './file-parts.ts'
 import { requireFping } from './fping.ts'
-import { largeHistory, manyFaults, manyScenarios } from './growth.ts'
-import { help } from './help.ts'
 import { knownOutages } from './known-outages.ts'
 import { lateness } from './lateness.ts'
-import { millionOperations } from './million-operations.ts'
 import { moduleRate } from './module-rate.ts'
 import { ownTime } from './own-time.ts'
 import { powerOff } from './power-off.ts'
@@ -42,11 +40,9 @@ const parts: Record<string, () => Promise<Figure[]>> = {
   },
   containers: () => saying('partitions of a container', say, () => containerCut(say, signal)),
   workload: async () => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
-  checker: () => saying('a million operations', say, () => millionOperations(signal)),
-  help: () => saying('the help', say, () => help(signal)),
-  scenarios: () => saying('a run with many scenarios', say, () => manyScenarios(signal)),
-  'long-scenario': () => saying('a scenario with many faults', say, () => manyFaults(signal)),
-  'large-history': () => saying('a large history', say, () => largeHistory(signal)),
+  ...Object.fromEntries(
+    Object.entries(fileParts).map(([name, measure]) => [name, () => saying(name, say, () => measure(signal))]),
+  ),
 }
 
 try {
@@ -67,7 +63,7 @@ try {
 }
 
 function chosenParts(): (() => Promise<Figure[]>)[] {
-  const names = process.argv.slice(2).filter(word => !word.startsWith('-'))
+  const names = partsNamed()
   const known = Object.keys(parts)
   const stranger = names.find(name => !known.includes(name))
   if (stranger !== undefined)

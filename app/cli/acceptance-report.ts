@@ -30,7 +30,6 @@ interface Options {
 
 export function acceptanceReportCommand(): Command {
   return new Command('acceptance-report')
-    .description('write an acceptance report (PDF and Word) for a customer to sign')
     .argument('[runs...]', 'run folders, their names under runs/, or a folder of runs (default: the latest run)')
     .option('--details <file>', 'YAML file with the project, customer, signers and open issues')
     .option('--example', 'print a commented example of the --details file')

@@ -31,7 +31,6 @@ interface Options {
 
 export function reportCommand(): Command {
   return new Command('report')
-    .description("regenerate a run's HTML, JUnit and Allure reports, or compare runs")
     .argument('[run]', 'run folder, or its name under runs/ (default: runs/latest)')
     .argument('[other]', 'with --compare: the run of the second build')
     .option(

@@ -1,0 +1,18 @@
+// The parts of the benchmark that only read and write files, and so need no container engine.
+import type { Figure } from './figure.ts'
+import { largeHistory, manyFaults, manyScenarios } from './growth.ts'
+import { help } from './help.ts'
+import { millionOperations } from './million-operations.ts'
+
+export const fileParts: Record<string, (signal: AbortSignal) => Promise<Figure[]>> = {
+  checker: millionOperations,
+  help,
+  scenarios: manyScenarios,
+  'long-scenario': manyFaults,
+  'large-history': largeHistory,
+}
+
+/** The parts that the command line names. None means all. */
+export function partsNamed(): string[] {
+  return process.argv.slice(2).filter(word => !word.startsWith('-'))
+}
