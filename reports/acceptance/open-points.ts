@@ -1,5 +1,6 @@
 // What the signatories must know besides the results: deviations from a complete test, and open issues.
 import { severities } from '../../harness/history/history.ts'
+import { stableTarget } from '../ci/stable-names.ts'
 import { sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import { severityPhrase } from './phrases.ts'
@@ -8,14 +9,17 @@ import { countingIn } from './runs.ts'
 
 export function deviations({ details, tested, runs, verdict: { scope }, words }: AcceptanceReport): Block[] {
   const { t, translate, translateReason } = words
+  const targets = [...new Set(runs.map(({ report }) => report.target.name))]
+  const plainReason = (why: string): string =>
+    targets.reduce((text, name) => text.replaceAll(name, stableTarget(name)), withoutAdvice(translateReason(why)))
   const row = (what: string, which: string[], why: string): Cell[] => [
     [which.length === 0 ? what : `${what}: ${[...new Set(which)].join(', ')}`],
-    [withoutAdvice(translateReason(why))],
+    [plainReason(why)],
     orBlank(undefined),
   ]
   /** One row for all that have the same reason. */
   const byReason = (what: string, all: { name: string; why: string }[]): Cell[][] =>
-    [...Map.groupBy(all, ({ why }) => why)].map(([why, those]) =>
+    [...Map.groupBy(all, ({ why }) => plainReason(why))].map(([why, those]) =>
       row(
         what,
         those.map(({ name }) => name),
@@ -57,9 +61,9 @@ export function deviations({ details, tested, runs, verdict: { scope }, words }:
   return [{ kind: 'table', columns, rows }]
 }
 
-/** Drops a final “(add `key` to …)”, which is meant for the author of the target file. The annex keeps it. */
+/** Drops each “(add `key` to …)”, which is meant for the author of the target file. The annex keeps it. */
 function withoutAdvice(reason: string): string {
-  return reason.replace(/ ?[(（][^()（）]*`[^()（）]*[)）]$/, '')
+  return reason.replaceAll(/ ?[(（][^()（）`]*`[^()（）]*[)）]/g, '')
 }
 
 const emptyRows = 2
