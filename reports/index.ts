@@ -8,6 +8,7 @@ import type { KnownFailure } from './html/known-failures.ts'
 import { htmlReport, type PageOptions } from './html/report.ts'
 import { junitXml } from './ci/junit.ts'
 import { prometheusText } from './ci/metrics.ts'
+import { stableTarget } from './ci/stable-names.ts'
 import { markdownSummary } from './ci/summary.ts'
 import { reportOf, type Glossary, type Report } from './model.ts'
 import type { Counting } from './ci/run-entries.ts'
@@ -63,8 +64,9 @@ export async function writeReports(
     : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
   writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known }))
   writeFileSync(junit, junitXml(report, counting))
-  writeFileSync(join(runDir, 'summary.md'), markdownSummary(run))
-  writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run))
+  const target = stableTarget(report.target)
+  writeFileSync(join(runDir, 'summary.md'), markdownSummary(run, target))
+  writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run, target))
   return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure, redacted }
 }
 

@@ -35,6 +35,8 @@ export async function mergeRuns(
 interface Shard {
   asked: string
   folder: string
+  /** the same for all twins of a kind */
+  target: string
   result: ConcludedRun
 }
 
@@ -43,7 +45,9 @@ function read(asked: string): Shard {
   if (folder === undefined || !isRunFolder(folder))
     throw new ExitError(exitCodes.usage, `${asked} is not the folder of a finished run`)
   try {
-    return { asked, folder, result: openConcluded(folder, glossary()).run as ConcludedRun }
+    const { parts, run } = openConcluded(folder, glossary())
+    const twin = parts[0].history.outline.some(event => event.type === 'run' && event.target.twin)
+    return { asked, folder, target: stableTarget({ name: run.target, twin }), result: run as ConcludedRun }
   } catch (error) {
     throw asUsage(folder, error)
   }
@@ -54,7 +58,7 @@ function requireAllShards(runs: Shard[]): void {
   const wrong = (why: string): never => {
     throw new ExitError(exitCodes.usage, why)
   }
-  const targets = new Set(runs.map(({ result }) => stableTarget(result.target)))
+  const targets = new Set(runs.map(({ target }) => target))
   if (targets.size > 1) wrong(`these are runs of different clusters: ${[...targets].join(', ')}`)
   const builds = new Set(runs.map(({ result }) => result.versions.build ?? 'unnamed'))
   if (builds.size > 1) wrong(`these are runs of different builds: ${[...builds].join(', ')}`)

@@ -52,7 +52,7 @@ export class Webhook {
 
   async #post(event: string, { target, runDir }: AnnouncedRun, what: string, fields: object): Promise<void> {
     if (this.#given === '') return
-    const name = stableTarget(target.name)
+    const name = stableTarget(target)
     const text = plain(redactor([...secretsOf(target), ...this.secrets])(`Haywire on ${name}: ${what}`))
     const body = {
       event,

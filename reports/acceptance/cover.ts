@@ -17,7 +17,7 @@ export function cover(report: AcceptanceReport): Block[] {
   const { details, runs, documents, logo, words } = report
   const { t } = words
   const days = [...new Set(runs.map(({ report }) => report.startedAt.slice(0, 10)))]
-  const targets = [...new Set(runs.map(({ report }) => stableTarget(report.target.name)))]
+  const targets = [...new Set(runs.map(({ report }) => stableTarget(report.target)))]
   return [
     {
       kind: 'title',
@@ -122,7 +122,7 @@ function productOf({ details, runs }: AcceptanceReport): string {
 /** `ssm-twin (R1, R3)`: the clusters that Haywire started in containers, or the others. */
 function ranOn({ runs }: AcceptanceReport, twin: boolean): string {
   const those = runs.filter(({ report }) => report.target.twin === twin)
-  return [...Map.groupBy(those, ({ report }) => stableTarget(report.target.name))]
+  return [...Map.groupBy(those, ({ report }) => stableTarget(report.target))]
     .map(([name, runs]) => `${name} (${runs.map(({ label }) => label).join(', ')})`)
     .join(', ')
 }

@@ -9,9 +9,11 @@ import { countingIn } from './runs.ts'
 
 export function deviations({ details, tested, runs, verdict: { scope }, words }: AcceptanceReport): Block[] {
   const { t, translate, translateReason } = words
-  const targets = [...new Set(runs.map(({ report }) => report.target.name))]
   const plainReason = (why: string): string =>
-    targets.reduce((text, name) => text.replaceAll(name, stableTarget(name)), withoutAdvice(translateReason(why)))
+    runs.reduce(
+      (text, { report: { target } }) => text.replaceAll(target.name, stableTarget(target)),
+      withoutAdvice(translateReason(why)),
+    )
   const row = (what: string, which: string[], why: string): Cell[] => [
     [which.length === 0 ? what : `${what}: ${[...new Set(which)].join(', ')}`],
     [plainReason(why)],

@@ -58,14 +58,12 @@ const clusterKinds = { twin: 'twin-in-containers', containers: 'in-containers', 
 function clusters({ runs, details, words: { t } }: AcceptanceReport): Block[] {
   const targets = new Map(
     runs.map(({ report: { target } }) => [
-      target.twin
-        ? [stableTarget(target.name), ...target.nodes.map(({ name }) => name)].join()
-        : JSON.stringify(target),
+      target.twin ? [stableTarget(target), ...target.nodes.map(({ name }) => name)].join() : JSON.stringify(target),
       target,
     ]),
   )
   return [...targets.values()].flatMap((target): Block[] => [
-    subheading(`${stableTarget(target.name)} (${t(clusterKinds[clusterKindOf(target)])})`),
+    subheading(`${stableTarget(target)} (${t(clusterKinds[clusterKindOf(target)])})`),
     paragraph(
       target.doors.length > 0 &&
         `${t('clients-come')} ${target.doors.map(({ name, address }) => `${address} (${name})`).join(', ')}`,

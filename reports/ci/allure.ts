@@ -74,7 +74,7 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
 function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: Evidence) => Attachment[]): TestResult {
   const at = (t: number): number => Math.round(Date.parse(report.startedAt) + t)
   const label = (name: string, value: string): { name: string; value: string } => ({ name, value: oneLine(value) })
-  const target = stableTarget(report.target.name)
+  const target = stableTarget(report.target)
   return {
     uuid: idOf(`${report.run} ${scenario.id}`),
     historyId: idOf(`${target} ${scenario.id}`),

@@ -20,8 +20,9 @@ interface Case {
 export function junitXml(report: Report, counting?: Counting[]): string {
   const suites = entriesOf(report, counting).map(one => ({ ...one, cases: casesOf(one.scenario, one.report) }))
   const all = suites.flatMap(({ cases }) => cases)
+  const name = `haywire ${stableTarget(report.target)}`
   return `<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="${attribute(`haywire ${stableTarget(report.target.name)}`)}" ${counts(all)} time="${seconds(report.lengthMs)}">
+<testsuites name="${attribute(name)}" ${counts(all)} time="${seconds(report.lengthMs)}">
 ${suites.map(({ report, scenario, cases }, index) => suite(report, scenario, cases, index)).join('')}</testsuites>
 `
 }
@@ -98,7 +99,7 @@ function suite(report: Report, scenario: ScenarioReport, cases: Case[], index: n
       ]),
     ),
   }
-  return `  <testsuite name="${attribute(scenario.title)}" id="${index}" package="${attribute(scenario.id)}" ${counts(cases)} skipped="${countOf(cases, 'skipped')}" time="${seconds(scenario.to - scenario.from)}" timestamp="${timestamp(report.startedAt, scenario.from)}" hostname="${attribute(stableTarget(report.target.name))}">
+  return `  <testsuite name="${attribute(scenario.title)}" id="${index}" package="${attribute(scenario.id)}" ${counts(cases)} skipped="${countOf(cases, 'skipped')}" time="${seconds(scenario.to - scenario.from)}" timestamp="${timestamp(report.startedAt, scenario.from)}" hostname="${attribute(stableTarget(report.target))}">
     <properties>
 ${Object.entries(properties)
   .map(([name, value]) => `      <property name="${attribute(name)}" value="${attribute(value)}"/>\n`)

@@ -2,12 +2,11 @@
 import { oneLine } from '../redact.ts'
 import type { InScenario } from '../run-file.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
-import { stableTarget } from './stable-names.ts'
 
 type Sample = [labels: Record<string, string>, value: number | undefined]
 
 /** Labels hold nothing that changes from night to night, such as the node that was the primary. */
-export function prometheusText(run: JudgedRun): string {
+export function prometheusText(run: JudgedRun, target: string): string {
   const { scenarios, scope } = run
   const outages = longestByFault(run.outages)
   const recoveries = longestByFault(run.convergences)
@@ -17,7 +16,7 @@ export function prometheusText(run: JudgedRun): string {
       .map(tally => ({ labels: { scenario: id, kind: tally.thing }, ...tally })),
   )
   const gauge = (name: string, help: string, samples: Sample[]): string =>
-    gaugeText(`haywire_${name}`, help, stableTarget(run.target), samples)
+    gaugeText(`haywire_${name}`, help, target, samples)
   return [
     gauge('run_exit_code', 'The exit code of the run; 0 is a pass.', [[{}, run.exitCode]]),
     gauge('run_start_timestamp_seconds', 'When the run started.', [[{}, seconds(Date.parse(run.startedAt))]]),

@@ -2,9 +2,9 @@
 import { uniqueOf } from '../../harness/run-context.ts'
 import type { Report } from '../model.ts'
 
-/** A target's name without the random suffix that each new twin gets. */
-export function stableTarget(name: string): string {
-  return name.replace(/-[0-9a-f]{8}$/, '')
+/** A twin's name without its random suffix. The name of a real cluster stays whole, even if it is `db-20261120`. */
+export function stableTarget({ name, twin }: Pick<Report['target'], 'name' | 'twin'>): string {
+  return twin ? name.replace(/-[0-9a-f]{8}$/, '') : name
 }
 
 /**

@@ -7,7 +7,6 @@ import { headline, scopeLines, words } from '../terminal/end-text.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
 import type { JudgedScenario } from '../verdict/verdict.ts'
-import { stableTarget } from './stable-names.ts'
 
 /** GitHub drops a summary of more than 1 MiB, so long lists and long lines are cut. */
 const mostLines = 200
@@ -24,7 +23,7 @@ const signs: Record<Ending, string> = {
 }
 
 /** Scenarios that did not pass come first. */
-export function markdownSummary(run: JudgedRun): string {
+export function markdownSummary(run: JudgedRun, target: string): string {
   const order = Object.keys(signs)
   const scenarios = run.scenarios.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
   const build = run.versions.build === undefined ? '' : `, build ${run.versions.build}`
@@ -36,7 +35,7 @@ export function markdownSummary(run: JudgedRun): string {
   ]
   const planted = (run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`)
   const blocks = [
-    `## ${signs[run.verdict]} ${text(`Haywire on ${stableTarget(run.target)}${build}`)}`,
+    `## ${signs[run.verdict]} ${text(`Haywire on ${target}${build}`)}`,
     text(headline(run)),
     [
       '| Result | Scenario | Longest outage | Acknowledged writes lost |',

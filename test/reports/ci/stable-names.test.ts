@@ -6,6 +6,7 @@ import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { uniqueOf } from '../../../harness/run-context.ts'
 import { writeAllureResults } from '../../../reports/ci/allure.ts'
 import { junitXml } from '../../../reports/ci/junit.ts'
+import { stableTarget } from '../../../reports/ci/stable-names.ts'
 import type { Report } from '../../../reports/model.ts'
 import { begin, ended, report, temporaryFolder, verdict } from '../literal.ts'
 
@@ -34,6 +35,10 @@ const tuesday = night('ssm-ffee0011', 12, [
   'status on a',
   '10.7.0.10 is healthy again after 850 ms',
 ])
+
+test('only a twin loses its suffix, because two real clusters may differ in nothing else', () => {
+  expect([true, false].map(twin => stableTarget({ name: 'db-20261120', twin }))).toEqual(['db', 'db-20261120'])
+})
 
 test('JUnit has the same names', () => {
   const namesIn = (run: Report): string[] =>

@@ -20,7 +20,7 @@ const passedAndFailed = (): JudgedRun =>
 
 describe('the summary', () => {
   test('lists failures first, with their reasons', () => {
-    expect(markdownSummary(passedAndFailed())).toMatchInlineSnapshot(`
+    expect(markdownSummary(passedAndFailed(), 'literal')).toMatchInlineSnapshot(`
       "## ❌ Haywire on literal
 
       FAILED: 1 check failed, 3 passed
@@ -43,13 +43,15 @@ describe('the summary', () => {
 
   test('shows text from nodes as text', () => {
     const why = '# <img src=x> | **b** [a](b) `c` \u001B[31m&amp;'
-    const html = marked.parse(markdownSummary({ ...runOf({ found: [17] }), reasons: [{ why }] }), { async: false })
+    const html = marked.parse(markdownSummary({ ...runOf({ found: [17] }), reasons: [{ why }] }, 'literal'), {
+      async: false,
+    })
     expect(html).toContain('<li># &lt;img src=x&gt; | **b** [a](b) `c` &amp;amp;</li>')
   })
 })
 
 describe('the metrics', () => {
-  const samplesOf = (run: JudgedRun): string[] => prometheusText(run).match(/^haywire.*/gm) ?? []
+  const samplesOf = (run: JudgedRun): string[] => prometheusText(run, 'literal').match(/^haywire.*/gm) ?? []
 
   test('have the outage and the data loss of each scenario', () => {
     expect(samplesOf(passedAndFailed()).join('\n')).toMatchInlineSnapshot(`
@@ -76,8 +78,8 @@ describe('the metrics', () => {
   })
 
   test('have no sample for writes that were not read back, or for a limit that nobody set', () => {
-    expect(prometheusText(runOf({ found: null }))).not.toMatch(/lost_writes|data_loss/)
-    expect(prometheusText(runOf({ sparse: true }))).not.toMatch(/limit_seconds|_writes/)
+    expect(prometheusText(runOf({ found: null }), 'literal')).not.toMatch(/lost_writes|data_loss/)
+    expect(prometheusText(runOf({ sparse: true }), 'literal')).not.toMatch(/limit_seconds|_writes/)
   })
 
   test('have one sample for a repeated fault, and escape their labels', () => {
