@@ -1,8 +1,9 @@
 // Decides whether the runs justify accepting the cluster. docs/acceptance-report.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
-import type { ScenarioReport } from '../model.ts'
+import type { CheckReport, ScenarioReport } from '../model.ts'
 import { inShort } from '../say.ts'
+import type { JudgedRun } from '../verdict/conclusion.ts'
 import {
   combinedScope,
   countedScope,
@@ -154,9 +155,24 @@ export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioRepo
   return { causes, checks: [], ...(isLate && { reason: 'host-of-tests-was-too-busy' }) }
 }
 
+/** The verdicts that count: those of the scenarios, and those on the time between them. */
+export function countingChecks(
+  tested: Tested[],
+  runs: AcceptanceRun[],
+): Pick<CheckReport, 'name' | 'title' | 'verdict'>[] {
+  return [
+    ...countingIn(tested).flatMap(({ scenario }) => scenario.checks),
+    ...runChecksIn(tested, runs).map(({ check, title = check, verdict }) => ({ name: check, title, verdict })),
+  ]
+}
+
+function runChecksIn(tested: Tested[], runs: AcceptanceRun[]): JudgedRun['runChecks'] {
+  return runs.flatMap(run => (isRetested(run, tested) ? [] : (run.concluded?.runChecks ?? [])))
+}
+
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */
 function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
-  const runChecks = runs.flatMap(run => (isRetested(run, tested) ? [] : (run.concluded?.runChecks ?? [])))
+  const runChecks = runChecksIn(tested, runs)
   return combinedScope([...countingIn(tested).map(({ scenario }) => scenario.scope), countedScope(runChecks, [])])
 }
 

@@ -3,7 +3,7 @@
 import { worst } from '../../harness/check.ts'
 import type { Outcome } from '../../harness/history/history.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
-import type { OutageReport, ScenarioReport } from '../model.ts'
+import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { topicsOf } from '../verdict/topics.ts'
 
@@ -83,7 +83,8 @@ export function lostDataIn(scenarios: ScenarioReport[]): LostData | undefined {
   const lost = tallies.reduce((sum, one) => sum + (one.lost?.length ?? 0), 0)
   const unread = tallies.some(one => one.lost === null)
   const times = tallies.map(one => (one.lost?.length === 0 ? 0 : one.dataLoss?.ms))
-  const checked = resultOn('data loss', writing)
+  const checks = writing.flatMap(scenario => scenario.checks)
+  const checked = resultOn('data loss', checks)
   return {
     acknowledged: tallies.reduce((sum, one) => sum + one.acknowledged, 0),
     lost: lost === 0 && unread ? null : lost,
@@ -94,7 +95,7 @@ export function lostDataIn(scenarios: ScenarioReport[]): LostData | undefined {
 }
 
 /** The worst verdict of the checks about that topic. */
-export function resultOn(topic: 'data loss' | 'split brain', scenarios: ScenarioReport[]): Result {
-  const about = scenarios.flatMap(({ checks }) => checks).filter(({ name }) => topicsOf([name]).includes(topic))
+export function resultOn(topic: 'data loss' | 'split brain', checks: Pick<CheckReport, 'name' | 'verdict'>[]): Result {
+  const about = checks.filter(({ name }) => topicsOf([name]).includes(topic))
   return about.length === 0 ? 'none' : worst(about.map(({ verdict }) => verdict))
 }

@@ -6,7 +6,7 @@ import type { ScenarioReport } from '../model.ts'
 import { precise } from '../say.ts'
 import { byImportance } from '../verdict/topics.ts'
 import { paragraph, small, type Block, type Cell } from './blocks.ts'
-import { shortfallOf } from './decision.ts'
+import { countingChecks, shortfallOf } from './decision.ts'
 import {
   isOfWrites,
   leadingRecoveryTime,
@@ -136,9 +136,9 @@ function sayLoss({ acknowledged: all, lost }: LostData, { t }: ReportWording): s
 
 const checkColumns = 3
 
-/** Each check once, with its worst result in the attempts that count. */
-export function checkList({ tested, words: { t, translate } }: AcceptanceReport): Block[] {
-  const all = countingIn(tested).flatMap(({ scenario }) => scenario.checks)
+/** Each check once, with its worst result in the attempts that count and between them. */
+export function checkList({ tested, runs, words: { t, translate } }: AcceptanceReport): Block[] {
+  const all = countingChecks(tested, runs)
   const cells = [
     ...Map.groupBy(
       all.toSorted((a, b) => byImportance(a.name, b.name)),

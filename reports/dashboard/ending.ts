@@ -5,7 +5,7 @@ import type { ReportWording } from '../acceptance/report.ts'
 import { findingLine } from '../acceptance/findings.ts'
 import { leadingRecoveryTime, lostDataIn, resultOn } from '../acceptance/objectives.ts'
 import { countingIn, readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
-import { openIssuesIn, acceptanceDecisionOf } from '../acceptance/decision.ts'
+import { openIssuesIn, acceptanceDecisionOf, countingChecks } from '../acceptance/decision.ts'
 import type { Glossary } from '../glossary.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import type { Opening } from '../verdict/open-run.ts'
@@ -53,7 +53,7 @@ export class RunEnd {
       ),
       outage: shown && { ms: shown.outage.ms, limitMs: shown.outage.boundMs, result: shown.result },
       data: lostDataIn(counting),
-      splitBrain: resultOn('split brain', counting),
+      splitBrain: resultOn('split brain', countingChecks(tested, parts)),
       scenarios: this.run.scenarios.map(({ title, verdict, why }) => ({ title, ending: verdict, why })),
     }
   }

@@ -5,16 +5,16 @@ import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
 import { glossary } from '../../../app/run/glossary.ts'
-import type { Outcome } from '../../../harness/history/history.ts'
+import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
 import { acceptanceReportOf, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
 import { recoveryTimesIn } from '../../../reports/acceptance/objectives.ts'
 import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
-import { objectiveTable, testTable } from '../../../reports/acceptance/results.ts'
+import { checkList, objectiveTable, testTable } from '../../../reports/acceptance/results.ts'
 import { verifyAcceptanceReport } from '../../../reports/acceptance/verify.ts'
 import type { ScenarioReport } from '../../../reports/model.ts'
 import { temporaryFolder } from '../literal.ts'
-import { recordRun, type Happened } from '../verdict/runs.ts'
+import { recordRun, splitBrain, type Happened } from '../verdict/runs.ts'
 import { onePixel } from './picture.ts'
 
 const options: AcceptanceOptions = {
@@ -51,6 +51,20 @@ test('a test that lost a write, in plain sentences', async () => {
         'Not passed: “No data loss”.',
       'Failed',
     ],
+  ])
+})
+
+test('a check that failed between scenarios is listed as failed, although the scenario passed it', async () => {
+  const check = 'one-active-at-a-time'
+  const more = [
+    { ...splitBrain, check, scenario: 'ssm/cut', verdict: 'pass' },
+    { ...splitBrain, check },
+  ] as HistoryEvent[]
+  const [table] = checkList(await reportOn(recordRun({ more })))
+  expect(rowsOf(table).flat()).toEqual([
+    'No data loss',
+    'No split brain (Failed)',
+    'Faults took effect and were healed',
   ])
 })
 

@@ -12,7 +12,7 @@ import { phrases } from '../../../reports/dashboard/phrases.ts'
 import { ChangeBuilder } from '../../../reports/dashboard/change-builder.ts'
 import type { RunFile } from '../../../reports/run-file.ts'
 import { glossary as realGlossary } from '../../../app/run/glossary.ts'
-import { recordRun, type Happened } from '../verdict/runs.ts'
+import { recordRun, splitBrain, type Happened } from '../verdict/runs.ts'
 import { replayed } from './dashboard.ts'
 import { begin, ended, glossary, run, temporaryFolder, verdict } from '../literal.ts'
 
@@ -61,6 +61,16 @@ test.each<[Happened, string, string]>([
     { name: 'data loss', value, result },
     { value: 'not checked', result: 'none' },
   ])
+})
+
+test('the last screen shows a split brain between scenarios, although the scenario found none', async () => {
+  const check = 'one-active-at-a-time'
+  const more = [
+    { ...splitBrain, check, scenario: 'ssm/cut', verdict: 'pass' },
+    { ...splitBrain, check },
+  ] as HistoryEvent[]
+  const { end } = (await replayed(recordRun({ more }), realGlossary())).at(Infinity)
+  expect(end?.splitBrain).toBe('fail')
 })
 
 test('a verdict has the short name of its check, and the header says what kind of cluster it is', async () => {
