@@ -5,7 +5,17 @@ import { join } from 'node:path'
 export const style = ['style.css', 'page/investigation.css'].map(read).join('\n')
 
 /** A module comes after those that it imports. */
-const modules = ['data', 'drawing', 'client-lanes', 'readout', 'legend', 'timeline', 'log-view', 'main']
+const modules = [
+  'data',
+  'drawing',
+  'client-lanes',
+  'scenario-lanes',
+  'readout',
+  'legend',
+  'timeline',
+  'log-view',
+  'main',
+]
 
 /** An inline script cannot import files. The modules share one scope instead, so their top-level names must differ. */
 export const script = modules

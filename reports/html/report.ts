@@ -39,6 +39,10 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
   const shown = exhibitsOf(report, exhibits)
   const listed = listedScenarios(report, concluded)
   const several = listed.length > 1
+  const sections = report.scenarios.map((scenario, index) => {
+    const trend = nights.length > 0 ? nightsOf(scenario.id, nights) : undefined
+    return scenarioSection(scenario, { number: index + 1, several, nights: trend, packed: packed[index], known, shown })
+  })
   // A list, a fault that was not healed or a damaged run comes before any failure.
   const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
   return `<!doctype html>\n${String(html`<html lang="en">
@@ -56,7 +60,7 @@ ${icons}
 ${verdictFirst(report, { ...options, listed, packed })}
 <main>
 ${several && overviewSection(listed, known)}
-${report.scenarios.map((scenario, index) => scenarioSection(scenario, { number: index + 1, several, nights: nights.length > 0 ? nightsOf(scenario.id, nights) : undefined, packed: packed[index], known, shown }))}
+${sections}
 ${runChecksSection(report.runChecks)}
 ${scopeSection(report.scope)}
 ${aboutTheRun(report)}
@@ -105,10 +109,8 @@ function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup
     reasons.filter(({ verdict }) => verdict === 'fail').map(({ check }) => knownAs(known, id, check)),
   )
   const fresh = failed.filter(entry => !entry).length
-  return (
-    fresh < failed.length &&
-    html`<p class="lead"><b>${count(failed.length - fresh, 'known failure')}, ${fresh} new.</b> A known failure still fails the run.</p>`
-  )
+  const counted = `${count(failed.length - fresh, 'known failure')}, ${fresh} new.`
+  return fresh < failed.length && html`<p class="lead"><b>${counted}</b> A known failure still fails the run.</p>`
 }
 
 /** With several scenarios, the list below has their reasons, and only those of the run as a whole stay here. */
@@ -231,7 +233,9 @@ function howToRead(report: Report): Markup {
 <div><dt>Passed, failed, inconclusive</dt><dd>Each check judges the recorded history of a scenario. “Inconclusive” means that there is not enough evidence. It never counts as a pass.</dd></div>
 <div><dt>Injected, healed</dt><dd>A fault counts as injected, and later as healed, only after an independent observation confirms it.</dd></div>
 <div><dt>Outage</dt><dd>The longest time during which requests failed or no write was acknowledged. The figure after ± is the measurement error, which comes from the gaps between requests and from probe delay.</dd></div>
-<div><dt>Phases of a failover</dt><dd>Detection lasts from the fault until another node logs an election, a failover, fencing or a promotion. Promotion lasts until the new primary reports its role. The last phase ends with the clients' outage.</dd></div>
+<div><dt>Phases of a failover</dt><dd>Detection lasts from the fault until another node logs an election, a
+failover, fencing or a promotion. Promotion lasts until the new primary reports its role.
+The last phase ends with the clients' outage.</dd></div>
 <div><dt>Acknowledged, refused, unknown</dt><dd>An acknowledged write was confirmed by the cluster. A refused write certainly had no effect. If there was no response, the write may or may not exist, and both are accepted.</dd></div>
 <div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion that passed in this run.</dd></div>
 <div><dt>Times</dt><dd>All times are in seconds since the start of the run, on the same clock as <code>history.jsonl</code> and the console output.</dd></div>

@@ -1,12 +1,11 @@
 // @ts-check
 // Draws what the clients experienced: their throughput and the latency of each operation, with the faults shaded.
 import { lowerBound } from './data.js'
-import { colour, drawLevel, hatch } from './drawing.js'
+import { colour, drawLevel, hatch, yOfTime } from './drawing.js'
 
 /** @import { Operations, Scenario } from './data.js' */
-/** @import { Pen } from './drawing.js' */
-/** @typedef {{ x: number, width: number, from: number, to: number, xOf: (t: number) => number }} Plot */
-/** @typedef {{ y: number, height: number, ops: Operations }} ClientLane */
+/** @import { Pen, Place, Plot } from './drawing.js' */
+/** @typedef {Place & { ops: Operations }} ClientLane */
 
 /**
  * In the order of the codes in `Operations.result`.
@@ -19,7 +18,7 @@ export const results = [
   { word: 'unknown', ink: 'bad', fill: context => hatch(context, 'bad', 'pale') },
 ]
 
-/** @param {Pen} context @param {{ y: number, height: number }} lane @param {Plot} plot @param {Scenario} scenario */
+/** @param {Pen} context @param {Place} lane @param {Plot} plot @param {Scenario} scenario */
 export function shadeFaults(context, { y, height }, { xOf }, { faults, to }) {
   context.fillStyle = colour('fault-shade')
   // One path, so that faults that overlap are no darker than one.
@@ -67,10 +66,9 @@ export function drawThroughput(context, { ops, y, height }, plot) {
 const latencies = { least: 1, most: 60_000 }
 
 /** One dot for each operation, where it was sent. @param {Pen} context @param {ClientLane} lane @param {Plot} plot */
-export function drawLatency(context, { ops, y, height }, plot) {
-  const { least, most } = latencies
-  const yOf = (/** @type {number} */ ms) =>
-    y + height - 3 - (Math.log(Math.min(Math.max(ms, least), most) / least) / Math.log(most / least)) * (height - 6)
+export function drawLatency(context, lane, plot) {
+  const { ops } = lane
+  const yOf = (/** @type {number} */ ms) => yOfTime(ms, lane, latencies)
   // Failures are drawn last, so that nothing covers them. A long run has many operations on one pixel.
   results.forEach(({ ink }, code) => {
     const drawn = new Set()

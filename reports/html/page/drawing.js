@@ -2,6 +2,11 @@
 // The colours, patterns and text helpers that the timeline and its legend draw with.
 
 /** @typedef {CanvasRenderingContext2D} Pen */
+/** @typedef {{ y: number, height: number }} Place Where a lane is on the canvas. */
+/**
+ * The part of the canvas beside the labels, which shows the times from `from` to `to`. `right` is the canvas's edge.
+ * @typedef {{ x: number, width: number, right: number, from: number, to: number, xOf: (t: number) => number }} Plot
+ */
 
 const rootStyles = getComputedStyle(document.documentElement)
 /** @type {Map<string, string>} */
@@ -99,6 +104,15 @@ export function drawTag(context, text, x, middle, { height, ink = 'ink' }) {
   context.globalAlpha = 1
   context.fillStyle = colour(ink)
   context.fillText(text, x + 3, middle + 0.5)
+}
+
+/**
+ * Where a duration is in a lane with a logarithmic scale.
+ * @param {number} ms @param {Place} lane @param {{ least: number, most: number }} scale
+ */
+export function yOfTime(ms, { y, height }, { least, most }) {
+  const share = Math.log(Math.min(Math.max(ms, least), most) / least) / Math.log(most / least)
+  return y + height - 3 - share * (height - 6)
 }
 
 /**

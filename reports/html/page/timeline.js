@@ -1,25 +1,26 @@
-// Draws one scenario's timeline on a canvas, and lets the reader zoom, pan and move its cursor.
+// Lays out one scenario's lanes on a canvas, and lets the reader zoom, pan and move its cursor.
 import { drawLatency, drawThroughput, shadeFaults } from './client-lanes.js'
-import { lowerBound, sayMoment, sayMs } from './data.js'
-import { colour, drawLevel, drawTag, fillOf, fit, fontOf, hatch, penFor, plainStyles } from './drawing.js'
+import { sayMoment } from './data.js'
+import { colour, drawTag, fit, fontOf, penFor } from './drawing.js'
 import { drawLegend } from './legend.js'
 import { drawReadout } from './readout.js'
+import { drawBand, drawFaults, drawStages, drawSteps, drawStrip } from './scenario-lanes.js'
 
 /** `shaded` lanes have a background that shows when a fault was in effect. */
 function lanesOf({ faults, phases, clients, rows }) {
   return [
-    { kind: 'stages', label: 'Stage', height: 20 },
-    { kind: 'steps', label: 'Assertions', height: 16 },
-    ...[...new Set(faults.map(({ title }) => title))].map(label => ({ kind: 'faults', label, height: 20 })),
-    ...(phases.length > 0 ? [{ kind: 'band', label: 'Failover', height: 18, stretches: phases }] : []),
+    { draw: drawStages, label: 'Stage', height: 20 },
+    { draw: drawSteps, label: 'Assertions', height: 16 },
+    ...[...new Set(faults.map(({ title }) => title))].map(label => ({ draw: drawFaults, label, height: 20 })),
+    ...(phases.length > 0 ? [{ draw: drawBand, label: 'Failover', height: 18, stretches: phases }] : []),
     ...clients.flatMap(ops => [
-      { kind: 'throughput', label: `${ops.things} per second`, height: 42, shaded: true, ops },
-      { kind: 'latency', label: `latency of ${ops.things}`, height: 50, shaded: true, ops },
+      { draw: drawThroughput, label: `${ops.things} per second`, height: 42, shaded: true, ops },
+      { draw: drawLatency, label: `latency of ${ops.things}`, height: 50, shaded: true, ops },
     ]),
     ...rows.map((row, index) =>
       row.strip
-        ? { kind: 'strip', label: row.label, height: 36, shaded: true, strip: row.strip, row: index }
-        : { kind: 'band', label: row.label, thin: row.thin, height: row.thin ? 9 : 18, stretches: row.stretches },
+        ? { draw: drawStrip, label: row.label, height: 36, shaded: true, strip: row.strip, row: index }
+        : { draw: drawBand, label: row.label, thin: row.thin, height: row.thin ? 9 : 18, stretches: row.stretches },
     ),
   ]
 }
@@ -96,7 +97,7 @@ export class Timeline {
     this.width = width
     let y = axis
     for (const lane of this.lanes) {
-      if (this.gutter() === 0 && lane.kind !== 'stages' && !lane.thin) y += labelHeight
+      if (this.gutter() === 0 && lane.draw !== drawStages && !lane.thin) y += labelHeight
       lane.y = y
       y += lane.height + (lane.thin ? 4 : gap)
     }
@@ -261,7 +262,7 @@ export class Timeline {
     if (width === 0) return
     this.layOut(width)
     const [from, to] = this.view
-    const plot = { x: this.gutter(), width: this.plotWidth(), from, to, xOf: t => this.x(t) }
+    const plot = { x: this.gutter(), width: this.plotWidth(), right: width, from, to, xOf: t => this.x(t) }
     const key = [width, ratio, ...this.view].join()
     if (this.drawnFor !== key) this.drawLanes(penFor(this.lanesDrawn, width, this.height, ratio), plot)
     this.drawnFor = key
@@ -281,9 +282,7 @@ export class Timeline {
         context.fillStyle = colour('ground')
         context.fillRect(plot.x, lane.y, plot.width, lane.height)
       }
-      if (lane.kind === 'throughput') drawThroughput(context, lane, plot)
-      else if (lane.kind === 'latency') drawLatency(context, lane, plot)
-      else this[`draw_${lane.kind}`](context, lane, lane.y, plot)
+      lane.draw(context, lane, plot, this.scenario)
       if (lane.shaded) shadeFaults(context, lane, plot, this.scenario)
       context.restore()
       this.drawLabel(context, lane)
@@ -292,7 +291,7 @@ export class Timeline {
 
   drawLabel(context, lane) {
     const beside = this.gutter() > 0
-    if (!beside && (lane.kind === 'stages' || lane.thin)) return
+    if (!beside && (lane.draw === drawStages || lane.thin)) return
     context.fillStyle = colour(lane.thin ? 'muted' : 'ink')
     context.font = fontOf(lane.thin ? 10 : 11.5)
     if (beside)
@@ -327,172 +326,6 @@ export class Timeline {
       context.fillText(text, Math.min(Math.max(x, plot.x + half), plot.x + plot.width - half), 8)
     }
     context.textAlign = 'left'
-  }
-
-  draw_stages(context, lane, y) {
-    for (const { from, to, stage } of this.scenario.stages) {
-      const [x, end] = [this.x(from), this.x(to)]
-      if (end < this.gutter() || x > this.width) continue
-      context.fillStyle = colour(`stage-${stage}`) || colour('ground')
-      context.fillRect(x, y, Math.max(1, end - x), lane.height)
-      context.fillStyle = colour('ink')
-      context.fillRect(x, y, 1, lane.height)
-      const start = Math.max(x, this.gutter())
-      if (end - start > 34) context.fillText(fit(context, stage, end - start - 8), start + 5, y + lane.height / 2 + 0.5)
-    }
-  }
-
-  draw_steps(context, lane, y) {
-    const middle = y + lane.height / 2
-    for (const { from, to, outcome } of this.scenario.steps) {
-      const [x, end] = [this.x(from), this.x(to)]
-      context.fillStyle = colour('line')
-      context.fillRect(x, middle - 2, Math.max(1, end - x), 4)
-      if (!outcome) continue
-      context.fillStyle = colour({ pass: 'good', fail: 'bad' }[outcome] ?? 'warning')
-      context.beginPath()
-      if (outcome === 'pass') context.arc(end, middle, 4, 0, 7)
-      else if (outcome === 'fail') context.rect(end - 5, middle - 5, 10, 10)
-      else {
-        context.moveTo(end, middle - 6)
-        context.lineTo(end + 6, middle + 5)
-        context.lineTo(end - 6, middle + 5)
-      }
-      context.fill()
-      context.strokeStyle = colour('paper')
-      context.lineWidth = 1
-      context.stroke()
-    }
-  }
-
-  /** Repetitions of a fault share a lane. */
-  draw_faults(context, { label, height }, y) {
-    for (const fault of this.scenario.faults) if (fault.title === label) this.drawFault(context, fault, y, height)
-  }
-
-  drawFault(context, fault, y, height) {
-    const { title, requested, proven, healed, provenHealed } = fault
-    const end = provenHealed ?? this.scenario.to
-    const bar = (from, to, style) => {
-      if (from === undefined || to === undefined) return
-      context.fillStyle = style
-      context.fillRect(this.x(from), y + 2, Math.max(1.5, this.x(to) - this.x(from)), height - 4)
-    }
-    bar(requested, proven ?? healed ?? end, hatch(context, 'fault', 'pale'))
-    bar(proven, healed ?? end, colour('fault'))
-    bar(healed, end, hatch(context, 'healed', 'pale'))
-    for (const t of [requested, proven, healed, provenHealed]) {
-      if (t === undefined) continue
-      context.fillStyle = colour('ink')
-      context.fillRect(this.x(t) - 0.75, y, 1.5, height)
-    }
-    const [from, to] = [
-      Math.max(this.x(proven ?? requested ?? end), this.gutter()),
-      Math.min(this.x(healed ?? end), this.width),
-    ]
-    if (to - from > 60 && proven !== undefined) {
-      const isLabelCut = this.gutter() > 0 && context.measureText(title).width > this.gutter() - 20
-      context.fillStyle = colour('on-dark')
-      context.fillText(
-        fit(context, `${isLabelCut ? `${title}, ` : ''}in effect ${sayMs((healed ?? end) - proven)}`, to - from - 10),
-        from + 6,
-        y + height / 2 + 0.5,
-      )
-    }
-  }
-
-  /**
-   * Draws samples as dots if there is room. Otherwise each pixel column spans its fastest to its slowest sample, and
-   * is red if any failed.
-   */
-  draw_strip(context, { strip, height }, y, plot) {
-    const { t, took, code } = strip
-    const first = Math.max(0, lowerBound(t, this.view[0]) - 1)
-    const last = Math.min(t.length, lowerBound(t, this.view[1]) + 1)
-    const top = Math.log(1000)
-    const bottom = Math.log(0.1)
-    const level = ms =>
-      y +
-      height -
-      3 -
-      ((Math.min(Math.max(Math.log(Math.max(ms, 0.1)), bottom), top) - bottom) / (top - bottom)) * (height - 6)
-    const perPixel = (last - first) / Math.max(1, this.plotWidth())
-    if (perPixel < 0.5) {
-      const pitch = Math.max(1.5, Math.min(14, 0.7 / perPixel))
-      for (let index = first; index < last; index += 1) {
-        const x = this.x(t[index])
-        if (code[index]) {
-          context.fillStyle = colour('bad')
-          context.fillRect(x - pitch / 2, y, pitch, height)
-        } else {
-          context.fillStyle = colour('looked')
-          context.fillRect(x - pitch / 2, y, pitch, height)
-          context.fillStyle = colour('answers')
-          context.fillRect(x - 1.5, level(took[index]) - 1.5, 3, 3)
-        }
-      }
-    } else {
-      const columns = Math.ceil(this.plotWidth()) + 1
-      const fastest = new Float32Array(columns).fill(Infinity)
-      const slowest = new Float32Array(columns)
-      const failed = new Uint16Array(columns)
-      const count = new Uint16Array(columns)
-      const scale = this.plotWidth() / (this.view[1] - this.view[0])
-      const start = this.view[0]
-      for (let index = first; index < last; index += 1) {
-        const pixel = Math.floor((t[index] - start) * scale)
-        if (pixel < 0 || pixel >= columns) continue
-        count[pixel] += 1
-        if (code[index]) failed[pixel] += 1
-        else {
-          const ms = took[index]
-          if (ms < fastest[pixel]) fastest[pixel] = ms
-          if (ms > slowest[pixel]) slowest[pixel] = ms
-        }
-      }
-      const left = this.gutter()
-      for (let pixel = 0; pixel < columns; pixel += 1) {
-        if (count[pixel] === 0) continue
-        const answered = count[pixel] > failed[pixel]
-        context.fillStyle = colour(answered ? 'looked' : 'bad')
-        context.fillRect(left + pixel, y, 1, height)
-        if (answered) {
-          const upper = level(slowest[pixel])
-          context.fillStyle = colour('answers')
-          context.fillRect(left + pixel, upper - 0.75, 1, Math.max(1.5, level(fastest[pixel]) - upper))
-        }
-        if (failed[pixel] && answered) {
-          context.fillStyle = colour('bad')
-          context.fillRect(left + pixel, y, 1, Math.max(height * 0.35, (height * failed[pixel]) / count[pixel]))
-        }
-      }
-    }
-    for (const ms of [1, 100]) drawLevel(context, `${ms} ms`, plot, level(ms))
-  }
-
-  draw_band(context, { stretches, height }, y) {
-    const first = Math.max(0, lowerBound(stretches, this.view[0], stretch => stretch[1]) - 1)
-    for (let index = first; index < stretches.length; index += 1) {
-      const [from, to, style, text] = stretches[index]
-      if (from > this.view[1]) break
-      const [x, end] = [Math.max(this.x(from), this.gutter() - 2), Math.min(this.x(to), this.width + 2)]
-      context.fillStyle = fillOf(context, style)
-      context.fillRect(x, y, Math.max(1, end - x), height)
-      const marked = style.endsWith('+marked')
-      if (marked) {
-        context.fillStyle = colour('ink')
-        context.fillRect(x, y + height - 4, Math.max(1, end - x), 4)
-      }
-      if (height < 12 || end - x < 44) continue
-      const label = fit(context, text, end - x - 14)
-      const middle = y + (height - (marked ? 4 : 0)) / 2
-      const [base] = style.split('+')
-      if (base === 'standby' || !plainStyles.has(base)) drawTag(context, label, x + 3, middle, { height: height - 6 })
-      else {
-        context.fillStyle = colour('on-dark')
-        context.fillText(label, x + 6, middle + 0.5)
-      }
-    }
   }
 
   /** Outages, findings, the selection and the cursor, across all lanes. */
