@@ -5,25 +5,17 @@ import { targetNodes } from '../checks/analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../checks/analysis/findings.ts'
 import { intervalAfter, isPrimaryCheck, type Interval, type PrimaryCheck } from '../checks/analysis/intervals.ts'
 import { atTime } from '../checks/analysis/say.ts'
-import { framesOf, isIn, viewsIn, type ScenarioFrame, type ScenarioHead } from '../history/frames.ts'
+import { framesOf, isIn, type ScenarioFrame, type ScenarioHead } from '../history/frames.ts'
 import type { Outline } from '../history/outline.ts'
-import { readerOf, type HistoryReader, type HistorySource } from '../history/reader.ts'
+import type { HistoryReader } from '../history/reader.ts'
 import { dataNodesOf } from '../target.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
 
 /**
- * Verdicts that belong to no scenario. Passes are omitted, so the list is usually empty. `names` restricts the checks;
- * otherwise a check applies if any scenario lists it.
+ * Collects the verdicts that belong to no scenario, and keeps only the last scenario in memory. Passes are omitted, so
+ * the list is usually empty. `names` restricts the checks; otherwise a check applies if any scenario lists it.
  */
-export function judgeBetweenScenarios(source: HistorySource, names?: readonly string[]): NamedVerdict[] {
-  const history = readerOf(source)
-  const between = new BetweenScenarios(history, names)
-  for (const view of viewsIn(history)) between.add(view)
-  return between.verdicts()
-}
-
-/** `judgeBetweenScenarios` for a caller that reads the scenarios anyway. It keeps only the last one in memory. */
 export class BetweenScenarios {
   readonly #history: HistoryReader
   readonly #names: readonly string[] | undefined

@@ -1,8 +1,11 @@
 // Split brain and failback are judged over the whole run, also where no scenario is watching.
 import { expect, test } from 'vitest'
 import { glossary } from '../../app/run/glossary.ts'
+import { scenariosOf } from '../../harness/check.ts'
+import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
-import { judgeBetweenScenarios } from '../../harness/systems/across-scenarios.ts'
+import { readerOf } from '../../harness/history/reader.ts'
+import { BetweenScenarios } from '../../harness/systems/across-scenarios.ts'
 import { verdictOf } from '../../reports/verdict/verdict.ts'
 import { record, viewOf } from '../systems/described/literal.ts'
 import { fault, heal, sample, sampleSeries } from './literal.ts'
@@ -34,6 +37,12 @@ interface Options {
   promises?: string[]
   error?: string
   asked?: boolean
+}
+
+function judgeBetweenScenarios(history: HistoryEvent[], names?: string[]): NamedVerdict[] {
+  const between = new BetweenScenarios(readerOf(history), names)
+  for (const view of scenariosOf(history)) between.add(view)
+  return between.verdicts()
 }
 
 const n1: Primary = seconds => seconds < 5 || seconds > 68
