@@ -127,7 +127,7 @@ export function joinCluster(machine: Machine) {
 
   async function resolveName(typed: string): Promise<string | undefined> {
     if (isIP(typed)) return typed
-    return lookup(typed, { family: 4 }).then(
+    return lookup(typed, { family: isIP(installation.address) }).then(
       ({ address }) => address,
       () => undefined,
     )

@@ -8,11 +8,13 @@ import { stringify } from 'yaml'
 const lab = process.env.LAB!
 const password = process.env.EXPRESSWAY_PASSWORD!
 const broken = process.argv[2] ?? ''
+const variant = process.argv[3]
+const [subnet, bits] = variant === 'ipv6' ? ['2001:db8::', 64] : [variant === 'edge' ? '203.0.113.' : '10.15.13.', 24]
 const domain = 'video.example.com'
 const sipDomain = 'example.com'
 const nodes = ['mil-exwc1', 'mil-exwc2', 'mil-exwc3'].map((name, i) => ({
   name,
-  address: `10.15.13.${21 + i}`,
+  address: `${subnet}${21 + i}`,
   disk: `${lab}/${name}/disk`,
 }))
 
@@ -90,18 +92,30 @@ for (const [i, { name, address, disk }] of nodes.entries()) {
     serial: `0B3A7C${41 + i}`,
     password,
     slowConsole: i === 2,
+    isEdge: variant === 'edge',
+    // The number of licences may differ between peers, the other options may not [A2].
+    options: [
+      'Expressway Series',
+      `${10 + 5 * i} Rich Media Sessions`,
+      ...(broken === 'option-missing' && i === 2 ? [] : ['Microsoft Interoperability']),
+    ],
     defects: broken ? [broken as Defect] : [],
     settings: {
       'SystemUnit Name': name,
       'IP DNS Hostname': name,
       'IP DNS Domain Name': domain,
-      'IP DNS Server 1 Address': '10.15.13.1',
-      'NTP Server 1 Address': '10.15.13.1',
+      'IP DNS Server 1 Address': `${subnet}1`,
+      'NTP Server 1 Address': `${subnet}1`,
       'Alternates Cluster Name': `exwc.${domain}`,
       // This cluster's primary was changed once: the second peer is it.
       'Alternates ConfigurationPrimary': '2',
       ...Object.fromEntries(nodes.map((node, n) => [`Alternates Peer ${n + 1} Address`, `${node.name}.${domain}`])),
+      ...(variant === 'ipv6'
+        ? { 'Alternates Cluster IPVersion': 'IPv6' }
+        : { 'Ethernet 1 IP V4 Address': address, 'Ethernet 1 IP V4 StaticNAT Mode': 'Off' }),
       'H323 Mode': 'On',
+      'Zones Zone 1 Name': 'CUCM',
+      'Zones Zone 1 Type': 'Neighbor',
       'Registration RestrictionPolicy Mode': 'DenyList',
     },
     denyList,
@@ -146,7 +160,7 @@ const target = {
     ssh: { host: address, user: 'admin', hostKey: hostKeys[i], password: secret },
   })),
   web: { password: secret, domain, ca: `file:${lab}/ca.pem` },
-  sip: { domain: sipDomain },
+  ...(variant !== 'ipv6' && { sip: { domain: sipDomain } }),
   certificates: Object.fromEntries(certificates),
   power: {
     driver: 'commands',
@@ -169,4 +183,5 @@ const target = {
   },
 }
 writeFileSync(`${lab}/target.yaml`, stringify(target, { lineWidth: 0 }))
+writeFileSync(`${lab}/network`, `${subnet}1 ${bits}\n`)
 appendFileSync(`${lab}/nodes`, nodes.map(({ name, address }) => `${name} ${address}\n`).join(''))

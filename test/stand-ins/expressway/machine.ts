@@ -16,6 +16,8 @@ export const defects = {
   'two-faces': 'the clustering page calls lost peers active, the console calls them failed',
   'primary-serves-alone': 'without the primary the other peers refuse registrations and calls',
   'enforce-ignored': 'with TLS verification enforced, peers with invalid certificates are still let in',
+  'option-missing': 'the last peer lacks an option key that the others have',
+  'bandwidth-not-shared': 'each peer counts only the bandwidth of its own calls',
 } as const
 export type Defect = keyof typeof defects
 
@@ -26,6 +28,8 @@ export type Installation = {
   serial: string
   password: string
   slowConsole: boolean
+  isEdge: boolean
+  options: string[]
   defects: Defect[]
   settings: Record<string, string>
   denyList: Row[]

@@ -3,6 +3,7 @@
 import { alarms as known, alarmText, loggers, product } from './facts.ts'
 import { utcTime } from './log.ts'
 import type { Machine } from './machine.ts'
+import { localUsage } from './ras.ts'
 
 export type Tree = { [name: string]: Tree | string | number }
 
@@ -15,6 +16,8 @@ export function statusOf(machine: Machine): Tree {
   const { address } = installation
   const usage = (current: number): Tree => ({ Current: current, Max: current, Total: current })
   const bandwidth = { Bandwidth: { LocalUsage: 0, ClusterUsage: 0 } }
+  const local = localUsage(machine)
+  const all = cluster.others().reduce((sum, peer) => sum + (machine.alternates(peer.address)?.kbps ?? 0), local)
   return {
     SystemUnit: {
       Product: product.shortName,
@@ -28,11 +31,16 @@ export function statusOf(machine: Machine): Tree {
         Name: product.softwareName,
         ReleaseDate: product.releaseDate,
         ReleaseKey: '',
-        Configuration: product.configuration,
+        Configuration: { ...product.configuration, Expressway: installation.isEdge ? 'True' : 'False' },
       },
       Hardware: { Version: 'VMware', SerialNumber: installation.serial },
     },
     'Ethernet 1': { Speed: '10000full', IPv4: { Address: address, SubnetMask: '255.255.255.0' } },
+    // Pairs of Key and Description [L]. That a key contains the serial number is a choice.
+    Options: numbered(
+      'Option',
+      installation.options.map((Description, i) => ({ Key: `116341X${i}-1-${installation.serial}`, Description })),
+    ),
     ExternalManager: { Status: 'Inactive' },
     ResourceUsage: {
       Calls: { Traversal: usage(0), NonTraversal: usage(sip.calls().length) },
@@ -51,7 +59,7 @@ export function statusOf(machine: Machine): Tree {
     Zones: {
       DefaultZone: { Name: 'DefaultZone', ...bandwidth },
       LocalZone: {
-        DefaultSubZone: { Name: 'DefaultSubZone', ...bandwidth },
+        DefaultSubZone: { Name: 'DefaultSubZone', Bandwidth: { LocalUsage: local, ClusterUsage: all } },
         ClusterSubZone: { Name: 'ClusterSubZone', ...bandwidth },
       },
     },

@@ -9,6 +9,15 @@ export const nodes = [
 
 export const managementVm = { domain: 'ZStack Management Node VM', address: '172.20.198.10', mac: '02:98:54:4b:a5:c0' }
 
+// With `start --subnets`, as in chapter 1.2.6.2. All three subnets share the management network's switch.
+export const subnets = ['172.20.198', '172.20.200', '172.20.210']
+export const perNode = (last: string) => nodes.map(({ name }, i) => `${subnets[i]}.${last}@${name}`).join(', ')
+
+/** The value for this node, if the text has one for each node. */
+export function valueFor(node: string, text: string): string {
+  return new RegExp(`([\\d.]+)@${node}`).exec(text)?.[1] ?? text
+}
+
 // This side of the lab: the operator's machine, and the server of the shared storage.
 export const operator = '172.20.198.1'
 export const storageServer = { host: '192.168.93.1', port: 2049 }
@@ -28,7 +37,7 @@ export const configuration = {
   CPU: 4,
   Type: 'FileConf',
   MonAddrs: null,
-  ChronyServers: [operator],
+  ChronyServers: [nodes[0]!.storage],
   PoolName: '',
   ImageFolder: '/opt/smp/mngt/',
   DNS: [operator],

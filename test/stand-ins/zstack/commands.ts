@@ -1,6 +1,6 @@
 // What an operator types on a node: zsha, consul, virsh, systemctl, and shutdown.
 import { rmSync } from 'node:fs'
-import { managementVm } from './cluster.ts'
+import { configuration, managementVm, operator } from './cluster.ts'
 import { install, powerCommands, type Program } from './console.ts'
 import type { Machine } from './machine.ts'
 import { memberTable } from './member-table.ts'
@@ -21,8 +21,34 @@ export function installCommands(machine: Machine) {
     '/usr/local/bin/consul': consulCommand(machine),
     '/usr/bin/virsh': virsh(machine),
     '/usr/bin/systemctl': systemctl(machine, power),
+    '/usr/bin/rpm': rpm(machine),
+    '/usr/bin/chronyc': chronyc(machine),
     ...power,
   })
+}
+
+/** Only `rpm -q NAME…`. */
+function rpm({ me, broken }: Machine): Program {
+  const versions: Record<string, string> = { libvirt: '3.9.0-14.el7', 'qemu-kvm-ev': '2.9.0-16.el7_4.14.1' }
+  if (broken !== 'package-missing' || me.name !== 'nfs-3') versions['qemu-img-ev'] = '2.9.0-16.el7_4.14.1'
+  return ([, ...names], terminal) => {
+    for (const name of names)
+      terminal.out(name in versions ? `${name}-${versions[name]}.x86_64\n` : `package ${name} is not installed\n`)
+    return names.filter(name => !(name in versions)).length
+  }
+}
+
+/** Only `chronyc -n sources`. */
+function chronyc({ me, broken }: Machine): Program {
+  const [server] = configuration.ChronyServers
+  const source = server === me.storage && broken !== 'own-time-source' ? operator : server!
+  return (_, terminal) => {
+    terminal.out(
+      '210 Number of sources = 1\nMS Name/IP address         Stratum Poll Reach LastRx Last sample\n' +
+        `${'='.repeat(79)}\n^* ${source.padEnd(29)} 3   6   377    21    +12us[  +15us] +/-   11ms\n`,
+    )
+    return 0
+  }
 }
 
 function consulCommand({ consul }: Machine): Program {

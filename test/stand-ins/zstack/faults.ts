@@ -9,4 +9,8 @@ export const faults = {
   'stale-configuration': 'one node keeps the first configuration and exports that',
   'console-disagrees': '`zsha status` names a node that does not run the management VM',
   'page-disagrees': 'the web page shows a lost host as connected, other than the API',
+  'keeps-address': 'with --subnets, the management VM has the same address on every node',
+  'package-missing': 'one node lacks qemu-img-ev',
+  'own-time-source': 'the node that is the time server synchronizes with itself',
+  'images-not-mounted': "one node has not mounted the image server's folder",
 } as const

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
-import { configuration, nodes } from './cluster.ts'
+import { configuration, nodes, perNode } from './cluster.ts'
 import { installCommands, runningMark } from './commands.ts'
 import { Consul } from './consul.ts'
 import { checkNode } from './install.ts'
@@ -22,6 +22,8 @@ const ip = (words: string) => execFileSync('ip', words.split(' '), { stdio: 'inh
 bond('storage', 0, me.storage)
 bond('management', 1, me.management)
 bond('data', 2)
+const hasSubnets = existsSync('/etc/subnets')
+if (hasSubnets) ip('route replace 172.20.0.0/16 dev br_bond1')
 
 const go = (level: string, text: string) => `${localTime().replaceAll('-', '/')} [${level}] ${text}`
 const zshaLog = logger('/var/log/z/z.log', go)
@@ -90,9 +92,11 @@ function bond(network: string, number: number, address?: string) {
 
 /** The installer puts the configuration into Consul. */
 async function firstConfiguration() {
+  const own = hasSubnets ? { Ipaddr: perNode('10'), Gateway: perNode('1') } : {}
+  const first = { ...configuration, Network: configuration.Network.map(card => ({ ...card, ...own })) }
   for (;;)
     try {
-      if (!(await consul.get('z/config'))) await consul.set('z/config', JSON.stringify(configuration, null, 2))
+      if (!(await consul.get('z/config'))) await consul.set('z/config', JSON.stringify(first, null, 2))
       return
     } catch {
       await new Promise(resolve => setTimeout(resolve, 1000))

@@ -3,7 +3,6 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ApiError } from './api-error.ts'
 import type { Cloud } from './cloud.ts'
-import { managementVm } from './cluster.ts'
 import type { Database, Row } from './database.ts'
 import { query } from './query.ts'
 import { resources } from './resources.ts'
@@ -25,7 +24,7 @@ export type Server = {
   ready: () => boolean
 }
 
-const base = `http://${managementVm.address}:8080/zstack`
+const baseOf = ({ socket }: IncomingMessage) => `http://${socket.localAddress?.replace('::ffff:', '')}:8080/zstack`
 
 export function serveRest(server: Server) {
   const { database, sessions } = server
@@ -39,7 +38,7 @@ export function serveRest(server: Server) {
 
   async function handle(request: IncomingMessage, response: ServerResponse) {
     await server.application
-    const { pathname, searchParams: parameters } = new URL(request.url!, base)
+    const { pathname, searchParams: parameters } = new URL(request.url!, baseOf(request))
     const text = await textOf(request)
     const method = request.method!
     if (pathname === '/zstack/api' && method !== 'GET') return send(response, 200, oldApi(text))
@@ -88,7 +87,7 @@ export function serveRest(server: Server) {
   /** A job is written down before it starts: one whose server died stays `processing` for good. */
   function startJob(response: ServerResponse, job: string, work: () => Promise<Answer>) {
     database.save('jobs', { uuid: job, state: 'processing' })
-    send(response, 202, { location: `${base}/v1/api-jobs/${job}` })
+    send(response, 202, { location: `${baseOf(response.req)}/v1/api-jobs/${job}` })
     void (async () => {
       await sleep(100 + Math.random() * 300)
       const result = await work().then(

@@ -47,7 +47,7 @@ export function seed(database: Database) {
     }),
   )
   const storage = { url: `${operator}:/share/ps`, type: 'NFS', state: 'Enabled', status: 'Connected' }
-  const primaryStorageUuid = add('primary-storage', { name: 'PS-1', ...storage })
+  const primaryStorageUuid = add('primary-storage', { name: 'PS-1', ...storage, attachedClusterUuids: [clusterUuid] })
   add('backup-storage', { name: 'BS-1', ...storage, url: `${operator}:/share/bs`, type: 'ImageStoreBackupStorage' })
   const l2NetworkUuid = add('l2-networks', {
     name: 'L2-data',

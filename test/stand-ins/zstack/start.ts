@@ -4,17 +4,19 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { emulator, managementVm, nodes, operator, passwords, storageServer } from './cluster.ts'
+import { emulator, nodes, passwords, storageServer, subnets } from './cluster.ts'
 import { faults } from './faults.ts'
 import { rootPassword } from './ssh.ts'
 
 const here = import.meta.dirname
 const folder = process.env.LAB
-const [option, fault] = process.argv.slice(2)
+const hasSubnets = process.argv[2] === '--subnets'
+const words = process.argv.slice(hasSubnets ? 3 : 2)
+const [option, fault] = words
 const broken = option === '--broken' ? fault! : ''
-const command = process.argv.slice(broken ? 4 : 2)
+const command = words.slice(broken ? 2 : 0)
 if (!folder || command.length === 0 || (option === '--broken' && !(broken in faults))) {
-  console.error(`usage: lab run start [--broken NAME] COMMAND…\n`)
+  console.error(`usage: lab run start [--subnets] [--broken NAME] COMMAND…\n`)
   for (const [name, what] of Object.entries(faults)) console.error(`  ${name.padEnd(22)}${what}`)
   process.exit(2)
 }
@@ -27,7 +29,8 @@ const lab = (...words: string[]) => run(`${here}/../lab`, ...words)
 run('mount', '-t', 'tmpfs', 'shared', '/dev/shm')
 mkdirSync('/dev/shm/mngt')
 writeFileSync('/dev/shm/mngt/mnvm.img', '')
-lab('network', 'management', `${operator}/24`)
+const ownSubnets = hasSubnets ? subnets : subnets.slice(0, 1)
+lab('network', 'management', ...ownSubnets.map(subnet => `${subnet}.1/24`))
 lab('network', 'storage', `${storageServer.host}/24`)
 lab('network', 'data', '10.20.0.1/24')
 for (const [i, node] of nodes.entries()) {
@@ -54,12 +57,13 @@ hypervisor.on('exit', code => console.error(`the hypervisor ended with ${code}`)
 while (!existsSync('/dev/shm/zstack/hypervisor')) await sleep(50)
 for (const node of nodes) lab('on', node.name)
 
-writeFileSync(`${folder}/target.yaml`, targetFile())
 const began = Date.now()
-while (!(await serves())) {
+let address: string | undefined
+while (!(address = await servedAt())) {
   if (Date.now() - began > 180_000) throw new Error(`the cluster does not serve after 180 s; see ${folder}/*/console`)
   await sleep(500)
 }
+writeFileSync(`${folder}/target.yaml`, targetFile(address))
 console.error(
   `ZStack serves after ${Math.round((Date.now() - began) / 1000)} s; its target file is ${folder}/target.yaml`,
 )
@@ -78,6 +82,7 @@ function furnish(machine: string, password: string) {
   const files = {
     [rootPassword]: password,
     '/etc/broken': broken,
+    ...(hasSubnets && { '/etc/subnets': '' }),
     '/etc/hostname': machine,
     '/etc/redhat-release': 'CentOS Linux release 7.4.1708 (Core) ',
     '/etc/os-release':
@@ -111,17 +116,16 @@ function python2(): string | undefined {
   return ['/usr/bin/python2.7', ...versions.map(version => `${pyenv}/${version}/bin/python2.7`)].find(existsSync)
 }
 
-async function serves() {
-  try {
-    const health = await fetch(`http://${managementVm.address}:5000/health`, { signal: AbortSignal.timeout(1000) })
-    return (await health.text()).includes('UP')
-  } catch {
-    return false
+async function servedAt() {
+  for (const address of ownSubnets.map(subnet => `${subnet}.10`)) {
+    const asked = fetch(`http://${address}:5000/health`, { signal: AbortSignal.timeout(1000) })
+    if ((await asked.then(answer => answer.text()).catch(() => '')).includes('UP')) return address
   }
+  return undefined
 }
 
 /** The file that a user would write with docs/real-clusters.md at hand. */
-function targetFile() {
+function targetFile(address: string) {
   const login = (host: string, machine: string, secret: string) => {
     const key = readFileSync(`${folder}/${machine}/disk/etc/ssh/ssh_host_ed25519_key.pub`, 'utf8').trim()
     return `{ host: ${host}, user: root, hostKey: ${key}, password: env:${secret} }`
@@ -139,11 +143,11 @@ ${nodes
   )
   .join('\n')}
 managementVm:
-  address: ${managementVm.address}
-  ui: "http://${managementVm.address}:5000"
-  api: "http://${managementVm.address}:8080"
-  password: env:ADMIN_PASSWORD
-  ssh: ${login(managementVm.address, 'mnvm', 'VM_PASSWORD')}
+  address: ${address}
+  ui: "http://${address}:5000"
+  api: "http://${address}:8080"
+  password: env:ADMIN_PASSWORD${hasSubnets ? '\n  addressPerNode: true' : ''}
+  ssh: ${login(address, 'mnvm', 'VM_PASSWORD')}
 businessVms: [erp-db, reports]
 suite: { file: /root/ZStack-Enterprise-HA-Suite-3.0.0.bin, password: env:NODE_PASSWORD }
 power: { driver: commands, status: ${tool} status $HAYWIRE_NODE, on: ${tool} on $HAYWIRE_NODE, off: ${tool} off $HAYWIRE_NODE }

@@ -31,6 +31,7 @@ while (!existsSync('/sys/class/net/eth0')) await sleep(50)
 const card = cards.find(card => card.IsMgmt)!
 ip(`address replace ${card.Ipaddr}/24 dev eth0`)
 ip('link set eth0 up')
+ip('route replace default dev eth0')
 
 execFileSync('hostname', ['managementnode'])
 writeFileSync('/etc/resolv.conf', nameServers.map(address => `nameserver ${address}\n`).join(''))

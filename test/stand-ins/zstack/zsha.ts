@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { choices } from './choices.ts'
-import { emulator, managementVm, type Configuration, type nodes } from './cluster.ts'
+import { emulator, managementVm, valueFor, type Configuration, type nodes } from './cluster.ts'
 import { lockMs, type Consul } from './consul.ts'
 import type { Order } from './hypervisor.ts'
 import { localTime } from './log.ts'
@@ -120,6 +120,8 @@ export class Zsha {
     const text = await this.consul.get('z/config')
     if (!text) throw new Error('no configuration in consul kv')
     const configuration = JSON.parse(text) as Configuration
+    for (const card of configuration.Network)
+      card.Ipaddr = this.broken === 'keeps-address' ? managementVm.address : valueFor(this.me.name, card.Ipaddr)
     this.runVm({ node: this.me.name, configuration })
     this.log('INFO', `start MN VM on ${this.me.storage}`)
     await this.consul.set('z/last_start_vm_output', choices.startRecord(localTime(), this.me.storage))
