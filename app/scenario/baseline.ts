@@ -1,11 +1,12 @@
 // Before the first fault the probes record how the healthy cluster answers, as a baseline for the checks.
+import { requestProbeOf } from '../../harness/endpoints/endpoint.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
 import type { SampleEvent } from '../../harness/history/history.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'
 
-/** Answers per HTTP or command endpoint: the latency comparison needs five. */
+/** Answers per endpoint with a request: the latency comparison needs five. */
 const answers = 5
 /** After that many requests the scenario goes on without those answers, and the checks say what is missing. */
 const attempts = 2 * answers
@@ -31,9 +32,10 @@ export class Baseline implements Disposable {
     const { system, context, history } = this.#session
     const endpoints = system.doors(context.target)
     const probes = [
-      ...endpoints.flatMap(({ name, node, http }) =>
-        http ? [{ probe: `${name}-${http.secure ? 'https' : 'http'}`, node }] : [],
-      ),
+      ...endpoints.flatMap(endpoint => {
+        const probe = requestProbeOf(endpoint)
+        return probe ? [{ probe, node: endpoint.node }] : []
+      }),
       ...system.watch(context.target).filter(({ probe }) => probe.endsWith('-command')),
     ]
     if (endpoints.length + probes.length === 0) return

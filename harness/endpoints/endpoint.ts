@@ -119,6 +119,12 @@ export interface HttpAnswer {
   wrong?: string
 }
 
+/** The name of the probe that sends the endpoint's request; undefined if it is probed by TCP only. */
+export function requestProbeOf({ name, http, exchange }: Endpoint): string | undefined {
+  if (http) return `${name}-${http.secure ? 'https' : 'http'}`
+  return exchange && `${name}-${exchange.over === 'udp' ? 'udp' : 'reply'}`
+}
+
 /** Whether a client got what it asked for. */
 export function isServed(answer: Pick<HttpAnswer, 'status' | 'serves' | 'wrong'> | Reply): boolean {
   if (answer.wrong !== undefined) return false

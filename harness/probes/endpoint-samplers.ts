@@ -1,5 +1,12 @@
 // Builds the probes of one endpoint on the test host: TCP connections, and requests on new and keep-alive connections.
-import { isServed, type Endpoint, type EndpointExchange, type HttpAnswer, type Reply } from '../endpoints/endpoint.ts'
+import {
+  isServed,
+  requestProbeOf,
+  type Endpoint,
+  type EndpointExchange,
+  type HttpAnswer,
+  type Reply,
+} from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
 import { unlessJumpHostFailed } from './connect.ts'
@@ -25,10 +32,10 @@ export function samplersOf(endpoint: Endpoint, history: Recording, signal: Abort
 
 /** The request on a new connection; undefined if the endpoint has none. */
 export function requestAt(endpoint: Endpoint, recording: Recording): Scheduled | undefined {
-  const { name, node, exchange } = endpoint
+  const { node, exchange } = endpoint
   if (endpoint.http) return { everyMs: endpoint.http.everyMs, look: http(endpoint, endpoint.http, recording) }
-  if (!exchange) return undefined
-  const probe = `${name}-${exchange.over === 'udp' ? 'udp' : 'reply'}`
+  const probe = requestProbeOf(endpoint)
+  if (!exchange || !probe) return undefined
   return { everyMs: exchange.everyMs, look: samplerFor(askBy(endpoint, exchange), probe, node, recording) }
 }
 
