@@ -1,4 +1,5 @@
-// The package, packed and installed in an empty folder, has every scenario, entry point and released path.
+// The package, packed and installed in an empty folder, has every scenario, entry point and released path,
+// and passes the README's Vitest example.
 import { deepEqual } from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -16,8 +17,7 @@ const folder = await mkdtemp(join(tmpdir(), 'haywire-package-'))
 try {
   await $`npm pack --pack-destination ${folder}`
   const there = $({ cwd: folder })
-  // Neither the Node that the package carries nor what vitest bundles with is needed for a list.
-  await there`npm install --omit=optional --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error ./*.tgz`
+  await there`npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error ./*.tgz`
   const installed = [process.execPath, 'node_modules/haywire/bin/haywire.mjs']
   const [here, listed] = await Promise.all([
     $`${process.execPath} bin/haywire.mjs list --json`.json<{ scenarios: { id: string }[] }>(),
@@ -48,6 +48,10 @@ try {
   const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'esnext']
   const nodeTypes = ['--typeRoots', resolve('node_modules/@types'), '--types', 'node']
   await there`${resolve('node_modules/.bin/tsc')} ${options} ${nodeTypes} types.mts scenario.mts`
+
+  // Last, so that the cluster does not compete with the steps above for CPU.
+  await cp(join(folder, 'node_modules/haywire/examples/compose'), join(folder, 'compose'), { recursive: true })
+  await there`${process.execPath} node_modules/vitest/vitest.mjs run compose/failover.test.ts`
 } finally {
   await rm(folder, { recursive: true, force: true })
 }
