@@ -147,9 +147,9 @@ function target(lab: Lab): SsmTarget {
   }
 }
 
-/** The disk slows the start down, so only scenarios that break it get one. */
+/** The disk slows the start down, so only scenarios that break it or cut its power get one. */
 function hasDisk({ wants }: Lab): boolean {
-  return wants('database-disk') || wants('data-disks')
+  return ['database-disk', 'data-disks', 'power'].some(wants)
 }
 
 /** A twin starts without accounts, so only its simulated products can put licences in use. */
