@@ -123,12 +123,17 @@ function placesOf(view: ScenarioView, { probe, kind }: Way, { node, harnessOnly 
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
 }
 
-/** A command's fastest run before the first fault is its start-up cost, which is not the cluster's response time. */
+/**
+ * A command's fastest run before the first fault is its start-up cost, which is not the cluster's response time. A
+ * failure keeps its real end, because a fault that began while the command was starting may have caused it.
+ */
 function withoutStartUp(readings: ProbeReading<Served>[], faultT: number): ProbeReading<Served>[] {
   const healthy = readings.filter(({ t, value }) => value?.ok && t < faultT)
   if (healthy.length === 0) return readings
   const startUpMs = Math.min(...healthy.map(({ t, end }) => end - t))
-  return readings.map(reading => ({ ...reading, end: Math.max(reading.t, reading.end - startUpMs) }))
+  return readings.map(reading =>
+    reading.value?.ok ? { ...reading, end: Math.max(reading.t, reading.end - startUpMs) } : reading,
+  )
 }
 
 /** A wrong answer and a connection that is closed at once are refusals, not lost packets. */

@@ -94,6 +94,16 @@ test.each<[string, ScenarioView, unknown]>([
   expect(outage(view)).toMatchObject(verdict as object)
 })
 
+test.each([
+  ['after the fault began', 9, 'pass'],
+  ['before the fault began', 7, 'fail'],
+])('a command that needs 2 s to start is refused %s', (_, seconds, verdict) => {
+  const refusal = { error: 'exit code 1', value: undefined }
+  const samples = probe('command', slowStart).map(one => (one.t === seconds * 1000 ? { ...one, ...refusal } : one))
+  const check = describedChecks.find(({ name }) => name === 'no-read-refused-in-service')
+  expect(check?.judge(viewWith({ request: 'command' }, samples))).toMatchObject({ verdict })
+})
+
 test('a run from before endpoints had expectations says how little it checked', () => {
   expect(endpointCaveats(viewOf([])).map(({ says }) => says)).toEqual([
     'endpoint web: only the HTTP status is checked',
