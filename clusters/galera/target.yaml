@@ -48,4 +48,6 @@ limits:
   recoveryWatch: 15s
   # The others then have 7.5 s to agree on the new membership (evs.install_timeout).
   outage: 23s
+  # Queries also wait for that agreement when a node returns.
+  recoveryGap: 7500ms
   convergence: 2min
