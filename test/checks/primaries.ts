@@ -12,7 +12,7 @@ export type Period = [from: number, to: number]
 
 export interface Primaries {
   /** by default n1 is partitioned from its peers from 10 s to 50 s */
-  faults?: [effect: Effect, node: string, ...Period][]
+  faults?: [effect: Effect, node: string, ...Period, name?: string][]
   /** by default n1 is primary until 12 s, and n2 from 14 s on */
   primary?: Record<string, Period[]>
   /** the node's flight record has no samples then */
@@ -50,7 +50,7 @@ function viewOf({
   const framed = frame({
     nodes,
     until,
-    faults: faults.map(([effect, node, from, to]) => ({ fault: effect, effect, node, from, to })),
+    faults: faults.map(([effect, node, from, to, name]) => ({ fault: name ?? effect, effect, node, from, to })),
     bounds: { ...Object.fromEntries(unstated), ...limits },
     promises: ['cluster-converges'],
   }).map(event => {

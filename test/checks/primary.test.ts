@@ -16,8 +16,19 @@ function write(seconds: number, node?: string): HistoryEvent[] {
 }
 
 const deposed: Primaries = { limits: { stepDownMs: 2000 }, primary: { n1: [[0, 15]], n2: [[14, until]] } }
+/** A deposed leader that claims the role until `to`, with a fault that ends at 50 s. */
+const stalled = (to: number, fault = 'disk-stall'): Primaries => ({
+  ...deposed,
+  faults: [['hurt', 'n1', 10, 50, fault]],
+  primary: { n1: [[0, to]], n2: [[14, until]] },
+})
 
 test.each<[string, Primaries, string]>([
+  ['a deposed leader that steps down when its disk works again', stalled(51), 'pass'],
+  ['a deposed leader that goes on after its disk works again', stalled(55), 'fail'],
+  ['a leader with a stalled disk that acknowledges', { ...stalled(51), more: write(30, 'n1') }, 'fail'],
+  ['a leader with a stalled disk, without stepDownMs', { ...stalled(51), limits: {} }, 'fail'],
+  ['an overlap as long under another fault', stalled(51, 'less-processor'), 'fail'],
   ['a deposed leader while the new one acknowledges', { ...deposed, more: write(14.5) }, 'pass'],
   ['the same overlap without stepDownMs', { ...deposed, limits: {} }, 'fail'],
   ['a deposed leader that acknowledges during the overlap', { ...deposed, more: write(14.5, 'n1') }, 'fail'],

@@ -13,8 +13,10 @@ export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
   allows:
     'a faulted leader that still calls itself leader for at most `limits.leaderOverlap` after another took over, ' +
-    'if it acknowledges no write; only if the target file sets that limit',
-  reason: 'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one.',
+    'or after its disk stopped stalling, if it acknowledges no write; only if the target file sets that limit',
+  reason:
+    'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one. ' +
+    'It has to store the new term before it steps down.',
 }
 
 /** The overlaps with its successor that `deposedLeader` allows, each with the node that was deposed. */
@@ -34,7 +36,8 @@ export function deposalsOf(
         one.began <= successor.first.end &&
         ended(one) >= successor.first.t,
     )
-    const steppedDown = old.last.t - successor.first.end <= stepDownMs && successor.last.t > old.last.end
+    const couldStepDown = fault?.fault === 'disk-stall' ? ended(fault) : successor.first.end
+    const steppedDown = old.last.t - couldStepDown <= stepDownMs && successor.last.t > old.last.end
     return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
       ? [{ node: old.node, from: successor.first.t, to: old.last.end }]
       : []
