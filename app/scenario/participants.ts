@@ -6,6 +6,7 @@ import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right
 import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
 import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
+import { momentsIn } from '../../harness/history/moments.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
 import type { PowerWatch } from '../../harness/leases/power-watch.ts'
@@ -237,13 +238,15 @@ function nodeStateAudit({ system, access, history, context: { target } }: Sessio
 function productLogs({ scenario, session, story }: Around, product: ProductLog): Participant {
   const { access, history, context } = session
   const logs = new ProductLogs({ access, history, target: context.target, product })
+  const start = endOfHistory(context.historyPath)
   return {
     begins: message('step.product-logs', "the product's logs"),
     ends: message('step.product-logs', "the product's logs"),
     start: signal => logs.mark(signal),
     async stop({ signal, decided }) {
       if (decided) return
-      const read = await logs.collect(signal, (title, text) => story.keep(title, text, 'text/plain', 'log'))
+      const moments = momentsIn(context.historyPath, start)
+      const read = await logs.collect(signal, (title, text) => story.keep(title, text, 'text/plain', 'log'), moments)
       history.append({
         type: 'step',
         step: `${scenario.id}#logs`,

@@ -7,16 +7,21 @@ import { messageOf } from '../text/error-text.ts'
 export const containerRoot = '/proc/1/root'
 
 const log = 'container output'
-/** The same limits as in logs.py. Of a longer output, the beginning and the end are kept. */
-const mostLines = 5000
+/** The same limits as in logs.py. Of a longer period between two moments, the beginning and the end are kept. */
+const periodLines = 5000
+const logLines = 10 * periodLines
 const lineCharacters = 2000
 const usualS = 10
 
-/** `printed` is the output of logs.py: a mark, or with `since` a header and the lines after that mark. */
+/**
+ * `printed` is the output of logs.py: a mark, or with `since` a header and the lines after that mark.
+ * `agesMs` says how long ago the moments were whose lines must be kept.
+ */
 export async function withOutput(
   printed: string,
   container: Pick<Container, 'output'>,
   since: { wallNs: string } | undefined,
+  agesMs: number[] = [],
 ): Promise<string> {
   const [first = '', ...rest] = printed.trim().split('\n')
   if (!since) {
@@ -27,7 +32,10 @@ export async function withOutput(
   const header = JSON.parse(first) as { logs: object[] }
   const read = await container.output(Number(since.wallNs) / 1e6).catch((error: unknown) => messageOf(error))
   const all = typeof read === 'string' ? [] : read
-  const kept = all.length > mostLines ? [...all.slice(0, mostLines / 2), ...all.slice(-mostLines / 2)] : all
+  const moments = agesMs.map(ms => Date.now() - ms)
+  const periods = Map.groupBy(all, ({ wallMs }) => moments.filter(moment => moment <= wallMs).length)
+  const half = Math.ceil(Math.min(periodLines, logLines / (moments.length + 1)) / 2)
+  const kept = [...periods.values()].flatMap(period => period.toSpliced(half, period.length - 2 * half))
   const span = { log, dropped: all.length - kept.length, ...(typeof read === 'string' && { error: read }) }
   const unknown = { identifier: null, unit: null, pid: null, priority: null }
   const lines = kept.map(({ wallMs, text }): RawLine => ({

@@ -101,14 +101,18 @@ export class ProductLogs {
     })
   }
 
-  /** Records one sample per node, or an error if its logs could not be read. Passes all lines to `keep` as evidence. */
+  /**
+   * Records one sample per node, or an error if its logs could not be read. Passes all lines to `keep` as evidence. Of
+   * a log that is too long, it keeps the lines around the `moments`, which are times on the run's clock.
+   */
   async collect(
     signal: AbortSignal,
     keep: (title: string, text: string) => Evidence,
+    moments: number[] = [],
   ): Promise<{ observed: string; evidence: Evidence[] }> {
     const kept = await this.#onEach(async node => {
       const t = now(this.#history.clock)
-      const seen = await this.#sample(node, signal).catch((error: unknown) => ({ error: shortly(error) }))
+      const seen = await this.#sample(node, moments, signal).catch((error: unknown) => ({ error: shortly(error) }))
       const [value, lines] = 'error' in seen ? [undefined, []] : [seen.sample, seen.lines]
       this.#history.append({
         type: 'sample',
@@ -131,12 +135,17 @@ export class ProductLogs {
     }
   }
 
-  async #sample(node: string, signal: AbortSignal): Promise<{ sample: LogSample; lines: DatedLine[] }> {
+  async #sample(
+    node: string,
+    moments: number[],
+    signal: AbortSignal,
+  ): Promise<{ sample: LogSample; lines: DatedLine[] }> {
     const since = this.#marks.get(node)
     if (!since || 'error' in since)
       throw new Error(`their position at the start of the scenario is unknown: ${since?.error ?? 'it was never read'}`)
     const offset = this.#target.twin ? sharedClock : await measureClock(this.#access.root(node), signal)
-    return readLogs(await this.#read(node, { since: since.mark }, signal), {
+    const agesMs = moments.map(t => Math.round(now(this.#history.clock) - t))
+    return readLogs(await this.#read(node, { since: since.mark, agesMs }, signal), {
       product: this.#product,
       clock: this.#history.clock,
       offset,
@@ -145,7 +154,7 @@ export class ProductLogs {
     })
   }
 
-  async #read(node: string, more: { since?: Mark }, signal: AbortSignal): Promise<string> {
+  async #read(node: string, more: { since?: Mark; agesMs?: number[] }, signal: AbortSignal): Promise<string> {
     const { units, identifiers } = this.#product
     const container = this.#access.container?.(node)
     const files = this.#product.files.map(path => (container ? `${containerRoot}${path}` : path))
@@ -156,7 +165,7 @@ export class ProductLogs {
       { stdin: script, signal, timeoutMs: limitMs },
     )
     if (code !== 0) throw new Error(stderr.trim().split('\n').at(-1) ?? `exit code ${code}`)
-    return container ? withOutput(stdout, container, more.since) : stdout
+    return container ? withOutput(stdout, container, more.since, more.agesMs) : stdout
   }
 
   #onEach<T>(work: (node: string) => Promise<T>): Promise<T[]> {

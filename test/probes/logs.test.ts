@@ -296,6 +296,19 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect(told(said, 0)).toEqual({ log: 'journal', firstWallMs: 9e12, dropped: 0 })
   })
 
+  test.skipIf(program === '')('the lines around a fault in the middle of a flood are kept', () => {
+    const [since] = onNode({})
+    const said = onNode(
+      { since, agesMs: [Date.now() - 9e12 - 1500e5] },
+      Array.from({ length: 3000 }, (_, index) => ({
+        ...entry(`${index} ${'x'.repeat(1500)}`),
+        __REALTIME_TIMESTAMP: String(9e15 + index * 1e8),
+      })),
+    )
+    const kept = new Set(said.slice(1).map(({ text }) => parseInt(String(text))))
+    expect([0, 750, 1400, 1600, 2250, 2999].filter(index => kept.has(index))).toEqual([0, 1400, 1600, 2999])
+  })
+
   test.skipIf(program === '')('of a flood the beginning and the end are kept, and the rest is counted', () => {
     const [since] = onNode({})
     const said = onNode(

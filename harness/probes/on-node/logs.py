@@ -4,6 +4,7 @@
 #
 # Nodes are as old as their products: it is written in what Python 2.7 and 3 have in common.
 
+import bisect
 import collections
 import glob
 import json
@@ -17,8 +18,9 @@ import time
 FIELDS = ['--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM,_PID,_SYSTEMD_UNIT']
 # Old ones know no seconds since 1970, and local time may stand for two hours once a year.
 EPOCH = [True]
-# Of a log that tells more than that, its beginning and its end are kept: half each.
-LOG_BYTES = 1000000
+# A log is cut into periods at the scenario's moments. Of a longer period, the beginning and the end are kept.
+PERIOD_BYTES = 1000000
+LOG_BYTES = 10 * PERIOD_BYTES
 LINE_CHARACTERS = 2000
 READ_S = 5
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
@@ -29,19 +31,20 @@ USUAL_FILE_S = 0.5
 class Kept:
     """Lines up to a number of bytes: the first and the last ones; those between are counted."""
 
-    def __init__(self):
+    def __init__(self, periods=1):
+        self.half = min(PERIOD_BYTES, LOG_BYTES // periods) // 2
         self.head, self.tail = [], collections.deque()
         self.head_bytes = self.tail_bytes = self.dropped = 0
 
     def add(self, line):
         size = len(line['text']) + 100
-        if not self.tail and self.head_bytes + size <= LOG_BYTES // 2:
+        if not self.tail and self.head_bytes + size <= self.half:
             self.head.append(line)
             self.head_bytes += size
             return
         self.tail.append((line, size))
         self.tail_bytes += size
-        while self.tail_bytes > LOG_BYTES // 2:
+        while self.tail_bytes > self.half:
             self.tail_bytes -= self.tail.popleft()[1]
             self.dropped += 1
 
@@ -49,9 +52,9 @@ class Kept:
         return self.head + [line for line, _ in self.tail]
 
 
-def journal(since_ns, units, identifiers):
+def journal(since_ns, units, identifiers, moments):
     """How the journal is told, and its lines."""
-    kept, told = Kept(), {'log': 'journal'}
+    periods, told = [Kept(len(moments) + 1) for _ in range(len(moments) + 1)], {'log': 'journal'}
     terms = [field + '=' + unit for unit in units for field in ('_SYSTEMD_UNIT', 'UNIT', 'OBJECT_SYSTEMD_UNIT')]
     terms += ['SYSLOG_IDENTIFIER=' + identifier for identifier in identifiers] + ['_TRANSPORT=kernel']
     # Any of them: journalctl's own word for it is `+`.
@@ -68,23 +71,24 @@ def journal(since_ns, units, identifiers):
         entry = json.loads(text.decode('utf-8', 'replace'))
         wall_ms = int(entry['__REALTIME_TIMESTAMP']) / 1000.0
         if wall_ms * 1e6 >= since_ns:
+            kept = periods[bisect.bisect(moments, wall_ms)]
             kept.add({'log': 'journal', 'text': message_of(entry)[:LINE_CHARACTERS], 'wallMs': wall_ms, 'identifier': one(entry.get('SYSLOG_IDENTIFIER')) or one(entry.get('_COMM')),
                       'unit': one(entry.get('_SYSTEMD_UNIT')), 'pid': whole(one(entry.get('_PID'))), 'priority': whole(one(entry.get('PRIORITY')))})
     late.cancel()
     code, said = process.wait(), process.stderr.read().decode('utf-8', 'replace').strip()
     if code != 0 and FIELDS and '--output-fields' in said:
         del FIELDS[:]
-        return journal(since_ns, units, identifiers)
+        return journal(since_ns, units, identifiers, moments)
     if code != 0 and EPOCH and 'timestamp' in said:
         del EPOCH[:]
-        return journal(since_ns, units, identifiers)
+        return journal(since_ns, units, identifiers, moments)
     if code == -9:
         told['error'] = 'reading it took longer than %d s' % READ_S
     elif code != 0:
         told['error'] = said or 'journalctl ended with %d' % code
     else:
         told['firstWallMs'] = first_entry_ms()
-    return dict(told, dropped=kept.dropped), kept.lines()
+    return dict(told, dropped=sum(kept.dropped for kept in periods)), [line for kept in periods for line in kept.lines()]
 
 
 def journalctl(*arguments):
@@ -173,7 +177,8 @@ def usual_rates(options):
 
 
 def journals(since_ns, options):
-    return [journal(since_ns, options['units'], options['identifiers'])] if options['units'] or options['identifiers'] else []
+    moments = sorted(time.time() * 1000 - age for age in options.get('agesMs', []))
+    return [journal(since_ns, options['units'], options['identifiers'], moments)] if options['units'] or options['identifiers'] else []
 
 
 def stands(path):

@@ -176,3 +176,11 @@ test('output that the engine cannot give is an unreadable log, not an empty one'
     logs: [{ log: 'container output', dropped: 0, error: 'the logging driver does not support reading' }],
   })
 })
+
+test("the lines around a fault in the middle of a container's flood are kept", async () => {
+  const start = Date.now() - 20_000_000
+  const lines = Array.from({ length: 20_000 }, (_, index) => ({ wallMs: start + index * 1000, text: `${index}` }))
+  const printed = await withOutput('{"logs":[]}\n', { output: async () => lines }, { wallNs: '1' }, [10_000_000])
+  const kept = [0, 5000, 9000, 11_000, 15_000, 19_999].filter(index => printed.includes(`"text":"${index}"`))
+  expect(kept).toEqual([0, 9000, 11_000, 19_999])
+})
