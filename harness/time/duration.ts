@@ -25,5 +25,6 @@ export function sayMs(ms: number): string {
 
 /** The longer of a default duration and a target's own limit. */
 export function atLeast(usual: Duration, ownMs: number): Duration {
-  return milliseconds(usual) >= ownMs ? usual : `${ownMs}ms`
+  if (milliseconds(usual) >= ownMs) return usual
+  return ownMs % 1000 === 0 ? `${ownMs / 1000}s` : `${ownMs}ms`
 }

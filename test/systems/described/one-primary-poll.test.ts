@@ -31,5 +31,5 @@ test.each([
 })
 
 test.each([{ stepDownMs: 120_000 }, { letGoMs: 120_000 }])('an overlap that %o allows is waited for', bounds => {
-  expect(timeoutsFor({ twin: false, bounds }).twoPrimaries).toBe('130000ms')
+  expect(timeoutsFor({ twin: false, bounds }).twoPrimaries).toBe('130s')
 })

@@ -19,19 +19,19 @@ test('timeouts are longer than the limits of the target', () => {
   expect(on({ outageMs: 1000, convergenceMs: 1000, viewsAgreeMs: 1000, writeStallMs: 1000 })).toEqual(usual)
   expect(on({ outageMs: 120_000, convergenceMs: 300_000, viewsAgreeMs: 60_000 })).toEqual({
     ...usual,
-    takeover: '130000ms',
-    handover: '130000ms',
-    service: '130000ms',
-    rejoin: '310000ms',
-    recovery: '310000ms',
-    mended: '310000ms',
-    alone: '300000ms',
-    view: '60000ms',
-    page: '70000ms',
+    takeover: '130s',
+    handover: '130s',
+    service: '130s',
+    rejoin: '310s',
+    recovery: '310s',
+    mended: '310s',
+    alone: '300s',
+    view: '60s',
+    page: '70s',
   })
   // A real cluster has no limits except those in its target file.
-  expect(on({}, false)).toMatchObject({ handover: '610000ms', rejoin: '610000ms', alone: '40s' })
-  expect(on({ outageMs: 60_000 }, false)).toMatchObject({ handover: '70000ms', rejoin: '610000ms' })
+  expect(on({}, false)).toMatchObject({ handover: '610s', rejoin: '610s', alone: '40s' })
+  expect(on({ outageMs: 60_000 }, false)).toMatchObject({ handover: '70s', rejoin: '610s' })
 })
 
 test('on a real cluster the order of a takeover is checked but not its time, and a lasting split brain fails', () => {
@@ -43,7 +43,7 @@ test('on a real cluster the order of a takeover is checked but not its time, and
 })
 
 test('a fault lasts as long as the outage that it may bring', () => {
-  expect([atLeast('60s', 0), atLeast('60s', 90_000)]).toEqual(['60s', '90000ms'])
+  expect([atLeast('60s', 0), atLeast('60s', 90_000)]).toEqual(['60s', '90s'])
 })
 
 test('the limit of a scenario grows with what it waits for, not with how late the host may be', () => {
