@@ -125,6 +125,7 @@ function systemctl({ consul, zsha }: Machine, power: Record<string, Program>): P
     const [what, ...named] = words.filter(word => !word.startsWith('-'))
     const off = power[`/usr/sbin/${what}`]
     if (off) return off([], terminal)
+    if (what?.startsWith('list-')) return 0
     for (const name of named.map(name => name.replace(/\.service$/, ''))) {
       const unit = units[name]
       if (!unit) {
