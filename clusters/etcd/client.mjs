@@ -2,7 +2,7 @@
 import { defineWorkload } from 'haywire'
 
 /** @typedef {string[]} Members The addresses of the members, beginning with the one in use. */
-/** @typedef {{ kvs?: { key: string, value?: string }[] }} Answer */
+/** @typedef {{ kvs?: { key: string, value?: string }[], result?: { TTL?: string } }} Answer */
 
 const timeoutMs = 2000
 
@@ -10,19 +10,19 @@ export default defineWorkload({
   connect: ({ nodes }) => nodes.map(({ address }) => address),
   connectToNode: ({ node }) => [node.address],
   // A record has only one content, so it does no harm if two members store it.
-  write: (members, { name, content }) => askAny(members, 'put', { key: encoded(name), value: encoded(content) }),
+  write: (members, { name, content }) => askAny(members, 'kv/put', { key: encoded(name), value: encoded(content) }),
   async read(members, prefix) {
-    const { kvs = [] } = await askAny(members, 'range', rangeOf(prefix))
+    const { kvs = [] } = await askAny(members, 'kv/range', rangeOf(prefix))
     return kvs.map(({ key, value = '' }) => ({ name: decoded(key), content: decoded(value) }))
   },
-  remove: (members, prefix) => askAny(members, 'deleterange', rangeOf(prefix)),
-  set: (members, { name, value }) => ask(members, 'put', { key: encoded(name), value: encoded(value) }),
+  remove: (members, prefix) => askAny(members, 'kv/deleterange', rangeOf(prefix)),
+  set: (members, { name, value }) => ask(members, 'kv/put', { key: encoded(name), value: encoded(value) }),
   get: (members, name) => valueOf(members, name, { serializable: false }),
 })
 
 /** @type {(members: Members, name: string, options: { serializable: boolean }) => Promise<string>} */
 export async function valueOf(members, name, options) {
-  const { kvs = [] } = await ask(members, 'range', { key: encoded(name), ...options })
+  const { kvs = [] } = await ask(members, 'kv/range', { key: encoded(name), ...options })
   return decoded(kvs[0]?.value ?? '')
 }
 
@@ -30,7 +30,7 @@ export async function valueOf(members, name, options) {
  * Moves on to the next member after an error, as etcd's own client does.
  * @type {typeof ask}
  */
-async function askAny(members, method, request) {
+export async function askAny(members, method, request) {
   for (let left = members.length - 1; left > 0; left -= 1) {
     try {
       return await ask(members, method, request)
@@ -43,7 +43,7 @@ async function askAny(members, method, request) {
 
 /** @type {(members: Members, method: string, request: object) => Promise<Answer>} */
 async function ask([member], method, request) {
-  const response = await fetch(`http://${member}:2379/v3/kv/${method}`, {
+  const response = await fetch(`http://${member}:2379/v3/${method}`, {
     method: 'POST',
     body: JSON.stringify(request),
     signal: AbortSignal.timeout(timeoutMs),
@@ -58,7 +58,7 @@ function rangeOf(prefix) {
 }
 
 /** @type {(text: string) => string} */
-function encoded(text) {
+export function encoded(text) {
   return Buffer.from(text).toString('base64')
 }
 

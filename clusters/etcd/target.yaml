@@ -12,12 +12,14 @@ onNodes:
   stop: systemctl stop etcd
   start: systemctl start etcd
   services: [etcd]
+  logs: { units: [etcd.service], failOn: 'panic:|found data inconsistency' }
   readContent: |
     lines=$(etcdctl get --consistency=s --prefix "$HAYWIRE_PREFIX") && printf '%s' "$lines" | paste -d' ' - -
   wipe: etcd-wipe
   isEmpty: test ! -e /var/lib/etcd/default/member
 faults:
   switchover: etcdctl move-leader "$(etcdctl member list | awk -F', ' -v name="$HAYWIRE_CANDIDATE" '$3 == name { print $1 }')"
+dataDirectories: [/var/lib/etcd]
 guarantees: [minority-holds-nothing, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
 capabilities: { nft: true, recorder: true }
 workload: { module: ./client.mjs, prefix: hw, perSecond: 9, connections: 12, cleanUp: remove }

@@ -12,5 +12,6 @@ onNodes:
   stop: systemctl stop keepalived
   start: systemctl start nginx keepalived
   services: [keepalived, nginx]
+  logs: { units: [keepalived.service], failOn: exited on signal 11 }
 capabilities: { nft: true, recorder: true }
 limits: { outage: 10s, convergence: 60s, recoveryWatch: 20s }

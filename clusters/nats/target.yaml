@@ -12,6 +12,7 @@ onNodes:
   stop: systemctl stop nats-server
   start: systemctl start nats-server
   services: [nats-server]
+  logs: { units: [nats-server.service], failOn: 'panic:' }
 faults:
   switchover: stream hand-over "$HAYWIRE_CANDIDATE"
 dataDirectories: [/var/lib/nats]

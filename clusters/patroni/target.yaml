@@ -32,6 +32,7 @@ faults:
     do: /usr/local/sbin/switch-over
     undo: |
       curl -sSf -X PATCH -d '{"synchronous_node_count": null}' http://$HAYWIRE_ADDRESS:8008/config
+dataDirectories: [/var/lib/postgresql]
 guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
