@@ -1,5 +1,5 @@
-// Writes to the primary's data disk hang, and then work again.
-import { message, scenario } from 'haywire'
+// Writes to the primary's data disk hang, and then work again. The primary can store nothing, so others must serve.
+import { message, othersThan, scenario } from 'haywire'
 import { diskStall } from 'haywire/faults'
 
 export default scenario(
@@ -10,19 +10,19 @@ export default scenario(
     disruption: { failure: 'degraded' },
   },
   async t => {
+    const primary = await t.primary()
+
     t.stage('fault')
-    await using fault = await t.cluster.inject(diskStall(await t.primary()))
+    await using fault = await t.cluster.inject(diskStall(primary))
     t.stage('observe')
-    // The stalled node may be unable to say whether it is primary. The probes show whether clients are served.
-    const time = t.detectionTime
-    await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time }), () =>
-      fault.hold(time, t.signal),
+    await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '30s' }), () =>
+      fault.hold('30s', t.signal),
     )
+    await t.expectServed(othersThan(primary, t.cluster))
 
     t.stage('heal')
     await fault.heal()
     t.stage('settle')
     await t.expectHealthy()
-    await t.expectServed(t.cluster.nodes)
   },
 )
