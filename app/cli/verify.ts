@@ -93,6 +93,7 @@ function describe(found: Verified, { digest }: Options): string[] {
       ({ path, remarks }) => `  ${oneLine(path)} has ${count(remarks, 'comment')} added after the report was written`,
     ),
     ...notCovered.map(what => `NOT COVERED  ${oneLine(what)}`),
+    `verdict  ${oneLine(found.decision)}, according to book.json`,
     `digest   ${grouped(found.seal)}`,
     `signed   ${signedBy === null ? 'no' : `by the key ${signedBy}`}`,
     ...(keyKnown || digest !== undefined

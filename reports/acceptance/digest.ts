@@ -32,6 +32,8 @@ export const sealedSchema = z.strictObject({
     text: hash,
     /** the files of the annex, beside book.html; older reports have their annex in book.html */
     annex: z.array(file.extend({ path: z.string().regex(/^annex[\w.-]*$/) })).optional(),
+    /** the fingerprint of the key that signs, so that the digest reveals a removed or replaced signature */
+    signer: hash.optional(),
   }),
   pdf: hash.nullable(),
   signature: z.strictObject({ publicKey: z.string(), value: z.string() }).optional(),

@@ -105,6 +105,7 @@ export function renderAcceptanceReport(
     runs: report.evidence,
     text: sha256(page),
     annex,
+    signer: report.fingerprint,
   }
   const seal = digestOfRecord(record)
   return {

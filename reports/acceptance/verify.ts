@@ -10,6 +10,8 @@ import { fingerprint, isSignedBy, sealedSchema, digestOfRecord, withoutDigest, t
 
 export interface Verified {
   document: string
+  /** the verdict in book.json, to compare with the one on the pages */
+  decision: string
   seal: string
   /** the fingerprint of the key in the report, in hexadecimal */
   signedBy: string | null
@@ -34,6 +36,7 @@ export interface Problem {
     | 'is no file of its own'
     | 'does not fit the seal'
     | 'is not signed by that key'
+    | 'lacks its original signature'
     | 'is neither the PDF nor the HTML of this book'
 }
 
@@ -85,8 +88,11 @@ export async function verifyAcceptanceReport(
   ]
   const own = signature && keyIn(signature.publicKey)
   const key = expected.key ?? own
+  const signedBy = own ? fingerprint(own) : null
   if ((signature || expected.key) && !(key && isSignedBy(key, sealed)))
     problems.push({ path: 'book.json', what: 'is not signed by that key' })
+  else if (record.signer !== undefined && record.signer !== signedBy)
+    problems.push({ path: 'book.json', what: 'lacks its original signature' })
   const notLookedAt: string[] = []
   const laterRemarks: Verified['laterRemarks'] = []
   for (const run of record.runs) {
@@ -101,8 +107,9 @@ export async function verifyAcceptanceReport(
   }
   return {
     document: record.document,
+    decision: record.decision,
     seal,
-    signedBy: own ? fingerprint(own) : null,
+    signedBy,
     keyKnown: expected.key !== undefined,
     problems,
     notLookedAt,
@@ -134,7 +141,7 @@ function reportProblems(folder: string, sealed: Sealed, file: string | undefined
   return problems.filter(({ path, what }) => path !== copyOf || what !== 'is missing')
 }
 
-function notCovered(folder: string, sealed: Sealed, { key, file }: Expected): string[] {
+function notCovered(folder: string, sealed: Sealed, { key, seal, file }: Expected): string[] {
   const { pdf, record } = sealed
   const covered = [
     ...reportFiles(sealed),
@@ -143,8 +150,9 @@ function notCovered(folder: string, sealed: Sealed, { key, file }: Expected): st
     ...record.runs.map(({ path }) => path.split('/')[0]),
   ]
   const others = readdirSync(folder).filter(name => !covered.includes(name))
+  const isSignerKnown = key !== undefined || (seal !== undefined && record.signer !== undefined)
   return [
-    ...(pdf !== null && !key
+    ...(pdf !== null && !isSignerKnown
       ? [
           'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
         ]

@@ -10,6 +10,7 @@ import {
   type AcceptanceOptions,
 } from '../../../reports/acceptance/index.ts'
 import { sealedSchema, signedBy } from '../../../reports/acceptance/digest.ts'
+import { sha256 } from '../../../reports/acceptance/evidence-list.ts'
 import { verifyAcceptanceReport } from '../../../reports/acceptance/verify.ts'
 import { begin, ended, glossary, run, steps, temporaryFolder } from '../literal.ts'
 
@@ -50,6 +51,7 @@ test('an unchanged report verifies, also after its Allure reports were regenerat
   writeFileSync(join(runs, 'r1', 'allure-results', 'x.json'), '{}')
   expect(await verifyAcceptanceReport(book, [runs], { seal })).toEqual({
     document: 'HW-r1',
+    decision: 'refused',
     seal,
     signedBy: null,
     keyKnown: false,
@@ -139,6 +141,20 @@ test('a regenerated report has a different digest than the signed paper, and no 
   expect(await problems(unsigned.book, unsigned.runs, { key: publicKey })).toEqual([
     'book.json is not signed by that key',
   ])
+})
+
+test.each([
+  ['removed', undefined],
+  ['replaced', generateKeyPairSync('ed25519').privateKey],
+])('the digest of a signed report reveals another PDF, also if the signature was %s', async (_, otherKey) => {
+  const { runs, book, seal } = await made(generateKeyPairSync('ed25519').privateKey)
+  expect(await verifyAcceptanceReport(book, [runs], { seal })).toMatchObject({ problems: [], notCovered: [] })
+  writeFileSync(join(book, 'book.pdf'), 'other')
+  edit(join(book, 'book.json'), text => {
+    const forged = { record: sealedSchema.parse(JSON.parse(text)).record, pdf: sha256('other') }
+    return JSON.stringify({ ...forged, signature: otherKey && signedBy(otherKey, forged) })
+  })
+  expect(await problems(book, runs, { seal })).toEqual(['book.json lacks its original signature'])
 })
 
 test('the signature of another record is invalid', async () => {
