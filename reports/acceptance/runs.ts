@@ -121,10 +121,14 @@ function replacedBy({ run, scenario }: Attempt, all: Attempt[], retests: Retest[
   const inFolder = (name: string, { path }: AcceptanceRun): boolean =>
     path === name || path.startsWith(`${name}/retakes/`)
   for (const { run: later, replaces, reason } of retests) {
-    const better = all.findLast(
-      other => inFolder(later, other.run) && other.run.report.startedAt > run.report.startedAt,
-    )
+    const better = all.findLast(other => inFolder(later, other.run) && canReplace(other, run))
     if (better && inFolder(replaces, run)) return { replaced: { by: better.run.label, reason } }
   }
   return {}
+}
+
+/** A retest must have run the scenario again, and containers prove nothing about a real cluster. */
+function canReplace({ run: { report }, scenario }: Attempt, { report: earlier }: AcceptanceRun): boolean {
+  const isWeaker = report.target.twin && !earlier.target.twin
+  return report.startedAt > earlier.startedAt && scenario.ending !== 'skipped' && !isWeaker
 }

@@ -142,6 +142,19 @@ describe('the verdict', () => {
     )
   })
 
+  test.each([
+    ['skipped the scenario', 'skipped', false],
+    ['ran on a twin', 'pass', true],
+  ] as const)('a retest that %s does not replace a failure on a real cluster', async (_, ending, twin) => {
+    const folder = temporaryFolder()
+    const runs = [made(join(folder, 'a'), 'fail'), made(join(folder, 'b'), ending, { day: 21, twin })]
+    // A skipped scenario leaves no event in the history.
+    const history = join(folder, 'b', 'history.jsonl')
+    if (ending === 'skipped') writeFileSync(history, readFileSync(history, 'utf8').replace(/\n.*/s, '\n'))
+    const retests = [{ run: 'b', replaces: 'a', reason: 'a new power supply' }]
+    expect((await decided(runs, { retests })).slice(0, 2)).toEqual(['refused', 'broken: power loss hands over'])
+  })
+
   test('an attempt on an overloaded test host is listed, and does not count', async () => {
     const scenarios = run('inconclusive').scenarios.map(scenario => ({ ...scenario, spoiled: 'the host was late' }))
     const folder = made(join(temporaryFolder(), 'a'), 'inconclusive', { scenarios })
