@@ -60,9 +60,9 @@ function withOtherKind(outage: OutageReport, { bounds }: ScenarioReport): Outage
     .filter(({ affects, ms }) => affects === kind && ms <= outage.ms)
     .toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]
-  const { ms, errorMs, affects, limitName = 'outageMs' } = other
+  const { ms, errorMs, affects, countedFrom, limitName = 'outageMs' } = other
   const limit = bounds.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
-  return [outage, { ...outage, ms, errorMs, affects, boundMs: limit?.limit }]
+  return [outage, { ...outage, ms, errorMs, affects, countedFrom, boundMs: limit?.limit }]
 }
 
 function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {

@@ -35,6 +35,7 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
       : [
           { label: precise(outage.ms), text: `± ${precise(outage.errorMs)}` },
           small(t('after-fault', { fault: cut(translate(outage.title), 120) })),
+          outage.countedFrom !== undefined && small(t('counted-from-when', { what: translate(outage.countedFrom) })),
         ],
     resultCell(result, t('not-checked')),
   ])

@@ -92,6 +92,13 @@ test.each<[number, number | undefined, Outcome | undefined, string]>([
   ).toMatchObject([{ result }])
 })
 
+test('an RTO that leaves out the time without quorum says so', async () => {
+  const report = await reportOn(recordRun())
+  for (const outage of report.tested.flatMap(({ decisive }) => decisive.scenario.outages))
+    outage.countedFrom = 'quorum was back'
+  expect(rowsOf(objectiveTable(report)[0])[0]?.[2]).toMatch(/^± .* counted from when quorum was back$/)
+})
+
 test('an outage over its limit is not hidden by a longer write stall that is within its own', () => {
   const reads = { ms: 17_000, affects: 'reads' }
   const scenario = {
