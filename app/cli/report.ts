@@ -151,6 +151,9 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
   const allure = await written.allure
   for (const file of redacted) process.stderr.write(`a secret was removed from ${file}\n`)
   for (const why of unreadable) process.stderr.write(`not compared with ${oneLine(why)}\n`)
+  for (const { id, verdict } of earlier === undefined ? [] : written.run.scenarios)
+    if (verdict === 'fail' && !baselines.has(id))
+      process.stderr.write(`--earlier: no run there passed ${oneLine(id)}, so its logs were not compared\n`)
   for (const warning of unusedKnown(known, written.run)) process.stderr.write(`${oneLine(warning)}\n`)
   process.stderr.write([headline(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'))
   if (strict) process.exitCode = written.run.exitCode
