@@ -2,7 +2,7 @@
 import { sayMs } from '../../harness/time/duration.ts'
 import { oneLine } from '../redact.ts'
 import type { Ending } from '../run-file.ts'
-import { count, inShort, precise } from '../say.ts'
+import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, scopeLines, words } from '../terminal/end-text.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
@@ -61,7 +61,7 @@ function rowOf({ id, title, verdict, made = [] }: JudgedScenario, { outages }: J
   const cells = [
     `${signs[verdict]} ${words[verdict]}`,
     `${title} (${id})`,
-    longest ? `${longest.ms === 0 ? 'none' : precise(longest.ms)} (${limit})` : 'not measured',
+    longest ? `${longest.ms === 0 ? 'none' : precise(longest.ms)} (${limit})${sayCounted(longest)}` : 'not measured',
     lost.join(', ') || 'not measured',
   ]
   return `| ${cells.map(text).join(' | ')} |`

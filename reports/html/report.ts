@@ -5,7 +5,7 @@ import type { Exhibit, Exhibits } from '../evidence.ts'
 import type { Reason, Report, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
-import { count, precise } from '../say.ts'
+import { count, precise, sayCounted } from '../say.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
@@ -188,7 +188,7 @@ function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
   ).length
   return html`<dl class="figures">
 ${checks > 0 && html`<div><dt>Checks passed</dt><dd class="${failed > 0 && 'alarm'}">${passed} of ${checks}${notChecked.length > 0 && html`<small>${notChecked.length} not checked</small>`}</dd></div>`}
-${longest && html`<div><dt>Longest outage</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none observed' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
+${longest && html`<div><dt>Longest outage</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none observed' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}${sayCounted(longest)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
 ${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${losesTooMuch(tally) && 'alarm'}">${sayLost(tally)}${tally.dataLoss && html`<small>${sayDataLoss(tally.dataLoss)}</small>`}</dd></div>`)}
 ${report.holders && html`<div><dt>Nodes that had the ${report.holders.name}</dt><dd class="names">${sayPrimaries(report.holders.nodes)}</dd></div>`}
 ${faults.length > 0 && html`<div><dt>Faults injected</dt><dd>${proven} of ${faults.length}<small>${healed === faults.length ? 'all healed' : `${healed} healed`}</small></dd></div>`}
