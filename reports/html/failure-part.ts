@@ -4,7 +4,7 @@ import type { FailureMoment, Proof } from './failures.ts'
 import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
 import type { Lead } from './logs/leads.ts'
 import { html, Markup } from './markup.ts'
-import { icon, sayMoment } from './words.ts'
+import { sayMoment, word } from './words.ts'
 
 /** A link to a failed check, which also zooms the timeline to it. Nothing if the check cites no time. */
 export function failureLink(number: number, check: string, failures: FailureMoment[]): Markup | false {
@@ -23,7 +23,7 @@ interface Context {
   anchors: Map<string, string>
 }
 
-/** In order of time, and only the first is open. */
+/** In order of time, and only the first is open. Hints on lost writes are shown whichever is open. */
 export function failurePart({ id, reasons }: ScenarioReport, context: Context): Markup | false {
   const momentOf = ({ check }: Reason): FailureMoment | undefined => context.failures.find(one => one.check === check)
   const timeOf = (reason: Reason): number => momentOf(reason)?.t ?? Number.MAX_VALUE
@@ -36,11 +36,12 @@ export function failurePart({ id, reasons }: ScenarioReport, context: Context): 
       index === 0 && new Markup(' open'),
     ]
     return html`<details id="${failureAnchor(context.number, check)}"${attributes}>
-<summary>${icon('fail')} <b>${title}</b> <code>${check}</code>
+<summary>${word('fail', 'Failed:')} <b>${title}</b> <code>${check}</code>
 ${moment && html`<span class="at">at ${sayMoment(moment.t)}</span>`}${knownLabel(knownAs(context.known, id, check))}
-</summary><p>${why}</p>${moment && [leadList(moment.leads), proofTable(moment.proof, context.anchors)]}</details>`
+</summary><p>${why}</p>${moment && proofTable(moment.proof, context.anchors)}</details>`
   })
-  return parts.length > 0 && html`<div class="failures fail">${parts}</div>`
+  const { leads = [] } = context.failures.find(({ leads }) => leads.length > 0) ?? {}
+  return parts.length > 0 && html`<div class="failures fail">${parts}${leadList(leads)}</div>`
 }
 
 /** A time that moves the timeline's cursor, and the logs with it. */
@@ -56,7 +57,7 @@ function leadList(leads: Lead[]): Markup | false {
   const items = leads.map(({ t, node, text }) => html`<li>${timeButton(t)} ${node}: <code>${text}</code></li>`)
   return (
     leads.length > 0 &&
-    html`<div class="leads">Later log lines that mention discarded or recovered data:<ul>${items}</ul></div>`
+    html`<div class="leads">Log lines after the loss that mention discarded or recovered data:<ul>${items}</ul></div>`
   )
 }
 

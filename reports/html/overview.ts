@@ -59,7 +59,7 @@ export function overviewSection(scenarios: ListedScenario[], known: KnownFailure
   const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''}`)
   const things = [...new Set(scenarios.flatMap(({ made }) => made.map(({ thing }) => thing)))]
   const columns = { things, requirements: scenarios.some(({ verified }) => verified !== '') }
-  const figures = [...things.map(thing => `${thing}s lost`), ...(columns.requirements ? ['Requirements verified'] : [])]
+  const figures = [...things.map(thing => `Lost ${thing}s`), ...(columns.requirements ? ['Requirements verified'] : [])]
   const bodies = [...groups.values()].map(group => {
     const heading = group[0] && headingRow(group[0], group.length, 3 + figures.length)
     return html`<tbody>${heading}${group.map(entry => scenarioRow(entry, columns, known))}</tbody>`
@@ -115,7 +115,7 @@ ${others.map(reason => html`<p class="muted">Also: ${reason.title ?? said(reason
 <td class="nowrap" data-label="Outage">${longestOf(outages)}</td>
 ${columns.things.map(thing => {
   const tally = made.find(one => one.thing === thing)
-  return html`<td class="number" data-label="${thing}s lost">${tally ? sayLost(tally) : '–'}</td>`
+  return html`<td class="number" data-label="Lost ${thing}s">${tally ? sayLost(tally) : '–'}</td>`
 })}
 ${columns.requirements && html`<td class="number" data-label="Requirements verified">${verified || '–'}</td>`}</tr>`
 }

@@ -33,17 +33,25 @@ test('a data loss is shown at the last write that was lost, and the plot has eve
   ]
   const more = [write(1, 1100, 'kept'), write(2, 6100, 'lost'), write(3, 9900, 'lost'), write(4, 12_100, 'x', 'info')]
   const lines = [5000, 45_000, 46_000].flatMap(t => [logLine(t, `rewinding to ${t}`), logLine(t, 'up')])
-  const { failures, timeline } = packed(literalRun({ failsAt: [6100], more: more.flat(), logs: { a: lines } }))
+  const run = literalRun({ failsAt: [6100], more: more.flat(), logs: { a: lines } })
+  const { failures, timeline } = packed(run)
   expect(failures).toMatchObject([
     { t: 9900, proof: [6100, 9900].map(t => ({ t, source: 'c', observed: 'write lost: acknowledged, later lost' })) },
   ])
   expect(failures[0]?.leads).toEqual([{ t: 45_000, node: 'a', text: 'rewinding to 45000' }])
+  // The hints follow the last check, so they are visible whichever check is open.
+  expect(htmlReport(run.report, run.exhibits)).toMatch(/rewinding to 45000<\/code><\/li><\/ul><\/div><\/div>/)
   const plotted = timeline.clients.map(ops => [timesOf(ops).t, timesOf(ops).took, unpackColumn(ops.result)])
   expect(plotted.flat().map(numbers => [...numbers])).toEqual([
     [1100, 6100, 9900, 12_100],
     [20, 40, 60, 80],
     [0, 1, 1, 3],
   ])
+})
+
+test('a page that opens on a check says that it failed, since its title states the opposite', () => {
+  const { report, exhibits } = literalRun({ failsAt: [50_000] })
+  expect(htmlReport(report, exhibits)).toMatch(/ open>\n<summary>.*Failed:<\/span> <b>No split brain<\/b>/)
 })
 
 const served = { kind: 'first-request', from: 15_000, to: 16_000, until: 'clients were served again' }
