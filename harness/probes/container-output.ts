@@ -9,7 +9,6 @@ export const containerRoot = '/proc/1/root'
 const log = 'container output'
 /** The same limits as in logs.py. Of a longer period between two moments, the beginning and the end are kept. */
 const periodLines = 5000
-const logLines = 10 * periodLines
 const lineCharacters = 2000
 const usualS = 10
 
@@ -34,8 +33,7 @@ export async function withOutput(
   const all = typeof read === 'string' ? [] : read
   const moments = agesMs.map(ms => Date.now() - ms)
   const periods = Map.groupBy(all, ({ wallMs }) => moments.filter(moment => moment <= wallMs).length)
-  const half = Math.ceil(Math.min(periodLines, logLines / (moments.length + 1)) / 2)
-  const kept = [...periods.values()].flatMap(period => period.toSpliced(half, period.length - 2 * half))
+  const kept = [...periods.values()].flatMap(period => period.toSpliced(periodLines / 2, period.length - periodLines))
   const span = { log, dropped: all.length - kept.length, ...(typeof read === 'string' && { error: read }) }
   const unknown = { identifier: null, unit: null, pid: null, priority: null }
   const lines = kept.map(({ wallMs, text }): RawLine => ({

@@ -20,7 +20,6 @@ FIELDS = ['--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM,_PID,_SYSTEM
 EPOCH = [True]
 # A log is cut into periods at the scenario's moments. Of a longer period, the beginning and the end are kept.
 PERIOD_BYTES = 1000000
-LOG_BYTES = 10 * PERIOD_BYTES
 LINE_CHARACTERS = 2000
 READ_S = 5
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
@@ -31,20 +30,19 @@ USUAL_FILE_S = 0.5
 class Kept:
     """Lines up to a number of bytes: the first and the last ones; those between are counted."""
 
-    def __init__(self, periods=1):
-        self.half = min(PERIOD_BYTES, LOG_BYTES // periods) // 2
+    def __init__(self):
         self.head, self.tail = [], collections.deque()
         self.head_bytes = self.tail_bytes = self.dropped = 0
 
     def add(self, line):
         size = len(line['text']) + 100
-        if not self.tail and self.head_bytes + size <= self.half:
+        if not self.tail and self.head_bytes + size <= PERIOD_BYTES // 2:
             self.head.append(line)
             self.head_bytes += size
             return
         self.tail.append((line, size))
         self.tail_bytes += size
-        while self.tail_bytes > self.half:
+        while self.tail_bytes > PERIOD_BYTES // 2:
             self.tail_bytes -= self.tail.popleft()[1]
             self.dropped += 1
 
@@ -54,7 +52,7 @@ class Kept:
 
 def journal(since_ns, units, identifiers, moments):
     """How the journal is told, and its lines."""
-    periods, told = [Kept(len(moments) + 1) for _ in range(len(moments) + 1)], {'log': 'journal'}
+    periods, told = [Kept() for _ in range(len(moments) + 1)], {'log': 'journal'}
     terms = [field + '=' + unit for unit in units for field in ('_SYSTEMD_UNIT', 'UNIT', 'OBJECT_SYSTEMD_UNIT')]
     terms += ['SYSLOG_IDENTIFIER=' + identifier for identifier in identifiers] + ['_TRANSPORT=kernel']
     # Any of them: journalctl's own word for it is `+`.
@@ -88,7 +86,8 @@ def journal(since_ns, units, identifiers, moments):
         told['error'] = said or 'journalctl ended with %d' % code
     else:
         told['firstWallMs'] = first_entry_ms()
-    return dict(told, dropped=sum(kept.dropped for kept in periods)), [line for kept in periods for line in kept.lines()]
+    lines = [line for kept in periods for line in kept.lines()]
+    return dict(told, dropped=sum(kept.dropped for kept in periods)), lines
 
 
 def journalctl(*arguments):
