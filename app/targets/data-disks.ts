@@ -1,5 +1,5 @@
 // Keeps `dataDirectories` in a running target only if a power loss will really drop their unsynced writes.
-import { inspectDisks } from '../../harness/faults/data-disks.ts'
+import { inspectDisks, syncDisks } from '../../harness/faults/data-disks.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -13,6 +13,8 @@ export async function withProvenDisks(target: Target, say: (line: string) => voi
     return target
   } catch (error) {
     say(`\`dataDirectories\` cannot be used: ${messageOf(error)}`)
+    // The disks that do exist still lose unsynced writes, and no scenario will sync the cluster's setup on them.
+    await syncDisks(access).catch(() => undefined)
     return without
   } finally {
     await access.close()
