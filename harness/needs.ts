@@ -20,6 +20,7 @@ const general = [
   'recorder', // permission to sample the nodes from inside
   'reinstall', // a way to reinstall a node
   'root-shell', // a root shell on the nodes
+  'second-node', // the cluster has more than one node
   'sql', // SQL access to the databases
   'upgrade', // a way to upgrade a node
   'workload', // clients that write during the scenario

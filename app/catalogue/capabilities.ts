@@ -14,6 +14,7 @@ const general: Record<string, Capability> = {
     has: target => target.nodes.every(hasRootShell),
     called: message('reason.root-shell-on-its-nodes', 'root shell (add `root` to each node)'),
   },
+  'second-node': { has: ({ nodes }) => nodes.length > 1, called: 'second node' },
   nft: { has: target => target.capabilities.nft, called: 'nftables (add `capabilities.nft`)' },
   firewall: {
     has: target => hasFirewall(target) || target.network !== undefined,

@@ -5,7 +5,7 @@ import { othersThan, scenario } from 'haywire'
 export default scenario(
   {
     title: 'Primary partitioned from its peers: no split brain, no data loss',
-    needs: ['packet-filter'],
+    needs: ['packet-filter', 'second-node'],
     disruption: { failure: 'partition' },
     systems: ['described'],
   },

@@ -5,7 +5,7 @@ import { diskStall } from 'haywire/faults'
 export default scenario(
   {
     title: 'Disk stalls on the primary: clients are served, no data loss',
-    needs: ['root-shell', 'data-disks'],
+    needs: ['root-shell', 'data-disks', 'second-node'],
     systems: ['described'],
     disruption: { failure: 'degraded' },
   },

@@ -6,7 +6,7 @@ import { isolate, powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Primary isolated soon after a standby returned: failover, no split brain',
-    needs: ['power', 'firewall'],
+    needs: ['power', 'firewall', 'second-node'],
     disruption: { failure: 'partition' },
   },
   async t => {

@@ -5,7 +5,7 @@ import { isolate } from 'haywire/faults'
 export default scenario(
   {
     title: 'Primary isolated from all networks: failover, no split brain, and it rejoins',
-    needs: ['firewall'],
+    needs: ['firewall', 'second-node'],
     disruption: { failure: 'partition' },
   },
   async t => {

@@ -8,7 +8,7 @@ const times = 4
 export default scenario(
   {
     title: 'Primary isolated four times in a row: failover each time',
-    needs: ['firewall'],
+    needs: ['firewall', 'second-node'],
     disruption: { failure: 'partition' },
   },
   async t => {

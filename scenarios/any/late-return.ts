@@ -5,7 +5,7 @@ import { powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Former primary returns late: it rejoins and brings back no stale data',
-    needs: ['power'],
+    needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     systems: ['described'],
   },

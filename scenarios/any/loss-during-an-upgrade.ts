@@ -5,7 +5,7 @@ import { powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Power loss during a rolling upgrade: clients are served, and the upgrade completes',
-    needs: ['power', 'upgrade'],
+    needs: ['power', 'upgrade', 'second-node'],
     disruption: { failure: 'node-loss', duringUpgrade: true },
   },
   async t => {

@@ -5,7 +5,7 @@ import { powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Standby loses power: no failover, and it rejoins',
-    needs: ['power'],
+    needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss', affects: 'standby' },
   },
   async t => {

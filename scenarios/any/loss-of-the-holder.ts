@@ -5,7 +5,7 @@ import { powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Primary loses power: failover, and it rejoins',
-    needs: ['power'],
+    needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss' },
   },
   async t => {

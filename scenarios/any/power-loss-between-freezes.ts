@@ -6,7 +6,7 @@ import { freezeNode, powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'A standby loses power while the other nodes are frozen in turn: no data loss',
-    needs: ['power', 'freezer', 'root-shell', 'majority', 'data-disks'],
+    needs: ['power', 'freezer', 'root-shell', 'majority', 'data-disks', 'second-node'],
     systems: ['described'],
     disruption: { failure: 'overlapping', affects: 'several' },
   },

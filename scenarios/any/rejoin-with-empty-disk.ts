@@ -4,7 +4,7 @@ import { othersThan, scenario } from 'haywire'
 export default scenario(
   {
     title: "A standby's data is deleted: it rejoins, with no failover and no data loss",
-    needs: ['wipe'],
+    needs: ['wipe', 'second-node'],
     disruption: { failure: 'graceful-stop', affects: 'standby' },
     systems: ['described'],
   },

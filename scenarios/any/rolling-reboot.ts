@@ -5,7 +5,7 @@ import { shutDown } from 'haywire/faults'
 export default scenario(
   {
     title: 'Rolling reboot: clients are served, and every node rejoins',
-    needs: ['power', 'root-shell'],
+    needs: ['power', 'root-shell', 'second-node'],
     disruption: { failure: 'graceful-stop' },
     systems: ['described'],
   },

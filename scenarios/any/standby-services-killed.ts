@@ -4,7 +4,7 @@ import { othersThan, scenario } from 'haywire'
 export default scenario(
   {
     title: 'Services of a standby are killed: no failover, no outage',
-    needs: ['root-shell', 'services'],
+    needs: ['root-shell', 'services', 'second-node'],
     disruption: { failure: 'degraded', affects: 'standby' },
     systems: ['described'],
   },

@@ -4,7 +4,7 @@ import { othersThan, scenario } from 'haywire'
 export default scenario(
   {
     title: 'Primary stopped gracefully: failover, and it rejoins',
-    needs: ['stop'],
+    needs: ['stop', 'second-node'],
     disruption: { failure: 'graceful-stop' },
     systems: ['described'],
   },
