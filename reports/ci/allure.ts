@@ -21,6 +21,7 @@ import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
+import { unpackAllureHistory } from './allure-history.ts'
 
 const statusOf: Record<Ending, Status> = {
   pass: Status.PASSED,
@@ -281,7 +282,7 @@ export async function generateAllureReport(runDir: string): Promise<AllureReport
     }
   }
   const page = join(runDir, 'allure-report', 'index.html')
-  return existsSync(page)
-    ? { generated: true, message: page }
-    : { generated: false, message: 'no Allure report: allure-commandline wrote none' }
+  if (!existsSync(page)) return { generated: false, message: 'no Allure report: allure-commandline wrote none' }
+  unpackAllureHistory(page)
+  return { generated: true, message: page }
 }

@@ -1,7 +1,8 @@
 // Allure gets every scenario with its steps, evidence, requirements and checks. Missing Java fails nothing.
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { unpackAllureHistory } from '../../../reports/ci/allure-history.ts'
 import { generateAllureReport, writeAllureResults } from '../../../reports/ci/allure.ts'
 import { reportOf } from '../../../reports/model.ts'
 import { begin, ended, glossary, judged, report, steps, temporaryFolder, verdict } from '../literal.ts'
@@ -231,4 +232,12 @@ test('without Java there is a clear message, and nothing fails', async () => {
       'The results are in allure-results/. Install Java, then run `haywire report`.',
   })
   vi.unstubAllEnvs()
+})
+
+test("the history in Allure's single file is also written as a folder", () => {
+  const page = join(temporaryFolder(), 'index.html')
+  writeFileSync(page, "d('widgets/summary.json','e30='),\nd('history/history-trend.json','W10=')")
+  unpackAllureHistory(page)
+  expect(readdirSync(join(page, '../history'))).toEqual(['history-trend.json'])
+  expect(readFileSync(join(page, '../history/history-trend.json'), 'utf8')).toBe('[]')
 })
