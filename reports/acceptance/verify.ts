@@ -1,8 +1,9 @@
 // Verifies that an acceptance report and its evidence are unchanged. The input is untrusted, so only regular files
 // below the folders of the report and of its runs are read.
 import { createPublicKey, type KeyObject } from 'node:crypto'
-import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { createReadStream, existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, sep } from 'node:path'
+import { text as textIn } from 'node:stream/consumers'
 import { parseHistory } from '../../harness/history/history.ts'
 import { sayFirst } from '../say.ts'
 import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
@@ -217,7 +218,7 @@ async function inspect(
       say(path, 'is missing')
       continue
     }
-    const remarks = remarksAfter(join(folder, path), bytes)
+    const remarks = await remarksAfter(join(folder, path), bytes)
     if (remarks === undefined || (await listedFile(folder, path, bytes)).sha256 !== wanted) say(path, 'differs')
     else if (remarks > 0) laterRemarks.push({ path: `${run.path}/${path}`, remarks })
   }
@@ -230,11 +231,11 @@ async function inspect(
 const mostRemarks = 1_000_000
 
 /** The number of comments after the first `bytes`. Undefined if the file is shorter, or has anything else there. */
-function remarksAfter(file: string, bytes: number): number | undefined {
+async function remarksAfter(file: string, bytes: number): Promise<number | undefined> {
   const more = lstatSync(file).size - bytes
   if (more === 0) return 0
   if (more < 0 || more > mostRemarks || basename(file) !== 'history.jsonl') return undefined
-  const lines = readFileSync(file).toString('utf8', bytes).replace(/\n$/, '').split('\n')
+  const lines = (await textIn(createReadStream(file, { start: bytes }))).replace(/\n$/, '').split('\n')
   try {
     return lines.every(line => parseHistory(line)[0]?.type === 'remark') ? lines.length : undefined
   } catch {
