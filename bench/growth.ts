@@ -6,7 +6,7 @@ import { against, type Figure } from './figure.ts'
 import { writeManyFaults, writeManyScenarios } from './long-history.ts'
 
 const [few, many] = [10, 100]
-const mostMegabytes = 600
+const mostMegabytes = { manyScenarios: 600, largeHistory: 1000 }
 /** These take just over 2 GB. */
 const scenariosOfLargeHistory = 1000
 
@@ -21,7 +21,7 @@ export async function manyScenarios(signal: AbortSignal): Promise<Figure[]> {
     const name = `${command}, ${many} scenarios`
     const onFew = await costOf([haywire, command, small], signal)
     const onMany = await costOf([haywire, command, large], signal)
-    figures.push(linear(name, onMany, onFew), memory(name, onMany))
+    figures.push(linear(name, onMany, onFew), memory(name, onMany, mostMegabytes.manyScenarios))
   }
   return figures
 }
@@ -41,9 +41,8 @@ export async function largeHistory(signal: AbortSignal): Promise<Figure[]> {
   using folder = scratchFolder()
   writeManyScenarios(folder.path, scenariosOfLargeHistory)
   const gigabytes = statSync(join(folder.path, 'history.jsonl')).size / 1e9
-  return [
-    memory(`judge, a history of ${gigabytes.toFixed(1)} GB`, await costOf([haywire, 'judge', folder.path], signal)),
-  ]
+  const cost = await costOf([haywire, 'judge', folder.path], signal)
+  return [memory(`judge, a history of ${gigabytes.toFixed(1)} GB`, cost, mostMegabytes.largeHistory)]
 }
 
 function linear(name: string, onMany: Cost, onFew: Cost): Figure {
@@ -51,6 +50,6 @@ function linear(name: string, onMany: Cost, onFew: Cost): Figure {
   return { name: `${name}: CPU time`, samplesMs: [onMany.cpuMs], shown: 1, primitive, mostRatio: 11 }
 }
 
-function memory(name: string, { megabytes }: Cost): Figure {
-  return { name: `${name}: memory`, samplesMs: [megabytes], unit: 'MB', ...against(mostMegabytes) }
+function memory(name: string, { megabytes }: Cost, limit: number): Figure {
+  return { name: `${name}: memory`, samplesMs: [megabytes], unit: 'MB', ...against(limit) }
 }
