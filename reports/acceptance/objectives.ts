@@ -53,6 +53,11 @@ export function isOfWrites({ affects }: Pick<OutageReport, 'affects'>): boolean 
   return affects === 'writes'
 }
 
+/** The check that compares the outage with its limit. */
+export function checkOf(outage: OutageReport): string {
+  return isOfWrites(outage) ? 'writes-stall-shorter-than-bound' : 'outage-shorter-than-bound'
+}
+
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
 function withOtherKind(outage: OutageReport, { bounds }: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
@@ -68,8 +73,7 @@ function withOtherKind(outage: OutageReport, { bounds }: ScenarioReport): Outage
 function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {
   const { ms, boundMs } = outage
   if (boundMs === undefined) return 'none'
-  const judge = isOfWrites(outage) ? 'writes-stall-shorter-than-bound' : 'outage-shorter-than-bound'
-  const verdicts = checks.filter(({ name }) => name === judge).map(({ verdict }) => verdict)
+  const verdicts = checks.filter(({ name }) => name === checkOf(outage)).map(({ verdict }) => verdict)
   // The check may have failed for another outage, or because this one never ended.
   if (verdicts.includes('fail')) return ms > boundMs ? 'fail' : 'unknown'
   return verdicts.length === 0 ? 'none' : worst(verdicts)

@@ -8,6 +8,7 @@ import { byImportance } from '../verdict/topics.ts'
 import { paragraph, small, type Block, type Cell } from './blocks.ts'
 import { countingChecks, shortfallOf } from './decision.ts'
 import {
+  checkOf,
   isOfWrites,
   leadingRecoveryTime,
   lostDataIn,
@@ -140,6 +141,9 @@ const checkColumns = 3
 /** Each check once, with its worst result in the attempts that count and between them. */
 export function checkList({ tested, runs, words: { t, translate } }: AcceptanceReport): Block[] {
   const all = countingChecks(tested, runs)
+  const withoutLimit = recoveryTimesIn(countingIn(tested).map(({ scenario }) => scenario))
+    .filter(({ outage }) => outage.ms > 0 && outage.boundMs === undefined)
+    .map(({ outage }) => checkOf(outage))
   const cells = [
     ...Map.groupBy(
       all.toSorted((a, b) => byImportance(a.name, b.name)),
@@ -147,6 +151,8 @@ export function checkList({ tested, runs, words: { t, translate } }: AcceptanceR
     ),
   ].map(([title, checks]): Cell => {
     const tone = worst(checks.map(({ verdict }) => verdict))
+    if (tone === 'pass' && checks.some(({ name }) => withoutLimit.includes(name)))
+      return [{ tone: 'none', text: `${translate(title)} (${t('not-checked')})` }]
     return [{ tone, text: `${translate(title)}${tone === 'pass' ? '' : ` (${translate(checkWords[tone])})`}` }]
   })
   if (cells.length === 0) return [paragraph(t('no-check-was-judged'))]

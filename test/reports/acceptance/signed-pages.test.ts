@@ -145,3 +145,12 @@ describe('the files', () => {
     ])
   })
 })
+
+test.each([
+  [true, 'Outage duration (Not checked)'],
+  [false, 'Outage duration'],
+])('an outage without a limit (%s) is listed as "%s"', async (sparse, listed) => {
+  const passed = { ...splitBrain, check: 'outage-shorter-than-bound', scenario: 'ssm/cut', verdict: 'pass' }
+  const [table] = checkList(await reportOn(recordRun({ sparse, more: [passed as HistoryEvent] })))
+  expect(rowsOf(table).flat()).toContain(listed)
+})
