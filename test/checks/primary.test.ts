@@ -21,12 +21,14 @@ const stalled = (to: number, fault = 'disk-stall'): Primaries => ({
   ...deposed,
   faults: [['hurt', 'n1', 10, 50, fault]],
   primary: { n1: [[0, to]], n2: [[14, until]] },
+  more: write(30),
 })
 
 test.each<[string, Primaries, string]>([
   ['a deposed leader that steps down when its disk works again', stalled(51), 'pass'],
   ['a deposed leader that goes on after its disk works again', stalled(55), 'fail'],
   ['a leader with a stalled disk that acknowledges', { ...stalled(51), more: write(30, 'n1') }, 'fail'],
+  ['a leader with a stalled disk while no write is acknowledged', { ...stalled(51), more: [] }, 'fail'],
   ['a leader with a stalled disk, without stepDownMs', { ...stalled(51), limits: {} }, 'fail'],
   ['an overlap as long under another fault', stalled(51, 'less-processor'), 'fail'],
   ['a deposed leader while the new one acknowledges', { ...deposed, more: write(14.5) }, 'pass'],

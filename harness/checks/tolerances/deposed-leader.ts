@@ -13,7 +13,8 @@ export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
   allows:
     'a faulted leader that still calls itself leader for at most `limits.leaderOverlap` after another took over, ' +
-    'or after its disk stopped stalling, if it acknowledges no write; only if the target file sets that limit',
+    'or after the end of a disk stall during which clients wrote, if it acknowledges no write; ' +
+    'only if the target file sets that limit',
   reason:
     'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one. ' +
     'It has to store the new term before it steps down.',
@@ -36,12 +37,20 @@ export function deposalsOf(
         one.began <= successor.first.end &&
         ended(one) >= successor.first.t,
     )
-    const couldStepDown = fault?.fault === 'disk-stall' ? ended(fault) : successor.first.end
+    // Without writes, the data checks could not show that an overlap as long as the stall was harmless.
+    const stalled = fault?.fault === 'disk-stall' && isWrittenDuring(view, writes, takeover)
+    const couldStepDown = stalled ? ended(fault) : successor.first.end
     const steppedDown = old.last.t - couldStepDown <= stepDownMs && successor.last.t > old.last.end
     return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
       ? [{ node: old.node, from: successor.first.t, to: old.last.end }]
       : []
   })
+}
+
+function isWrittenDuring(view: ScenarioView, writes: Writes, { from, to }: Takeover): boolean {
+  return attemptsOf(view, writes).some(
+    ({ outcome, invoked, completed }) => outcome === 'ok' && invoked >= to.first.end && completed <= from.last.t,
+  )
 }
 
 /**
