@@ -177,7 +177,8 @@ def usual_rates(options):
 
 def journals(since_ns, options):
     moments = sorted(time.time() * 1000 - age for age in options.get('agesMs', []))
-    return [journal(since_ns, options['units'], options['identifiers'], moments)] if options['units'] or options['identifiers'] else []
+    units, identifiers = options['units'], options['identifiers']
+    return [journal(since_ns, units, identifiers, moments)] if units or identifiers else []
 
 
 def stands(path):
