@@ -64,15 +64,20 @@ export async function ensureTwinImage(engine: Engine, twin: Twin, say: (line: st
   const debian = await ensureBase(engine, say)
   if (twin.builtOn === undefined) return ensure(shortName(twin), twin.folder, debian)
   const { tag, content } = await ensure(basename(twin.builtOn), twin.builtOn, debian)
-  return ensure(shortName(twin), twin.folder, { tag, id: content })
+  const nodes = await ensure(shortName(twin), twin.folder, { tag, id: content })
+  // The prefix keeps these images out of the nodes' family, which each build prunes.
+  return twin.guests
+    ? ensure(`vm-${shortName(twin)}`, twin.guests.folder, { tag: nodes.tag, id: nodes.content })
+    : nodes
 }
 
 /** The twin as a target, as far as that is known before it is up. */
 export function describedTarget(twin: Twin, variant: string): Target {
+  const lab = unbuilt(twin, variant)
   return {
-    ...twin.target(unbuilt(twin, variant)),
+    ...twin.target(lab),
     ownMemory: true,
-    power: { driver: 'engine', socket: '', containers: {} },
+    power: twin.guests?.power(lab) ?? { driver: 'engine', socket: '', containers: {} },
   }
 }
 
@@ -130,16 +135,24 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   )
   await makeVolumes(engine, lab, members, own)
   await settled(
-    members.map(node =>
-      create(engine, lab, (kept && keptAs.get(node.name)) || image.tag, node, filesOf(node.name, first), own),
-    ),
+    members.map(async node => {
+      const given = filesOf(node.name, first)
+      const needs = { ...node.needs, ...(lab.wants(ownMemory) ? { memoryMiB } : {}) }
+      const container = (await twin.guests?.host(lab, node.name, given)) ?? { needs, files: given }
+      await create(engine, lab, (kept && keptAs.get(node.name)) || image.tag, { ...node, ...container }, own)
+    }),
   )
-  say(kept ? 'starting the saved cluster' : 'setting up a new cluster in containers')
+  say(
+    kept
+      ? 'starting the saved cluster'
+      : `setting up a new cluster in ${twin.guests ? 'virtual machines' : 'containers'}`,
+  )
   await settled([
     ...nodes.map(node => engine.start(`${name}-${node}`)),
     ...around.map(machine => startAround(engine, lab, image.tag, machine, own)),
   ])
   weigh()
+  await twin.guests?.boot(lab, inContainer(engine, name), say)
   for (const machine of [...nodes, ...around.flatMap(({ name, planted }) => (planted ? name : []))])
     await applied(lab, machine, defectsOn(machine, defects, 'before-start').length)
   await formed(lab, twin.forming(lab, { kept }), { defective: defects.length > 0, say })
@@ -152,7 +165,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
     await Promise.all(nodes.map(node => engine.start(`${name}-${node}`)))
     await formed(lab, twin.forming(lab, { kept: true }), { defective: false, say })
   }
-  await plantNow(engine, lab, nodes, defects)
+  await plantNow(engine, twin, lab, defects)
   signal.throwIfAborted()
   const lacking = (await twin.lacking?.(lab)) ?? new Map<string, string>()
   for (const [extra, why] of lacking) say(`the twin has no ${extra}: ${why}`)
@@ -163,7 +176,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   const target = {
     ...twin.target(given),
     ...(given.wants(ownMemory) ? { ownMemory: true } : {}),
-    power: power?.(given) ?? byEngine,
+    power: twin.guests?.power(given) ?? power?.(given) ?? byEngine,
   }
   return target
 }
@@ -188,21 +201,27 @@ async function makeLab(engine: Engine, twin: Twin, options: TwinOptions): Promis
       hostKey,
       privateKey: `file:${join(dir, 'id')}`,
     }),
-    async execute(machine, command) {
-      if (!existsSync(engine.socket)) throw new DidNotForm(`the container engine at ${engine.socket} is gone`)
-      return dockerContainers(engine.socket).execute(`${name}-${machine}`, command)
-    },
+    execute: (machine, command) =>
+      twin.guests && described.nodes.includes(machine)
+        ? twin.guests.execute(lab, machine, command)
+        : inContainer(engine, name)(machine, command),
   }
   await certify(twin, lab)
   return lab
+}
+
+function inContainer({ socket }: Engine, lab: string): Lab['execute'] {
+  return async (machine, command) => {
+    if (!existsSync(socket)) throw new DidNotForm(`the container engine at ${socket} is gone`)
+    return dockerContainers(socket).execute(`${lab}-${machine}`, command)
+  }
 }
 
 async function create(
   engine: Engine,
   lab: Lab,
   image: string,
-  { name, networks, needs }: TwinNode,
-  files: InjectedFile[],
+  { name, networks, needs, files }: Omit<TwinNode, 'files'> & { files: InjectedFile[] },
   own: Record<string, string>,
 ): Promise<void> {
   const container = `${lab.name}-${name}`
@@ -211,11 +230,7 @@ async function create(
     hostname: name,
     image,
     networks: networks.map(network => ({ name: `${lab.name}-${network}`, address: lab.address(name, network) })),
-    needs: {
-      ...needs,
-      volumes: inLab(lab, needs.volumes ?? {}),
-      ...(lab.wants(ownMemory) ? { memoryMiB } : {}),
-    },
+    needs: { ...needs, volumes: inLab(lab, needs.volumes ?? {}) },
   }
   await engine.createContainer(plan, own)
   await engine.putFiles(container, files)
@@ -225,7 +240,7 @@ async function startAround(
   { socket }: Engine,
   lab: Lab,
   image: string,
-  { name, network, capabilities = [], files, switches = false, fedWith, ...machine }: SmallMachine,
+  { name, network, capabilities = [], files, switches = false, mounts = [], fedWith, ...machine }: SmallMachine,
   own: Record<string, string>,
 ): Promise<void> {
   // Import on demand, as testcontainers takes half a second to load and most commands start no twin.
@@ -240,6 +255,7 @@ async function startAround(
     capabilities,
     files: contentsOf(lab, files),
     switches,
+    mounts,
   }
   await startSmall(socket, plan, { ...own, ...(fedWith === undefined ? {} : { [labels.mains]: fedWith }) })
 }
@@ -283,12 +299,12 @@ async function formed(
 }
 
 /** Applies the defects meant for a formed cluster. The `before-start` ones have been applied already. */
-async function plantNow(engine: Engine, lab: Lab, nodes: readonly string[], defects: TwinDefect[]): Promise<void> {
-  for (const node of nodes) {
+async function plantNow(engine: Engine, twin: Twin, lab: Lab, defects: TwinDefect[]): Promise<void> {
+  for (const node of variantOf(twin, lab.demonstration).nodes) {
     const late = defectsOn(node, defects, 'formed')
     if (late.length === 0) continue
     const files = late.flatMap(defect => defectFiles(defect, defects.indexOf(defect)))
-    await engine.putFiles(`${lab.name}-${node}`, files)
+    await (twin.guests?.putFiles(lab, node, files) ?? engine.putFiles(`${lab.name}-${node}`, files))
     await applyNow(lab, node)
     await applied(lab, node, late.length + defectsOn(node, defects, 'before-start').length)
   }

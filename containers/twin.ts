@@ -31,6 +31,8 @@ export interface Twin {
   /** the path of that script, if it is not in `folder` */
   tlsScript?: string
   node(lab: Lab, name: string): TwinNode
+  /** Present if the nodes are virtual machines. */
+  guests?: Guests
   /** The machines outside the cluster, such as clients and DNS servers. */
   around?(lab: Lab): SmallMachine[]
   /** How to tell that the cluster has formed. `kept` means that it started from saved images. */
@@ -49,6 +51,19 @@ export interface Twin {
    * key, and `root` says whether root may log in with it.
    */
   describe(target: Target, login: { key: string; password: string; root: boolean }): string[]
+}
+
+/** Nodes that are virtual machines. A node's container is then its hypervisor, and its files are for the guest. */
+export interface Guests {
+  /** the folder of the Dockerfile that turns the nodes' image into the hypervisors' */
+  folder: string
+  /** The settings and files of the container whose guest gets these files. */
+  host(lab: Lab, node: string, files: InjectedFile[]): Promise<{ needs: ContainerNeeds; files: InjectedFile[] }>
+  /** Boots all guests once their containers run, and resolves when `execute` works. */
+  boot(lab: Lab, inContainer: Lab['execute'], say: (line: string) => void): Promise<void>
+  execute(lab: Lab, node: string, command: string[]): ReturnType<Lab['execute']>
+  putFiles(lab: Lab, node: string, files: InjectedFile[]): Promise<void>
+  power(lab: Lab): PowerDriver
 }
 
 /** A variant of a twin: its nodes and networks. */
@@ -112,6 +127,8 @@ export interface SmallMachine {
   files: readonly LabFile[]
   /** mount the engine's socket at /engine.sock, so that it can control other containers */
   switches?: boolean
+  /** folders of this host to mount */
+  mounts?: readonly { source: string; target: string }[]
   /** the node whose power supply it shares; see `haywire lab power` */
   fedWith?: string
   /** also plant defects for all nodes on it; its command applies them before it starts serving */

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ProcessOutput } from 'zx/core'
+import { findTwin } from '../app/targets/twins.ts'
 import { findEngine } from '../harness/engine/open.ts'
 import { quiet, say, shown } from './stages.ts'
 import { countUnitTests, skipReasons, type Counts } from './summary.ts'
@@ -17,11 +18,12 @@ export const haywire = ['node', 'app/cli/main.ts']
  * are built on first use. Resolves with 0, or the exit code of the failure.
  */
 export async function setUp(...wanted: string[]): Promise<number> {
-  return (await fixMachine()) || buildImages(...wanted)
+  const inVms = wanted.some(name => findTwin(name)?.inVms)
+  return (await fixMachine(...(inVms ? ['--vm'] : []))) || buildImages(...wanted)
 }
 
-export async function fixMachine(): Promise<number> {
-  return codeOf(await shown('machine (haywire doctor --fix)')`${haywire} doctor --fix`)
+export async function fixMachine(...options: string[]): Promise<number> {
+  return codeOf(await shown('machine (haywire doctor --fix)')`${haywire} doctor --fix ${options}`)
 }
 
 export async function installTestPrograms(): Promise<number> {

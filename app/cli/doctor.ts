@@ -5,20 +5,30 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { apply } from './doctor/fix.ts'
 import { describeExamined, examine, fixCommand, hostFitnessOf, type Examined } from './doctor/need.ts'
 import { needs } from './doctor/needs.ts'
+import { withVmNeeds } from './doctor/vm.ts'
 
 export function doctorCommand(): Command {
   return new Command('doctor')
     .option('--fix', 'install missing required packages; each is named before it is installed')
+    .option('--vm', 'also require what a lab of virtual machines needs')
     .option('--json', 'print the result as JSON')
     .action(doctor)
 }
 
-async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boolean }): Promise<void> {
+async function doctor({
+  fix = false,
+  vm = false,
+  json = false,
+}: {
+  fix?: boolean
+  vm?: boolean
+  json?: boolean
+}): Promise<void> {
   const host = { root: process.getuid?.() === 0, apt: findProgram('apt-get') !== undefined }
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const all: Examined[] = []
   // In order: fixing one prerequisite can change the result of the next.
-  for (const need of needs) {
+  for (const need of vm ? withVmNeeds(needs) : needs) {
     let examined = await examine(need)
     if (fix && examined.finding.state === 'missing' && need.without === undefined) {
       const { finding } = examined
@@ -41,7 +51,7 @@ async function doctor({ fix = false, json = false }: { fix?: boolean; json?: boo
     throw new ExitError(
       exitCodes.unfit,
       'this machine is not ready; missing: ' +
-        `${verdict.missing.join(', ')}.${fix ? '' : ' Run: npx haywire doctor --fix'}`,
+        `${verdict.missing.join(', ')}.${fix ? '' : ` Run: npx haywire doctor${vm ? ' --vm' : ''} --fix`}`,
     )
   print(verdict.lacking.length > 0 ? `ready; optional and missing: ${verdict.lacking.join(', ')}` : 'ready')
 }

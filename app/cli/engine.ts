@@ -16,7 +16,7 @@ export function engineCommand(): Command {
         .description('use a running container engine or start a private one, and build the twin images')
         .argument('[twin...]', `${startable.join(', ')}, or a cluster's folder (default: the twins)`)
         .action(async (names: string[]) => {
-          const chosen = names.length === 0 ? Object.values(twins) : names.map(knownTwin)
+          const chosen = names.length === 0 ? Object.values(twins) : names.map(name => knownTwin(name))
           const engine = await openEngine(say)
           for (const twin of chosen) await twin.prepare(engine, say)
           process.stdout.write(`${sayWhich(engine.socket)}\nuse     export DOCKER_HOST=unix://${engine.socket}\n`)

@@ -22,6 +22,7 @@ export function labCommand(): Command {
         .description('start a twin, print its addresses, URLs and credentials, and write a target file for it')
         .argument('<twin>', `${startable.join(', ')}, or your own cluster folder`)
         .option('--name <name>', "name of the lab (default: the twin's name)")
+        .option('--vm', 'boot the nodes of a cluster folder as virtual machines, each with its own kernel')
         .option('--defect <dir>', 'plant this defect first (repeatable)', collect, [])
         .option('--variant <name>', 'variant of the twin: addresses, version, number of nodes (default: the first)')
         .option(
@@ -35,7 +36,7 @@ export function labCommand(): Command {
     )
     .addCommand(
       new Command('down')
-        .description('remove a lab with its containers, networks and keys')
+        .description('remove a lab with its containers, virtual machines, networks and keys')
         .argument('<name>', 'lab name, as shown by `lab status`')
         .action(down),
     )
@@ -60,6 +61,7 @@ async function up(
   name: string,
   options: {
     name?: string
+    vm?: boolean
     defect: string[]
     variant?: string
     asAppliance?: boolean
@@ -68,7 +70,7 @@ async function up(
     json?: boolean
   },
 ): Promise<void> {
-  const twin = knownTwin(name)
+  const twin = knownTwin(name, { asVms: options.vm })
   const lab = options.name ?? twin.name
   if (!/^[a-z0-9][a-z0-9-]{0,40}$/.test(lab))
     throw new ExitError(

@@ -1,4 +1,4 @@
-// Loads a cluster folder, which describes a cluster in containers: an example cluster by name, any other by path.
+// Loads a cluster folder, which describes a cluster for a lab: an example cluster by name, any other by path.
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { clusterTwin } from '../../containers/described/twin.ts'
@@ -10,25 +10,33 @@ import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
 import { fenceDevicesOf } from './fence-devices.ts'
 import { readTargetText } from './target-file.ts'
+import { vmSettingsOf } from './vm-settings.ts'
 
-/** Undefined if there is no such cluster or folder. Throws ExitError 2 if the folder is invalid. */
-export function clusterIn(nameOrPath: string): Twin | undefined {
+/**
+ * Undefined if there is no such cluster or folder. Throws ExitError 2 if the folder is invalid. The nodes are virtual
+ * machines if the caller asks for that or the folder requires it.
+ */
+export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | undefined {
   const folder = exampleClusters.includes(nameOrPath) ? join(clustersFolder, nameOrPath) : resolve(nameOrPath)
   const file = join(folder, 'target.yaml')
   if (!existsSync(file)) return undefined
   if (!existsSync(join(folder, 'Dockerfile')))
     throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile; add one that builds its nodes`)
-  let fenceDevices: unknown
+  let labKeys: { fenceDevices?: unknown; vm?: unknown } = {}
   const target = readTargetText(readLimited(file), file, content => {
-    const { fenceDevices: devices, ...rest } = content as { fenceDevices?: unknown }
-    fenceDevices = devices
+    const { fenceDevices, vm, ...rest } = content as typeof labKeys
+    labKeys = { fenceDevices, vm }
     return withLogins(rest)
   })
   if (target.system !== 'described')
     throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described" in a cluster folder`)
   requireNetworks(target, file)
   refuseMisspeltFolders(target, folder)
-  return clusterTwin(basename(folder), folder, target as DescribedTarget, fenceDevicesOf(fenceDevices, target, file))
+  const vm = vmSettingsOf(labKeys.vm, target, file)
+  return clusterTwin(basename(folder), folder, target as DescribedTarget, {
+    devices: fenceDevicesOf(labKeys.fenceDevices, target, file),
+    vm: asVms || vm.required ? vm : undefined,
+  })
 }
 
 /** The lab provides the SSH keys and the power driver, so the file needs neither. */

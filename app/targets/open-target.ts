@@ -55,7 +55,17 @@ export function openTarget(name: string, demonstration?: string): OpenTarget {
       name,
       system: twin.system,
       described: twin.described(demonstration),
-      up: options => twin.up({ ...options, demonstration }),
+      async up(options) {
+        const lab = await twin.up({ ...options, demonstration })
+        if (lab.target.twin) return lab
+        // Virtual machines are inspected like any real ones.
+        try {
+          return { ...lab, target: await requireReachable(lab.target, { power: true, signal: options.signal }) }
+        } catch (error) {
+          await lab.down()
+          throw error
+        }
+      },
     }
   const real = readTargetFile(name)
   if (demonstration !== undefined)

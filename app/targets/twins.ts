@@ -1,11 +1,14 @@
 // Starts and removes twins (test clusters in containers), by the names that `--target` takes.
 import { randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { allTwins } from '../../containers/index.ts'
 import { describedTarget, downTwin, ensureTwinImage, upTwin } from '../../containers/twin-up.ts'
 import { DidNotForm, firstVariant, shortName, type Twin } from '../../containers/twin.ts'
+import { libvirtDriver, sharedFolder } from '../../containers/vm/hypervisor.ts'
 import type { Power } from '../../harness/access.ts'
 import { enginePower } from '../../harness/access/power/engine.ts'
+import { openPower } from '../../harness/access/power/index.ts'
 import { labels, type Engine } from '../../harness/engine/engine.ts'
 import { dockerContainers } from '../../harness/engine/power.ts'
 import { findEngine, openEngine } from '../../harness/engine/open.ts'
@@ -21,6 +24,7 @@ import { clusterIn } from './cluster-folder.ts'
 import { withProvenDisks } from './data-disks.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { dropDeadHold } from './lock.ts'
+import { requireVmHost } from './vm-host.ts'
 
 interface TwinUpOptions {
   defects: Defect[]
@@ -44,6 +48,8 @@ interface UpTwin {
 export interface TwinKind extends Pick<Twin, 'name' | 'system' | 'extras' | 'uses' | 'describe'> {
   /** the names of its variants, the default first */
   demonstrations: readonly string[]
+  /** whether its nodes are virtual machines */
+  inVms: boolean
   /** its power drivers, the default first */
   powers: readonly string[]
   /**
@@ -65,16 +71,21 @@ export const twins: Readonly<Record<string, TwinKind>> = Object.fromEntries(
 export const startable: readonly string[] = [...Object.keys(twins), ...exampleClusters]
 
 /** Undefined if there is no such twin or cluster folder. Throws ExitError 2 if the folder is invalid. */
-export function findTwin(nameOrPath: string): TwinKind | undefined {
+export function findTwin(nameOrPath: string, { asVms = false } = {}): TwinKind | undefined {
   const twin = twins[nameOrPath]
+  if (twin && asVms)
+    throw new ExitError(
+      exitCodes.usage,
+      `--vm works only with a cluster folder, such as ${exampleClusters.join(', ')}; ${nameOrPath} runs in containers`,
+    )
   if (twin) return twin
-  const cluster = clusterIn(nameOrPath)
+  const cluster = clusterIn(nameOrPath, { asVms })
   return cluster && kindOf(cluster)
 }
 
 /** Throws ExitError 2 if there is none. */
-export function knownTwin(nameOrPath: string): TwinKind {
-  const twin = findTwin(nameOrPath)
+export function knownTwin(nameOrPath: string, options?: { asVms?: boolean }): TwinKind {
+  const twin = findTwin(nameOrPath, options)
   if (!twin)
     throw new ExitError(
       exitCodes.usage,
@@ -129,7 +140,8 @@ function kindOf(twin: Twin): TwinKind {
     extras,
     uses,
     demonstrations: Object.keys(demonstrations),
-    powers: [...Object.keys(powers), 'engine'],
+    inVms: twin.guests !== undefined,
+    powers: twin.guests ? ['libvirt'] : [...Object.keys(powers), 'engine'],
     describe,
     described: name => describedTarget(twin, variantOf(twin, name)),
     up: options => up(twin, options),
@@ -149,6 +161,7 @@ async function up(
   twin: Twin,
   { defects, say, signal, name = newName(twin), keep = false, demonstration, wanted = [] }: TwinUpOptions,
 ): Promise<UpTwin> {
+  if (twin.guests) requireVmHost()
   const engine = await openEngine(say)
   joinEngine()
   for (const lab of await abandonedLabs())
@@ -235,7 +248,14 @@ export async function powerOf(lab: string, node: string): Promise<Pick<Power, 's
             `its nodes: ${machines.map(({ name }) => name.slice(lab.length + 1)).join(', ')}`,
     )
   const fed = machines.filter(({ labels: { [labels.mains]: mains } }) => mains === node).map(({ name }) => name)
-  return together([`${lab}-${node}`, ...fed].map(name => enginePower(dockerContainers(engine.socket), name)))
+  const ofContainer = (name: string): Power => enginePower(dockerContainers(engine.socket), name)
+  return together([vmPowerOf(lab, node) ?? ofContainer(`${lab}-${node}`), ...fed.map(ofContainer)])
+}
+
+/** Undefined if the node is not a virtual machine. */
+function vmPowerOf(name: string, node: string): Power | undefined {
+  const lab = { name, dir: labDir(name) }
+  return existsSync(sharedFolder(lab, node)) ? openPower(libvirtDriver(lab, [node]), node) : undefined
 }
 
 /** Switches all machines together. The status is that of the first. */
@@ -275,15 +295,23 @@ export async function abandonedLabs(): Promise<string[]> {
   return [...new Set(abandoned.flatMap(part => part.labels[labels.lab] ?? []))].filter(lab => !unhealed.includes(lab))
 }
 
-/** The existing labs, and whether their containers are running. */
+/** The existing labs, and whether their containers are running. A hypervisor counts only if its guest runs. */
 export async function labsUp(): Promise<{ name: string; containers: { name: string; running: boolean }[] }[]> {
   const containers = (await (await findEngine())?.containers({})) ?? []
   const byLab = Map.groupBy(
     containers.filter(container => container.labels[labels.lab] !== undefined),
     container => container.labels[labels.lab] ?? '',
   )
-  return [...byLab].map(([name, members]) => ({
-    name,
-    containers: members.map(({ name, running }) => ({ name, running })),
-  }))
+  const { signal } = new AbortController()
+  const stateOf = async (lab: string, { name, running }: { name: string; running: boolean }) => {
+    const guest = vmPowerOf(lab, name.slice(lab.length + 1))
+    // The libvirt of a lab that is starting, or whose start was killed, may not know its domain yet.
+    return { name, running: running && (!guest || (await guest.status(signal).catch(() => 'off')) === 'on') }
+  }
+  return Promise.all(
+    [...byLab].map(async ([name, members]) => ({
+      name,
+      containers: await Promise.all(members.map(member => stateOf(name, member))),
+    })),
+  )
 }

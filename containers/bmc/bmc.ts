@@ -1,9 +1,10 @@
-// Simulates a node's BMC: a small container that answers Redfish, and controls only that node's container through the
-// engine. It also answers IPMI if its image has ipmi_sim.
+// Simulates a node's BMC: a small container that answers Redfish, and controls only that node: its container
+// through the engine, or its virtual machine through libvirt. It also answers IPMI if its image has ipmi_sim.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { filesOf } from '../folder-files.ts'
 import type { Lab, SmallMachine } from '../twin.ts'
+import { domainName, sharedFolder, uriInside } from '../vm/hypervisor.ts'
 
 export const bmcUsername = 'admin'
 /** The file in the lab's folder that holds the password of all its BMCs. */
@@ -18,9 +19,10 @@ export function bmcName(node: string): string {
 }
 
 /** See program/bmc.py. */
-export function bmcOf(lab: Lab, { node, network }: { node: string; network: string }): SmallMachine {
+export function bmcOf(lab: Lab, { node, network }: { node: string; network: string }, ofVm = false): SmallMachine {
   const password = readFileSync(join(lab.dir, bmcPasswordFile), 'utf8').trim()
-  const settings = { node, container: `${lab.name}-${node}`, username: bmcUsername, password }
+  const machine = ofVm ? { uri: uriInside, domain: domainName(lab, node) } : { container: `${lab.name}-${node}` }
+  const settings = { node, ...machine, username: bmcUsername, password }
   return {
     name: bmcName(node),
     network,
@@ -34,12 +36,12 @@ export function bmcOf(lab: Lab, { node, network }: { node: string; network: stri
       { path: '/etc/bmc/tls.key', from: 'bmc.key', mode: 0o600 },
     ],
     ready: 'the BMC serves',
-    switches: true,
+    ...(ofVm ? { mounts: [{ source: sharedFolder(lab, node), target: '/shared' }] } : { switches: true }),
     fedWith: node,
   }
 }
 
-/** Why the node's BMC cannot use the engine's socket, or undefined if it can. */
+/** Why the node's BMC cannot reach its machine, or undefined if it can. */
 export async function whyBmcFails(lab: Lab, node: string): Promise<string | undefined> {
   const { code, output } = await lab.execute(bmcName(node), [`${installed}/chassis`, 'get', 'power'])
   if (code === 0) return undefined

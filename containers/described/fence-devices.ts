@@ -17,14 +17,14 @@ const passwordFile: LabFile = { path: '/etc/bmc-password', from: bmcPasswordFile
 const notRunning = 409
 
 /** The parts that fence devices add to a twin. Without devices, each adds nothing. */
-export function fenceParts(devices: readonly FenceDevice[]) {
+export function fenceParts(devices: readonly FenceDevice[], { ofVms }: { ofVms: boolean }) {
   const [first] = devices
   return {
     certified: (): string[] | undefined => first && ['bmc'],
     // A node that is starved of CPU misses its cluster's timeouts, and is fenced for it.
     nodeNeeds: first ? { cpuWeight: weights.harness } : {},
     nodeFiles: first ? [passwordFile] : [],
-    machines: (lab: Lab): SmallMachine[] => devices.map(device => bmcOf(lab, device)),
+    machines: (lab: Lab): SmallMachine[] => devices.map(device => bmcOf(lab, device, ofVms)),
     /** A cluster forms even if it could never fence, so try a device first. */
     checked(lab: Lab, forming: Forming): Forming {
       let tried: Promise<string | undefined> | undefined

@@ -7,13 +7,13 @@ import type { Forming, Lab, Progress } from '../twin.ts'
 /** How often to check for failed systemd units while an endpoint is down. */
 const pollEveryMs = 10_000
 
-export function forming(lab: Lab, target: DescribedTarget): Forming {
+export function forming(lab: Lab, target: DescribedTarget, limitMs: number): Forming {
   const access = fromInside(lab, target)
   let failed = ''
   let polledAt = performance.now()
   return {
     expected: 'a primary, a passing health check on every node, and an answer at every endpoint',
-    limitMs: 240_000,
+    limitMs,
     async inspect(): Promise<Progress> {
       const [closed] = await closedEndpoints(target)
       // Skip the health check for now, as booting nodes have no CPU time to spare.
@@ -34,7 +34,7 @@ export function forming(lab: Lab, target: DescribedTarget): Forming {
   }
 }
 
-/** Runs the health check's commands through the engine. They fail until sshd is up, which the run will need. */
+/** Runs the health check's commands through the lab. They fail until sshd is up, which the run will need. */
 function fromInside(lab: Lab, target: DescribedTarget): Access<DescribedTarget> {
   const root = (node: string): Pick<Shell, 'run'> => ({
     async run(command) {

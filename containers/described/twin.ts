@@ -1,4 +1,5 @@
-// Runs a generic cluster in containers, from a folder with a Dockerfile, configuration files and a target file.
+// Runs a generic cluster in containers or virtual machines, from a folder with a Dockerfile, configuration files and a
+// target file.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '../../harness/access.ts'
@@ -12,6 +13,8 @@ import { filesOf } from '../folder-files.ts'
 import { systemdNeeds } from '../systemd.ts'
 import { loginFile } from '../twin-lab.ts'
 import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
+import { virtualMachines } from '../vm/guests.ts'
+import type { VmSettings } from '../vm/hardware.ts'
 import { bootFile, diskFiles, hostsFile } from './boot.ts'
 import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
@@ -30,15 +33,24 @@ const nodeNeeds = {
   command: [shell, option, `${bootFile.path}; ${systemd}`],
 } as const satisfies ContainerNeeds
 
-/** `target` is as written in its file, with the same addresses as the configuration files. */
+/** Emulated machines start their services ten times more slowly. */
+const formingLimitMs = { containers: 240_000, vms: 900_000 }
+
+/**
+ * `written` is the target as in its file, with the same addresses as the configuration files. With `vm`, the nodes are
+ * virtual machines.
+ */
 export function clusterTwin(
   name: string,
   folder: string,
-  target: DescribedTarget,
-  devices: readonly FenceDevice[],
+  written: DescribedTarget,
+  { devices, vm }: { devices: readonly FenceDevice[]; vm: VmSettings | undefined },
 ): Twin {
+  const target = vm ? asMachines(written) : { ...written, twin: true }
   const networks = networksOf(target, devices)
-  const fence = fenceParts(devices)
+  const networksOfNode = (node: string): string[] =>
+    Object.keys(networks).filter(network => networks[network]?.hosts[node] !== undefined)
+  const fence = fenceParts(devices, { ofVms: vm !== undefined })
   const { dataDirectories } = target
   const files = (machine: string, lab: Lab): LabFile[] => [
     ...configuration(folder, machine, text => readdressed(text, target, lab)),
@@ -54,12 +66,15 @@ export function clusterTwin(
     builtOn: join(import.meta.dirname, 'machine'),
     demonstrations: { usual: { nodes: target.nodes.map(node => node.name), networks } },
     extras: [],
-    uses: { processors: 1, memoryMiB: 1500 },
+    uses: vm
+      ? { processors: target.nodes.length, memoryMiB: target.nodes.length * vm.memoryMiB }
+      : { processors: 1, memoryMiB: 1500 },
+    ...(vm && { guests: virtualMachines(new Map(target.nodes.map(({ name }) => [name, networksOfNode(name)])), vm) }),
     certified: fence.certified,
     tlsScript: bmcTlsScript,
     node: (lab, node) => ({
       name: node,
-      networks: Object.keys(networks).filter(network => networks[network]?.hosts[node] !== undefined),
+      networks: networksOfNode(node),
       needs: { ...nodeNeeds, ...fence.nodeNeeds, ...(dataDirectories && { deviceRules: ownDiskNeeds.deviceRules }) },
       files: [...files(node, lab), ...fence.nodeFiles, ...(dataDirectories ? diskFiles(dataDirectories) : [])],
     }),
@@ -67,7 +82,8 @@ export function clusterTwin(
       ...(hasClientCommands(target) ? [clientsMachine(files(clients, lab))] : []),
       ...fence.machines(lab),
     ],
-    forming: lab => fence.checked(lab, forming(lab, placed(target, folder, lab))),
+    forming: lab =>
+      fence.checked(lab, forming(lab, placed(target, folder, lab), formingLimitMs[vm ? 'vms' : 'containers'])),
     target: lab => placed(target, folder, lab),
     describe: (up, { key }) => [
       ...probedEndpointsOf(up as DescribedTarget).map(
@@ -78,6 +94,11 @@ export function clusterTwin(
       ...fence.describe(address => readdressed(address, target, addressesOf(up))),
     ],
   }
+}
+
+/** A virtual machine has its own clock and loses unsynced writes by itself, so a run treats it as a real one. */
+function asMachines({ dataDirectories: _, ...target }: DescribedTarget): DescribedTarget {
+  return { ...target, twin: false }
 }
 
 function addressesOf({ nodes }: Target): Pick<Lab, 'address'> {
@@ -119,7 +140,6 @@ function placed(target: DescribedTarget, folder: string, lab: Lab): DescribedTar
     ...there,
     ...placedInspections(there, folder, byClients),
     name: lab.name,
-    twin: true,
     nodes: there.nodes.map(node => ({ ...node, ssh: lab.ssh(node.name, 'root'), root: lab.ssh(node.name, 'root') })),
     doors: Object.fromEntries(
       Object.entries(there.doors).map(([name, endpoint]) => [

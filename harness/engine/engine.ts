@@ -298,11 +298,7 @@ export class Engine {
 
   /** Copies files into a running or stopped container, and creates missing folders. */
   async putFiles(container: string, files: InjectedFile[]): Promise<void> {
-    const archive = pack()
-    for (const { path, content, mode } of files)
-      archive.entry({ name: path.replace(/^\//, ''), mode, uid: 0, gid: 0 }, Buffer.from(content))
-    archive.finalize()
-    await this.#docker.getContainer(container).putArchive(archive as unknown as NodeJS.ReadableStream, { path: '/' })
+    await this.#docker.getContainer(container).putArchive(archiveOfFiles(files), { path: '/' })
   }
 
   async start(container: string): Promise<void> {
@@ -431,6 +427,15 @@ export class Engine {
       )
     })
   }
+}
+
+/** A tar archive to unpack at /. The files belong to root. */
+export function archiveOfFiles(files: InjectedFile[]): NodeJS.ReadableStream {
+  const archive = pack()
+  for (const { path, content, mode } of files)
+    archive.entry({ name: path.replace(/^\//, ''), mode, uid: 0, gid: 0 }, Buffer.from(content))
+  archive.finalize()
+  return archive as unknown as NodeJS.ReadableStream
 }
 
 /** A digest of the names, modes and contents of an image's files. It is the same on every machine. */

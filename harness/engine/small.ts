@@ -15,6 +15,8 @@ export interface SmallPlan {
   files: readonly InjectedFile[]
   /** mount the engine's socket at /engine.sock, so that it can control other containers */
   switches: boolean
+  /** folders of this host to mount */
+  mounts: readonly { source: string; target: string }[]
   /** text that it prints when it is ready */
   ready: string
 }
@@ -40,7 +42,7 @@ export async function startSmall(socket: string, plan: SmallPlan, own: Record<st
     .withCommand([...plan.command])
     .withAddedCapabilities(...plan.capabilities)
     .withTmpFs({ '/run': '', '/tmp': '' })
-    .withBindMounts(plan.switches ? [{ source: socket, target: '/engine.sock' }] : [])
+    .withBindMounts([...plan.mounts, ...(plan.switches ? [{ source: socket, target: '/engine.sock' }] : [])])
     .withLabels({ [labels.ours]: 'container', ...own })
     .withCopyContentToContainer(
       plan.files.map(({ path, content, mode }) => ({ content: Buffer.from(content), target: path, mode })),

@@ -43,6 +43,11 @@ export const needs: Prerequisite[] = [
       'and no test data is written to container clusters that a folder describes, such as Redis and Patroni',
     check: async () => program('ssh', ['-V'], ['openssh-client']),
   },
+  {
+    name: 'virsh',
+    without: 'the power driver `libvirt` and labs of virtual machines do not work',
+    check: async () => program('virsh', ['--version'], ['libvirt-clients']),
+  },
   ...kernelNeeds,
   { name: 'disk', check: disk },
   { name: 'free subnets', check: subnets },

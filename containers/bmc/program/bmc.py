@@ -7,6 +7,7 @@ import subprocess
 import threading
 from http.server import ThreadingHTTPServer
 
+from domain import Domain
 from machine import Machine
 from redfish import handler
 
@@ -36,7 +37,7 @@ mc_enable 0x20
 def main():
     with open(SETTINGS) as file:
         settings = json.load(file)
-    machine = Machine(settings["container"])
+    machine = Domain(settings["uri"], settings["domain"]) if "domain" in settings else Machine(settings["container"])
     inside = ThreadingHTTPServer(("127.0.0.1", CHASSIS_PORT), handler(machine, settings["node"], None))
     threading.Thread(target=inside.serve_forever, daemon=True).start()
     if shutil.which("ipmi_sim"):

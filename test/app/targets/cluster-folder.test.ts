@@ -33,7 +33,7 @@ doors: { web: http://192.0.2.10/ }
 
 test.each(exampleClusters)('%s is described, and its planted defects are for it', async name => {
   const described = knownTwin(name).described()
-  expect(described).toMatchObject({ name, system: 'described', twin: true })
+  expect(described).toMatchObject({ name, system: 'described', twin: !knownTwin(name).inVms })
   const planted = globSync(`clusters/${name}/defects/*`).map(readDefect)
   checkDefects(planted, described)
   await checkNames(planted)
