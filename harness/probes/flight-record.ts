@@ -9,6 +9,7 @@ import type { Journal } from '../leases/journal.ts'
 import type { RunContext } from '../run-context.ts'
 import type { Target } from '../target.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
+import { NodeClock } from './node-clock.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
 
@@ -25,6 +26,8 @@ const batch = 500
 interface Recorder {
   pid: number
   startTime: string
+  /** of the boot in which it runs */
+  clock: NodeClock
   ended(): void
 }
 
@@ -52,7 +55,7 @@ export class FlightRecorders {
   readonly #record: NodeRecord
   readonly #running = new Map<string, Recorder>()
   /** by node and boot, as the monotonic clock restarts at each boot */
-  readonly #clocks = new Map<string, ClockOffset>()
+  readonly #clocks = new Map<string, NodeClock>()
   readonly #over = new AbortController()
 
   constructor({
@@ -85,7 +88,12 @@ export class FlightRecorders {
 
   /** Starts the node's recorder unless it runs already. */
   async ensureRunning(node: string, signal: AbortSignal): Promise<void> {
-    if (await this.#isRunning(node, signal)) return
+    const { clock } = (await this.#stillRunning(node, signal)) ?? (await this.#launch(node, signal))
+    if (clock.isUnknown)
+      clock.measured(this.#context.target.twin ? sharedClock : await measureClock(this.#access.root(node), signal))
+  }
+
+  async #launch(node: string, signal: AbortSignal): Promise<Recorder> {
     const { script: path, options: own } = this.#record
     const script = recorderScript(path)
     const options = { ...own(this.#context.target), folder: this.#folder, lifeS }
@@ -104,11 +112,11 @@ export class FlightRecorders {
       what: `the flight recorder on ${node}`,
       files: this.#folder,
     })
-    this.#running.set(node, { pid, startTime, ended })
-    this.#clocks.set(
-      `${node} ${boot}`,
-      this.#context.target.twin ? sharedClock : await measureClock(this.#access.root(node), signal),
-    )
+    const clock = this.#clocks.get(`${node} ${boot}`) ?? new NodeClock()
+    const recorder = { pid, startTime, clock, ended }
+    this.#clocks.set(`${node} ${boot}`, clock)
+    this.#running.set(node, recorder)
+    return recorder
   }
 
   /**
@@ -124,7 +132,7 @@ export class FlightRecorders {
       const samples = readFlightRecord(stdout, {
         node,
         clock: this.#history.clock,
-        clockOf: boot => this.#clocks.get(`${node} ${boot}`),
+        clockOf: (boot, ns) => this.#clocks.get(`${node} ${boot}`)?.offsetAt(ns),
       })
       for (let from = 0; from < samples.length; from += batch)
         this.#history.append(...samples.slice(from, from + batch))
@@ -155,11 +163,19 @@ export class FlightRecorders {
     return `/var/lib/haywire-flight-${this.#context.run.replaceAll(/[^\w.-]/g, '-')}`
   }
 
-  async #isRunning(node: string, signal: AbortSignal): Promise<boolean> {
+  /** The node's recorder, if it runs. The same command shows whether the node's clock has stood still. */
+  async #stillRunning(node: string, signal: AbortSignal): Promise<Recorder | undefined> {
     const recorder = this.#running.get(node)
-    if (!recorder) return false
-    const { code } = await this.#access.root(node).run(isAlive(recorder), { signal, timeoutMs: sampleTimeoutMs })
-    return code === 0
+    if (!recorder) return undefined
+    const asked = process.hrtime.bigint()
+    const { code, stdout } = await this.#access
+      .root(node)
+      .run(`${isAlive(recorder)} && read -r up _ < /proc/uptime && echo $up`, { signal, timeoutMs: sampleTimeoutMs })
+    if (code !== 0) return undefined
+    const uptimeMs = Math.round(Number.parseFloat(stdout) * 1000)
+    if (Number.isFinite(uptimeMs))
+      recorder.clock.observe({ asked, uptimeNs: BigInt(uptimeMs) * 1_000_000n, answered: process.hrtime.bigint() })
+    return recorder
   }
 
   async #keepRunning(node: string): Promise<void> {
@@ -196,17 +212,23 @@ interface Line {
   value: Record<string, unknown>
 }
 
-/** Parses a record into samples. Skips lines torn by a power loss, and boots whose clock offset is unknown. */
+/** Parses a record into samples. Skips lines torn by a power loss, and those whose clock offset is unknown. */
 export function readFlightRecord(
   text: string,
-  { node, clock, clockOf }: { node: string; clock: RunClock; clockOf: (boot: string) => ClockOffset | undefined },
+  {
+    node,
+    clock,
+    clockOf,
+  }: { node: string; clock: RunClock; clockOf: (boot: string, ns: bigint) => ClockOffset | undefined },
 ): SampleEvent[] {
-  let offset: ClockOffset | undefined
+  let boot: string | undefined
   return text.split('\n').flatMap((line): SampleEvent[] => {
     const read = readLine(line)
-    if (read && 'boot' in read) offset = clockOf(read.boot)
-    if (!read || 'boot' in read || !offset) return []
+    if (read && 'boot' in read) boot = read.boot
+    if (!read || 'boot' in read || boot === undefined) return []
     const { ns, tookMs, slipMs, value } = read
+    const offset = clockOf(boot, BigInt(ns))
+    if (!offset) return []
     const t = sinceStart(clock, BigInt(ns) - offset.offsetNs)
     const error = offset.errorNs > 0n ? { clockErrorMs: rounded(Number(offset.errorNs) / 1e6) } : {}
     return [{ t, type: 'sample', probe: 'flight', node, tookMs, slipMs, value: { ...value, ...error } }]
