@@ -57,6 +57,9 @@ export interface LogSample {
 
 interface Mark {
   wallNs: string
+  /** the journal's newest entry, and the node's clocks: together they date lines despite a clock jump */
+  cursor?: string | null
+  clocks?: { boot: string; bootedMs: number }
   files: Record<string, [inode: number, size: number] | null>
   /** by log */
   usualPerSecond: Record<string, number>

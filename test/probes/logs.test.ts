@@ -296,6 +296,31 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect(told(said, 0)).toEqual({ log: 'journal', firstWallMs: 9e12, dropped: 0 })
   })
 
+  test.skipIf(program === '')('lines that were logged while the clock had jumped get their true time', () => {
+    const [since] = onNode({}, [{ ...entry('the last one'), __CURSOR: 's=1' }])
+    const { boot, bootedMs } = since!.clocks as { boot: string; bootedMs: number }
+    const markMs = Number(since!.wallNs) / 1e6
+    const logged = (text: string, afterMarkMs: number, jumpMs: number, inBoot = boot): object => ({
+      ...entry(text),
+      _BOOT_ID: inBoot,
+      __MONOTONIC_TIMESTAMP: String(Math.round((markMs + afterMarkMs - bootedMs) * 1000)),
+      __REALTIME_TIMESTAMP: String(Math.round((markMs + afterMarkMs + jumpMs) * 1000)),
+    })
+    const entries = [
+      logged('ahead, in an earlier boot', -9000, 600_000, 'another'),
+      logged('ahead, in an earlier scenario', -5000, 600_000),
+      logged('ahead', 1000, 600_000),
+      logged('behind', 2000, -600_000),
+      logged('correct', 3000, 0),
+    ]
+    const said = onNode({ since }, entries, { before: `case "$*" in *--since*) exit 1;; esac` })
+    expect(said.slice(1).map(({ text, wallMs: at }) => [text, Math.round(Number(at) - markMs)])).toEqual([
+      ['ahead', 1000],
+      ['behind', 2000],
+      ['correct', 3000],
+    ])
+  })
+
   test.skipIf(program === '')('the lines around a fault in the middle of a flood are kept', () => {
     const [since] = onNode({})
     const said = onNode(

@@ -25,6 +25,8 @@ READ_S = 5
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
 USUAL_FILE_S = 0.5
+# A line whose date differs by more than this from what its monotonic time implies was logged while the clock had jumped.
+JUMPED_MS = 10000
 
 
 class Kept:
@@ -50,8 +52,29 @@ class Kept:
         return self.head + [line for line, _ in self.tail]
 
 
-def journal(since_ns, units, identifiers, moments):
+def clocks():
+    """This boot, and when it began according to the wall clock."""
+    with open('/proc/sys/kernel/random/boot_id') as boot:
+        return {'boot': boot.read().strip().replace('-', ''), 'bootedMs': (time.time_ns() - time.monotonic_ns()) / 1e6}
+
+
+def date_of(entry, then, now):
+    """When an entry was logged, even if the clock had jumped; None if that was in a boot before the mark."""
+    wall_ms = int(entry['__REALTIME_TIMESTAMP']) / 1000.0
+    if '_BOOT_ID' not in entry:
+        return wall_ms
+    # The two differ if the machine was suspended in between.
+    booted = [read['bootedMs'] for read in (then, now) if read['boot'] == one(entry['_BOOT_ID'])]
+    if not booted:
+        return wall_ms if then['boot'] != now['boot'] and wall_ms <= time.time() * 1000 else None
+    monotonic_ms = int(entry['__MONOTONIC_TIMESTAMP']) / 1000.0
+    is_right = min(booted) - JUMPED_MS <= wall_ms - monotonic_ms <= max(booted) + JUMPED_MS
+    return wall_ms if is_right else booted[0] + monotonic_ms
+
+
+def journal(mark, units, identifiers, moments):
     """How the journal is told, and its lines."""
+    since_ns, now = int(mark['wallNs']), clocks()
     periods, told = [Kept() for _ in range(len(moments) + 1)], {'log': 'journal'}
     terms = [field + '=' + unit for unit in units for field in ('_SYSTEMD_UNIT', 'UNIT', 'OBJECT_SYSTEMD_UNIT')]
     terms += ['SYSLOG_IDENTIFIER=' + identifier for identifier in identifiers] + ['_TRANSPORT=kernel']
@@ -59,7 +82,8 @@ def journal(since_ns, units, identifiers, moments):
     matches = [part for term in terms for part in ('+', term)][1:]
     since = since_ns // 1000000000
     told_since = '@%d' % since if EPOCH else time.strftime('%Y-%m-%d %H:%M:%S', time.localtime(since))
-    process = journalctl('--since=' + told_since, *matches)
+    # A search by date would miss what was logged while the clock was set back.
+    process = journalctl('--cursor=' + mark['cursor'] if mark.get('cursor') else '--since=' + told_since, *matches)
     late = threading.Timer(READ_S, process.kill)
     late.start()
     for text in process.stdout:
@@ -67,8 +91,8 @@ def journal(since_ns, units, identifiers, moments):
         if not text.endswith(b'\n'):
             break
         entry = json.loads(text.decode('utf-8', 'replace'))
-        wall_ms = int(entry['__REALTIME_TIMESTAMP']) / 1000.0
-        if wall_ms * 1e6 >= since_ns:
+        wall_ms = date_of(entry, mark.get('clocks', now), now)
+        if wall_ms is not None and wall_ms * 1e6 >= since_ns:
             kept = periods[bisect.bisect(moments, wall_ms)]
             kept.add({'log': 'journal', 'text': message_of(entry)[:LINE_CHARACTERS], 'wallMs': wall_ms, 'identifier': one(entry.get('SYSLOG_IDENTIFIER')) or one(entry.get('_COMM')),
                       'unit': one(entry.get('_SYSTEMD_UNIT')), 'pid': whole(one(entry.get('_PID'))), 'priority': whole(one(entry.get('PRIORITY')))})
@@ -76,10 +100,10 @@ def journal(since_ns, units, identifiers, moments):
     code, said = process.wait(), process.stderr.read().decode('utf-8', 'replace').strip()
     if code != 0 and FIELDS and '--output-fields' in said:
         del FIELDS[:]
-        return journal(since_ns, units, identifiers, moments)
+        return journal(mark, units, identifiers, moments)
     if code != 0 and EPOCH and 'timestamp' in said:
         del EPOCH[:]
-        return journal(since_ns, units, identifiers, moments)
+        return journal(mark, units, identifiers, moments)
     if code == -9:
         told['error'] = 'reading it took longer than %d s' % READ_S
     elif code != 0:
@@ -101,6 +125,12 @@ def first_entry_ms():
     process.kill()
     process.communicate()
     return int(json.loads(text.decode('utf-8', 'replace'))['__REALTIME_TIMESTAMP']) / 1000.0 if text else None
+
+
+def last_cursor():
+    """The place of this boot's newest entry; None if there is none."""
+    lines = journalctl('--boot', '--lines=1').communicate()[0].splitlines()
+    return json.loads(lines[-1].decode('utf-8', 'replace')).get('__CURSOR') if lines else None
 
 
 def message_of(entry):
@@ -161,24 +191,25 @@ def renamed(path, mark):
 def mark(options):
     files = options['files']
     usual = usual_rates(options)
-    return {'wallNs': str(time.time_ns()), 'files': {path: stands(path) for path in files}, 'usualPerSecond': usual}
+    cursor = last_cursor() if options['units'] or options['identifiers'] else None
+    return {'wallNs': str(time.time_ns()), 'cursor': cursor, 'clocks': clocks(), 'files': {path: stands(path) for path in files}, 'usualPerSecond': usual}
 
 
 def usual_rates(options):
     """Lines a second, by log."""
     began = time.monotonic_ns()
     files = {path: stands(path) for path in options['files']}
-    counted = [(read, USUAL_JOURNAL_S) for read in journals(time.time_ns() - USUAL_JOURNAL_S * 1000000000, options)]
+    counted = [(read, USUAL_JOURNAL_S) for read in journals({'wallNs': time.time_ns() - USUAL_JOURNAL_S * 1000000000}, options)]
     if files:
         time.sleep(USUAL_FILE_S)
     counted += [(file_log(path, stood), (time.monotonic_ns() - began) / 1e9) for path, stood in files.items()]
     return {told['log']: round((len(lines) + told['dropped']) / float(seconds), 1) for (told, lines), seconds in counted}
 
 
-def journals(since_ns, options):
+def journals(mark, options):
     moments = sorted(time.time() * 1000 - age for age in options.get('agesMs', []))
     units, identifiers = options['units'], options['identifiers']
-    return [journal(since_ns, units, identifiers, moments)] if units or identifiers else []
+    return [journal(mark, units, identifiers, moments)] if units or identifiers else []
 
 
 def stands(path):
@@ -203,7 +234,7 @@ def main():
     if not since:
         print(json.dumps(mark(options)))
         return
-    read = journals(int(since['wallNs']), options) + [file_log(path, since['files'].get(path)) for path in options['files']]
+    read = journals(since, options) + [file_log(path, since['files'].get(path)) for path in options['files']]
     clock = {'wallMs': time.time_ns() / 1e6, 'ns': str(time.monotonic_ns()), 'startedNs': str(started_ns())}
     print(json.dumps(dict(clock, logs=[told for told, _ in read])))
     for line in (line for _, lines in read for line in lines):
