@@ -12,6 +12,7 @@ const general = [
   'machine', // the nodes' host names, users and kernel settings can be read
   'network-cards', // a way to remove a network card
   'nft', // nftables on the nodes
+  'own-kernel', // the nodes are physical or virtual machines, not containers
   'own-memory', // each node has memory of its own
   'packet-filter', // a way to drop packets from one peer, or in one direction
   'power', // a way to power nodes off and on

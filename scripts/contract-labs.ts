@@ -8,3 +8,6 @@ export const contractLabs = {
   ssm: 'ssm-twin',
   expressway: 'expressway-twin',
 }
+
+/** The same for virtual machines. They are too slow for `npm test`, so they run only if they are named. */
+export const machineLabs = { machines: 'drbd' }

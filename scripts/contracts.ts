@@ -1,5 +1,6 @@
-// `npm run contracts`: runs the contract tests that need a cluster. `npm run contracts -- ssm` selects one cluster.
-import { contractLabs } from './contract-labs.ts'
+// `npm run contracts`: runs the contract tests that need a cluster. `npm run contracts -- ssm` selects one cluster,
+// and `npm run contracts -- machines` runs those on virtual machines.
+import { contractLabs, machineLabs } from './contract-labs.ts'
 import { script } from './stages.ts'
 import { checkContracts, installTestPrograms, setUp } from './steps.ts'
 import { sum } from './summary.ts'
@@ -7,9 +8,12 @@ import { sum } from './summary.ts'
 const asked = process.argv.slice(2)
 
 await script(async () => {
-  const labs = Object.entries(contractLabs).filter(([name]) => asked.length === 0 || asked.includes(name))
+  const all = { ...contractLabs, ...machineLabs }
+  const labs = Object.entries(all).filter(([name]) =>
+    asked.length === 0 ? name in contractLabs : asked.includes(name),
+  )
   if (labs.length < Math.max(1, asked.length)) {
-    process.stderr.write(`The contract tests run on: ${Object.keys(contractLabs).join(', ')}\n`)
+    process.stderr.write(`The contract tests run on: ${Object.keys(all).join(', ')}\n`)
     return { code: 2 }
   }
   const unfit = (await setUp(...labs.map(([, twin = contractLabs.plain]) => twin))) || (await installTestPrograms())

@@ -2,6 +2,7 @@
 import { machineOf, powerCan } from '../../harness/access/power/index.ts'
 import { hasFirewall } from '../../harness/faults/cut/ports.ts'
 import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
+import { isInContainers } from '../../harness/faults/own-kernel.ts'
 import { message, nested } from '../../harness/message.ts'
 import type { Need } from '../../harness/needs.ts'
 import type { Scenario } from '../../harness/scenario.ts'
@@ -40,6 +41,10 @@ const general: Record<string, Capability> = {
   quotas: {
     has: target => target.quotas !== false || hasContainers(target),
     called: 'systemd resource limits on its nodes',
+  },
+  'own-kernel': {
+    has: target => !isInContainers(target),
+    called: "separate kernel for each node (containers share their host's; use physical or virtual machines)",
   },
   'own-memory': {
     has: ({ twin, ownMemory = !twin }) => ownMemory,

@@ -29,6 +29,7 @@ export {
   vmsOn,
   withDashes,
 } from '../systems/zstack/business-vms.ts'
+export { expectBonds } from '../systems/zstack/bonds.ts'
 export type { ClusterConfiguration } from '../systems/zstack/cluster-configuration.ts'
 export { componentFailure } from '../systems/zstack/component-failure.ts'
 export { expectPeersReached } from '../systems/zstack/connections.ts'

@@ -3,24 +3,40 @@ import { AccessError, type Access } from '../access.ts'
 import { messageOf } from '../text/error-text.ts'
 import type { Fault } from '../fault.ts'
 import type { Hazard, Target } from '../target.ts'
+import { requireBonds } from './bonds.ts'
 import { hasFirewall } from './cut/ports.ts'
 import { whyNotIsolate } from './cut/survey.ts'
+import { requireDelayable } from './disk-latency.ts'
 import { whyNotTakeMemory } from './less-memory.ts'
-import type { NodeAccess } from './on-node.ts'
+import { isInContainers, requireOwnKernel } from './own-kernel.ts'
 import { whyNotThrottle } from './real-time.ts'
 
-type WhyNot = (node: string, context: NodeAccess) => Promise<string | undefined>
+/** Resolves with the reason against these faults, or rejects with it. */
+type WhyNot = (node: string, context: { access: Access; signal: AbortSignal }) => Promise<string | void>
+type Question = [faults: string[], whyNot: WhyNot]
+
+const kernelFaults = ['kernel-crash', 'bond-link-down', 'bond-down', 'clock-jump', 'disk-latency']
+
+const ofKernel: Question[] = [
+  [kernelFaults, async (node, context) => void (await requireOwnKernel(node, context))],
+  [['bond-link-down', 'bond-down'], async (node, context) => void (await requireBonds(node, context))],
+  [['bond-down'], async (node, context) => void (await requireBonds(node, context, { exceptSsh: true }))],
+  [['disk-latency'], requireDelayable],
+]
 
 /** Each of these faults asks again before it is injected. */
 export async function hazardsOn(node: string, access: Access, signal: AbortSignal): Promise<Hazard[]> {
-  const questions: [string[], WhyNot][] = [
+  const questions: Question[] = [
     // Otherwise partitions are made at the switch, and are healed from there.
     [[...(hasFirewall(access.target) ? ['isolate', 'blips'] : []), 'link-down'], whyNotIsolate],
     [['less-memory'], whyNotTakeMemory],
     [['less-processor'], whyNotThrottle],
+    // The need `own-kernel` skips them there.
+    ...(isInContainers(access.target) ? [] : ofKernel),
   ]
   const hazards: Hazard[] = []
   for (const [faults, whyNot] of questions) {
+    if (hazards.some(known => faults.every(fault => known.faults.includes(fault)))) continue
     const why = await whyNot(node, { access, signal }).catch((error: unknown) => {
       if (error instanceof AccessError) throw error
       return messageOf(error)

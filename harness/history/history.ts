@@ -159,7 +159,7 @@ export type StepEvent = WithMessages & {
 /**
  * What a fault does to its node. Checks base their expectations on this, never on the fault's name.
  *
- * - `off`: the node has no power
+ * - `off`: the node has no power, or its kernel has crashed
  * - `frozen`: the node is paused, and later resumes where it stopped
  * - `cut-off`: the node runs, but is partitioned from clients or other nodes
  * - `cut-apart`: clients can reach the node, but it is partitioned from its peers

@@ -236,6 +236,7 @@ class OpenLease implements Lease {
       node: fault.node,
       effect: kind?.effect(fault.parameters) ?? 'unharmed',
       requestedAt: this.#now,
+      ...(kind?.keepsPower && { keepsPower: true }),
       ...(kind?.inForce && {
         hasEnded: async () => (await (this.#lastProof ?? this.#stillActive()).catch(() => undefined))?.proven === false,
       }),

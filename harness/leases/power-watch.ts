@@ -22,6 +22,8 @@ export interface WatchedFault {
   id: string
   node: string
   effect: Effect
+  /** its node has crashed, so only a new boot shows that the fault has ended */
+  keepsPower?: true
   /** Whether it is known to be over before its heal. Absent for a fault with no lasting state. */
   hasEnded?(): Promise<boolean>
   requestedAt: number
@@ -229,7 +231,7 @@ export class PowerWatch implements Disposable {
     const { access, silentMs = usualSilentMs } = this.#parts
     return inTurn(node, 'power', async () => {
       const asked = this.#now
-      const isHeld = this.#holdingOff(node, asked, asked) !== undefined
+      const isHeld = this.#holdingPower(node, asked, asked) !== undefined
       if (!access.target.power || (asked - node.answeredAt < silentMs && !isHeld)) return
       using limit = limited(inspectionTimeoutMs(access.target), this.#over.signal)
       const { status, freezer, finishReboot } = access.power(node.name)
@@ -266,7 +268,7 @@ export class PowerWatch implements Disposable {
 
   #seenOn(node: WatchedNode, asked: number): void {
     const t = this.#now
-    const held = this.#holdingOff(node, asked, t)
+    const held = this.#holdingPower(node, asked, t)
     if (held) this.#wentOn(node, { after: held.provenAt ?? asked, t }, held)
     else if (node.state === 'off') this.#wentOn(node, { after: node.confirmedAt, t })
     node.confirmedAt = asked
@@ -277,12 +279,9 @@ export class PowerWatch implements Disposable {
     Object.assign(node, { state: 'booting', since: event.t, confirmedAt: event.t, isOwedPower: false })
     if (held) held.cutShortAt = event.t
     if (!event.byHaywire && this.#parts.access.target.power) this.#journal(node, 'on')
-    const values = { node: node.name }
     const detail = event.byHaywire
-      ? message('state.powered-on-at-heal', 'Haywire powered {node} on again', values)
-      : held
-        ? message('state.powered-on-early', '{node} was powered on, not by Haywire, which has ended the fault', values)
-        : message('state.was-powered-on', '{node} was powered on, not by Haywire', values)
+      ? message('state.powered-on-at-heal', 'Haywire powered {node} on again', { node: node.name })
+      : sayPoweredOn(node.name, held)
     this.#record(node, { action: 'on', ...event, detail, ...(held && { endedFaults: [held.id] }) })
   }
 
@@ -291,6 +290,12 @@ export class PowerWatch implements Disposable {
     return this.#faults.find(
       fault => fault.node === name && fault.effect === 'off' && fault.hasEnded && isActive(fault, from, to),
     )
+  }
+
+  /** The same, if its power driver should have reported it as off. */
+  #holdingPower(node: WatchedNode, from: number, to: number): WatchedFault | undefined {
+    const held = this.#holdingOff(node, from, to)
+    return held?.keepsPower ? undefined : held
   }
 
   /** Whether a fault that switches or reboots the node was under way between those times. */
@@ -316,6 +321,13 @@ export class PowerWatch implements Disposable {
     const entry = { type: 'power', node: name, phase, by: 'harness' } as const
     noted(() => this.#parts.journal.append(entry, { durable: phase !== 'on' }))
   }
+}
+
+function sayPoweredOn(node: string, held: WatchedFault | undefined): string {
+  if (!held) return message('state.was-powered-on', '{node} was powered on, not by Haywire', { node })
+  return held.keepsPower
+    ? message('state.was-rebooted', '{node} rebooted, not by Haywire', { node })
+    : message('state.powered-on-early', '{node} was powered on, not by Haywire, which has ended the fault', { node })
 }
 
 function inTurn<T>({ queues }: WatchedNode, queue: keyof WatchedNode['queues'], work: () => Promise<T>): Promise<T> {

@@ -19,13 +19,13 @@ rows:
     {
       statement: 'On each node, the storage network uses two network cards, bonded with LACP under a bridge',
       source: '1.2.2',
-      notProvable: 'Haywire has no step or fault for the links of a bond',
+      onlyOn: 'machines with bonds',
     }
   ZST-04:
     {
       statement: 'The management network is bonded the same way under a bridge; the data network is bonded without a bridge',
       source: '1.2.3, 1.2.4',
-      notProvable: 'Haywire has no step or fault for the links of a bond',
+      onlyOn: 'machines with bonds',
     }
   ZST-05: { statement: 'Every node reaches every other node on each network', source: '1.2.2, 1.2.3' }
   ZST-06:
@@ -236,11 +236,7 @@ rows:
     }
   ZST-70: { statement: 'Losing the data network causes no failover', source: '2.2.1.2' }
   ZST-71:
-    {
-      statement: 'Losing one link of a bonded pair has no effect',
-      source: '2.2.1.2',
-      notProvable: 'Haywire has no step or fault for the links of a bond',
-    }
+    { statement: 'Losing one link of a bonded pair has no effect', source: '2.2.1.2', onlyOn: 'machines with bonds' }
   ZST-72:
     {
       statement: 'With two nodes lost, the management VM does not run; when they are back, it runs and all hosts are connected',

@@ -1,49 +1,13 @@
-// The faults that any node can suffer keep the contract on real machines: systemd, sshd, two networks.
-import { flapLinks, blipsKind } from '../../harness/faults/blips.ts'
+// The faults that any node can suffer keep the contract in containers that have systemd, sshd and two networks.
 import { engineDisconnect, engineDisconnectKind } from '../../harness/faults/engine-disconnect.ts'
-import { freezeNode, freezeNodeKind } from '../../harness/faults/freeze-node.ts'
-import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
-import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
-import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
-import { linkDown, linkDownKind } from '../../harness/faults/link-down.ts'
-import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
-import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
-import { addIpv6Address, secondFamilyKind } from '../../harness/faults/second-family.ts'
-import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
-import { stopService, stopServiceKind } from '../../harness/faults/stop-service.ts'
-import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
-import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/described/quorum/partition-at-peers.ts'
-import { contractOnCluster, nodes, target, untilHealthy } from './cluster.ts'
+import { nodeContracts, partitionContracts } from './any-node.ts'
+import { contractOnCluster, nodes, target, unreachable, untilHealthy } from './cluster.ts'
 import { powerLossContract } from './data-disks.ts'
 
-const [node = '', peer = ''] = nodes
-const addresses = target.nodes[0]?.addresses ?? {}
-const unreachable = (network: string) => ({ on: peer, by: `! ping -c 1 -W 0.5 ${addresses[network]}` })
-const onNode = (by: string) => ({ on: node, by })
+const [node = ''] = nodes
 
 for (const contract of [
-  { title: 'from every network', kind: isolateKind, fault: isolate(node), seen: unreachable('public') },
-  {
-    title: 'from one network, rejecting',
-    kind: isolateKind,
-    fault: isolate(node, { from: ['heartbeat'], manner: 'reject' }),
-    seen: unreachable('heartbeat'),
-  },
-  {
-    title: 'from one network, outbound only',
-    kind: isolateKind,
-    fault: isolate(node, { from: ['heartbeat'], direction: 'out' }),
-    seen: unreachable('heartbeat'),
-  },
-  { title: 'its peer', kind: unheardNodeKind, fault: unheardNode(peer, node), seen: unreachable('public') },
-  {
-    title: 'on its peer',
-    kind: partitionAtPeersKind,
-    fault: partitionAtPeers(node, [peer]),
-    seen: unreachable('public'),
-  },
-  { title: 'all links', kind: blipsKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
-  { title: 'one network', kind: linkDownKind, fault: linkDown(node, 'heartbeat'), seen: unreachable('heartbeat') },
+  ...partitionContracts('heartbeat'),
   {
     title: 'from one network',
     kind: engineDisconnectKind,
@@ -56,35 +20,8 @@ for (const contract of [
     fault: engineDisconnect(node, ['public', 'heartbeat']),
     seen: unreachable('public'),
   },
-  {
-    title: 'beside its IPv4 address',
-    kind: secondFamilyKind,
-    fault: addIpv6Address(node),
-    seen: onNode('ip -6 address show scope global | grep -q inet6'),
-  },
-  {
-    title: 'a fifth of a CPU',
-    kind: lessProcessorKind,
-    fault: throttleCpu(node, 20),
-    seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),
-  },
-  {
-    title: 'a unit',
-    kind: pauseProcessKind,
-    fault: pauseProcess(node, 'web'),
-    seen: onNode('ps -o state= -p "$(systemctl show web -p MainPID --value)" | grep -q T'),
-  },
-  { title: 'a unit', kind: killProcessKind, fault: killProcess(node, 'web') },
-  {
-    title: 'a unit',
-    kind: stopServiceKind,
-    fault: stopService(node, 'web'),
-    seen: onNode('! systemctl is-active web'),
-  },
-  { title: 'the whole node', kind: freezeNodeKind, fault: freezeNode(node) },
-  { title: 'by the engine', kind: powerOffKind, fault: powerOff(node), seen: unreachable('public') },
-  { title: 'by systemd', kind: shutDownKind, fault: shutDown(node), seen: unreachable('public') },
+  ...nodeContracts('heartbeat'),
 ])
-  contractOnCluster({ ...contract, ready: untilHealthy })
+  contractOnCluster({ ...contract, ready: () => untilHealthy() })
 
 powerLossContract({ target, node: 'node-2', hasDisks: target.dataDirectories !== undefined })

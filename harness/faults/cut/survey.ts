@@ -128,7 +128,7 @@ function describeTunnel(tunnel: string, node: string): string {
   return `Haywire reaches ${node} through the tunnel ${tunnel}, so a network fault on another device could lock it out. Connect to an address outside the tunnel`
 }
 
-async function networkOf(
+export async function networkOf(
   node: string,
   context: NodeAccess,
 ): Promise<{ facts: Survey; topology: Topology; sessionDevices: string[]; tunnel: string | undefined }> {

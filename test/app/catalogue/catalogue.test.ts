@@ -19,7 +19,7 @@ import type { TargetNode } from '../../../harness/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../systems/described/pair.ts'
-import { complete } from './target-for.ts'
+import { complete, onMachines } from './target-for.ts'
 
 const all = await catalogue()
 const checksOf = (system: string): string[] => systems[system]!.checks.map(({ name }) => name)
@@ -60,8 +60,9 @@ test.each(all.map(scenario => [scenario.id, scenario] as const))(
   (_, { system, promises: checks, needs, bounds: limits, title }) => {
     expect(checks.filter(name => !checksOf(system).includes(name))).toEqual([])
     expect(new Set(checks).size).toBe(checks.length)
+    const target = { ...able, system, ...(needs.includes('own-kernel') && onMachines) }
     // Some want many nodes, and some just three.
-    const lacking = [6, 3].map(count => lackingFor({ ...able, system, nodes: able.nodes.slice(0, count) }, { needs }))
+    const lacking = [6, 3].map(count => lackingFor({ ...target, nodes: able.nodes.slice(0, count) }, { needs }))
     expect(lacking).toContain(undefined)
     expect(
       Object.entries(limits).filter(

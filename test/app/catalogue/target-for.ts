@@ -18,8 +18,19 @@ export const complete = {
   dataDirectories: ['/data'],
 } as DescribedTarget
 
-/** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */
+/** The keys that turn a target in containers into one on machines. */
+export const onMachines = {
+  twin: false,
+  power: { driver: 'commands', status: '', on: '', off: '' },
+  databaseDisk: { path: '/data', user: 'root', largestGiB: 1 },
+}
+
 export function targetFor(scenario: CatalogueEntry): Target {
+  return { ...inContainers(scenario), ...(scenario.needs.includes('own-kernel') && onMachines) }
+}
+
+/** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */
+function inContainers(scenario: CatalogueEntry): Target {
   if (scenario.system === pair.system) return complete
   const twin = twinOf(scenario.system)
   const target = twin.described(variantFor(twin, [scenario]))

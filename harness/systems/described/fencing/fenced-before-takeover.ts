@@ -9,6 +9,7 @@ import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import { samplingTolerances } from '../../../checks/analysis/watch.ts'
+import { kernelCrashKind } from '../../../faults/kernel-crash.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
 import { unknownBoots } from './boots.ts'
@@ -86,7 +87,8 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
 
   if (last.t > tookAt) return failed(`it was still primary ${atTime(last.t)}`)
   const powerLoss = faults.find(({ effect }) => effect === 'off')
-  if (powerLoss) return passed(`${node} lost power ${atTime(powerLoss.began)}`, powerLoss.began)
+  const stopped = powerLoss?.fault === kernelCrashKind.name ? 'crashed' : 'lost power'
+  if (powerLoss) return passed(`${node} ${stopped} ${atTime(powerLoss.began)}`, powerLoss.began)
   const fencing = fencingsOf(view).find(one => one.node === node && one.by >= last.t)
   if (fencing && fencing.by <= tookAt) return passed(sayFencing(fencing), fencing.by)
   const beforeFencing = samples.filter(({ t }) => t >= last.t && t < (fencing?.by ?? Infinity))

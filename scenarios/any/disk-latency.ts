@@ -1,0 +1,29 @@
+// Every read and write of the primary's data disk takes 100 ms longer, as on a storage array that is overloaded.
+import { message, scenario } from 'haywire'
+import { diskLatency } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: 'Slow disk on the primary: clients are served, no data loss',
+    needs: ['root-shell', 'own-kernel', 'database-disk'],
+    disruption: { failure: 'degraded' },
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+
+    t.stage('fault')
+    await using fault = await t.cluster.inject(diskLatency(primary, '100ms'))
+    t.stage('observe')
+    await t.step(
+      message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
+      () => fault.hold(t.detectionTime, t.signal),
+    )
+    await t.expectServed(t.cluster.nodes)
+
+    t.stage('heal')
+    await fault.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

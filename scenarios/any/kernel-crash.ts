@@ -1,0 +1,26 @@
+// The primary's kernel panics. Unlike after a power loss, its power stays on until something resets it.
+import { othersThan, scenario } from 'haywire'
+import { crashKernel } from 'haywire/faults'
+
+export default scenario(
+  {
+    title: "Primary's kernel crashes: failover, and it rejoins",
+    needs: ['root-shell', 'own-kernel', 'second-node'],
+    disruption: { failure: 'node-loss' },
+    systems: ['described'],
+  },
+  async t => {
+    const primary = await t.primary()
+
+    t.stage('fault')
+    await using crash = await t.cluster.inject(crashKernel(primary))
+    t.stage('observe')
+    await t.expectServed(othersThan(primary, t.cluster))
+    await crash.hold(t.detectionTime, t.signal)
+
+    t.stage('heal')
+    await crash.heal()
+    t.stage('settle')
+    await t.expectHealthy()
+  },
+)

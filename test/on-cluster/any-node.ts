@@ -1,0 +1,79 @@
+// The contracts that are the same for a container and for a virtual machine: systemd, sshd and two networks.
+import { flapLinks, blipsKind } from '../../harness/faults/blips.ts'
+import { freezeNode, freezeNodeKind } from '../../harness/faults/freeze-node.ts'
+import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
+import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
+import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
+import { linkDown, linkDownKind } from '../../harness/faults/link-down.ts'
+import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
+import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
+import { addIpv6Address, secondFamilyKind } from '../../harness/faults/second-family.ts'
+import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
+import { stopService, stopServiceKind } from '../../harness/faults/stop-service.ts'
+import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
+import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/described/quorum/partition-at-peers.ts'
+import { nodes, onNode, unreachable, type OnCluster } from './cluster.ts'
+
+const [node = '', peer = ''] = nodes
+
+/** Those that use a firewall. `network` is the one that does not carry SSH. */
+export function partitionContracts(network: string): OnCluster[] {
+  return [
+    { title: 'from every network', kind: isolateKind, fault: isolate(node), seen: unreachable('public') },
+    {
+      title: 'from one network, rejecting',
+      kind: isolateKind,
+      fault: isolate(node, { from: [network], manner: 'reject' }),
+      seen: unreachable(network),
+    },
+    {
+      title: 'from one network, outbound only',
+      kind: isolateKind,
+      fault: isolate(node, { from: [network], direction: 'out' }),
+      seen: unreachable(network),
+    },
+    { title: 'its peer', kind: unheardNodeKind, fault: unheardNode(peer, node), seen: unreachable('public') },
+    {
+      title: 'on its peer',
+      kind: partitionAtPeersKind,
+      fault: partitionAtPeers(node, [peer]),
+      seen: unreachable('public'),
+    },
+  ]
+}
+
+/** The first node must run an enabled unit called `web`. */
+export function nodeContracts(network: string): OnCluster[] {
+  return [
+    { title: 'all links', kind: blipsKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
+    { title: 'one network', kind: linkDownKind, fault: linkDown(node, network), seen: unreachable(network) },
+    {
+      title: 'beside its IPv4 address',
+      kind: secondFamilyKind,
+      fault: addIpv6Address(node),
+      seen: onNode('ip -6 address show scope global | grep -q inet6'),
+    },
+    {
+      title: 'a fifth of a CPU',
+      kind: lessProcessorKind,
+      fault: throttleCpu(node, 20),
+      seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),
+    },
+    {
+      title: 'a unit',
+      kind: pauseProcessKind,
+      fault: pauseProcess(node, 'web'),
+      seen: onNode('ps -o state= -p "$(systemctl show web -p MainPID --value)" | grep -q T'),
+    },
+    { title: 'a unit', kind: killProcessKind, fault: killProcess(node, 'web') },
+    {
+      title: 'a unit',
+      kind: stopServiceKind,
+      fault: stopService(node, 'web'),
+      seen: onNode('! systemctl is-active web'),
+    },
+    { title: 'the whole node', kind: freezeNodeKind, fault: freezeNode(node) },
+    { title: 'by its power driver', kind: powerOffKind, fault: powerOff(node), seen: unreachable('public') },
+    { title: 'by systemd', kind: shutDownKind, fault: shutDown(node), seen: unreachable('public') },
+  ]
+}
