@@ -1,8 +1,10 @@
 ARG BASE
 FROM ${BASE}
+# With openipmi's simulator in the image, the BMCs answer IPMI. fence_redfish needs too long to start under emulation.
 RUN apt-get update \
  && apt-get install -y --no-install-recommends \
-      corosync pacemaker pacemaker-cli-utils resource-agents fence-agents drbd-utils e2fsprogs psmisc nginx-light
+      corosync pacemaker pacemaker-cli-utils resource-agents fence-agents drbd-utils e2fsprogs psmisc nginx-light \
+      ipmitool openipmi
 
 # Both nodes copy the same file system to their disks at the first boot, so DRBD needs no initial sync.
 # It leaves the last MiB of the disk to DRBD's metadata.
@@ -13,4 +15,4 @@ RUN mkdir -p /srv/data /tmp/data/records /tmp/data/incoming && echo 'Served from
 
 # Pacemaker starts nginx.
 RUN install -o hacluster -g haclient -m 600 /dev/null /var/lib/pacemaker/cib/cib.xml \
- && systemctl disable nginx logd
+ && systemctl disable nginx logd openipmi ipmievd

@@ -12,8 +12,9 @@ export interface Domain {
   links: Link[]
 }
 
-/** The machine shares nothing with other tenants, and the mitigations of CPU bugs slow emulation down. */
-const kernelArguments = 'root=/dev/vda rw console=ttyS0 quiet mitigations=off init=/usr/lib/haywire/vm-init'
+const kernelArguments = 'root=/dev/vda rw console=ttyS0 quiet init=/usr/lib/haywire/vm-init'
+/** This hardening is costly under emulation. With random addresses, QEMU translates a program again at each start. */
+const withoutHardening = 'mitigations=off norandmaps init_on_alloc=0'
 
 export function domainXml({ name, accelerator, memoryMiB, disks, links }: Domain): string {
   // `unsafe` spares this host's disk the syncs. A power-off still loses exactly what the guest had not written.
@@ -45,7 +46,7 @@ export function domainXml({ name, accelerator, memoryMiB, disks, links }: Domain
     <type arch="x86_64" machine="pc">hvm</type>
     <kernel>/vm/kernel</kernel>
     <initrd>/vm/initramfs</initrd>
-    <cmdline>${kernelArguments}</cmdline>
+    <cmdline>${kernelArguments}${accelerator === 'kvm' ? '' : ` ${withoutHardening}`}</cmdline>
   </os>
   <features><acpi/></features>
   <devices>${drives.join('')}${cards.join('')}

@@ -9,6 +9,8 @@ for network; do
   ip address flush dev "$card"
   ip link add "$bridge" up type bridge
   ip link set "$card" master "$bridge"
+  # The engine's bridge may send the guest's broadcasts back (hairpin mode). The guest would then seem to be outside.
+  bridge link set dev "$card" learning off
 done
 
 mkdir -p /etc/libvirt

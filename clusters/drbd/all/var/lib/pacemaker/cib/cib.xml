@@ -42,11 +42,6 @@
             <op id="files-monitor" name="monitor" interval="60s"/>
           </operations>
         </primitive>
-        <primitive id="web" class="systemd" type="nginx">
-          <operations>
-            <op id="web-monitor" name="monitor" interval="10s"/>
-          </operations>
-        </primitive>
         <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
           <instance_attributes id="vip-parameters">
             <nvpair id="vip-ip" name="ip" value="192.0.2.10"/>
@@ -57,22 +52,24 @@
           </operations>
         </primitive>
       </group>
-      <primitive id="fence-store-1" class="stonith" type="fence_redfish">
+      <primitive id="fence-store-1" class="stonith" type="fence_ipmilan">
         <instance_attributes id="fence-store-1-parameters">
           <nvpair id="fence-store-1-host" name="pcmk_host_list" value="store-1"/>
           <nvpair id="fence-store-1-ip" name="ip" value="192.0.2.21"/>
           <nvpair id="fence-store-1-username" name="username" value="admin"/>
           <nvpair id="fence-store-1-password" name="password_script" value="/bin/cat /etc/bmc-password"/>
-          <nvpair id="fence-store-1-ssl" name="ssl_insecure" value="1"/>
+          <nvpair id="fence-store-1-lanplus" name="lanplus" value="1"/>
+          <nvpair id="fence-store-1-cipher" name="cipher" value="3"/>
         </instance_attributes>
       </primitive>
-      <primitive id="fence-store-2" class="stonith" type="fence_redfish">
+      <primitive id="fence-store-2" class="stonith" type="fence_ipmilan">
         <instance_attributes id="fence-store-2-parameters">
           <nvpair id="fence-store-2-host" name="pcmk_host_list" value="store-2"/>
           <nvpair id="fence-store-2-ip" name="ip" value="192.0.2.22"/>
           <nvpair id="fence-store-2-username" name="username" value="admin"/>
           <nvpair id="fence-store-2-password" name="password_script" value="/bin/cat /etc/bmc-password"/>
-          <nvpair id="fence-store-2-ssl" name="ssl_insecure" value="1"/>
+          <nvpair id="fence-store-2-lanplus" name="lanplus" value="1"/>
+          <nvpair id="fence-store-2-cipher" name="cipher" value="3"/>
           <!-- In a partition, each node tries to fence the other. This delay lets store-2 win. -->
           <nvpair id="fence-store-2-delay" name="pcmk_delay_base" value="15s"/>
         </instance_attributes>
