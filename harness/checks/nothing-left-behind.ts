@@ -1,12 +1,12 @@
 // After the scenario each node is as it was before, apart from its role: Haywire left nothing and changed nothing.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
-import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, isRecord } from './analysis/evidence.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import { auditsOf, type Audit } from './analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
+import { clockCorrection, clockSetAtBoot, clockToleranceFor } from './tolerances/moved-clock.ts'
 
 export interface LeakedStateFacts {
   statement: string
@@ -26,21 +26,13 @@ export interface Section<T = unknown> {
   problem(was: T, is: T): string | undefined
 }
 
-const clockMovedMs = 500
-
-const clockCorrection: Tolerance = {
-  name: 'clock-correction',
-  allows: `a node's clock that has moved by at most ${sayMs(clockMovedMs)} at the end of the scenario`,
-  reason: 'NTP corrects a clock by small steps.',
-}
-
 export function nothingLeftBehind(facts: LeakedStateFacts): Check {
   return {
     name: 'nothing-left-behind',
     title: 'No leaked state',
     statement: facts.statement,
     bounds: ['diskGrowthMb'],
-    tolerances: [clockCorrection],
+    tolerances: [clockCorrection, clockSetAtBoot],
     needs: ['root-shell'],
     applies: view => evidenceOf(view).samples.has('residue'),
     judge(view) {
@@ -75,7 +67,9 @@ export function nothingLeftBehind(facts: LeakedStateFacts): Check {
               : [],
           ),
         ],
-        tolerated: [audits.some(wasCorrected) && clockCorrection],
+        tolerated: [clockCorrection, clockSetAtBoot].filter(one =>
+          audits.some(audit => clockToleranceFor(view, audit) === one),
+        ),
         seen: () =>
           finding(
             `no leaked state on ${listed(audits.map(({ node }) => node))}`,
@@ -130,16 +124,13 @@ const disks = (growth: AppliedLimit): Section<Record<string, unknown>> => ({
     return grown.length > 0 ? `${listed(grown)}; limit ${growth.said}` : undefined
   },
 })
-const clock: Section<number> = {
+const clock = (view: ScenarioView, audit: Audit): Section<number> => ({
   read: value => (typeof value === 'number' ? value : undefined),
-  problem: (was, is) =>
-    Math.abs(is - was) <= clockMovedMs ? undefined : `the clock moved by ${sayMs(Math.abs(is - was))}`,
-}
-
-function wasCorrected({ before, after }: Audit): boolean {
-  const movedMs = Math.abs(Number(after?.fields.clockOffsetMs) - Number(before?.fields.clockOffsetMs))
-  return movedMs > 0 && movedMs <= clockMovedMs
-}
+  problem(was, is) {
+    const movedMs = Math.abs(is - was)
+    return movedMs === 0 || clockToleranceFor(view, audit) ? undefined : `the clock moved by ${sayMs(movedMs)}`
+  },
+})
 
 /** It is `null` without systemd. */
 const units: Section<string[]> = {
@@ -196,7 +187,7 @@ function compare(
   for (const [field, section] of Object.entries(sections)) compareSection(field, section)
   compareSection('enabledUnits', units)
   compareSection('files', sameList('files of the product'))
-  compareSection('clockOffsetMs', clock)
+  compareSection('clockOffsetMs', clock(view, audit))
   compareSection('power', sameWord('power'))
   compareSection('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }

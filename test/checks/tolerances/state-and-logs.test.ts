@@ -87,11 +87,34 @@ describe('nothing-left-behind', () => {
   test.each([
     ['a clock that moved by 500 ms', {}, { clockOffsetMs: 500 }, ['pass', 'clock-correction']],
     ['a clock that moved by 501 ms', {}, { clockOffsetMs: 501 }, ['fail']],
+    [
+      '600 ms, read within 100 ms',
+      { clockErrorMs: 40 },
+      { clockOffsetMs: 600, clockErrorMs: 60 },
+      ['pass', 'clock-correction'],
+    ],
+    ['601 ms, read within 100 ms', { clockErrorMs: 40 }, { clockOffsetMs: 601, clockErrorMs: 60 }, ['fail']],
     ['what an earlier run left', { ours: [old] }, { ours: [old] }, ['pass']],
     ['something new beside that', { ours: [old] }, { ours: [old, '/run/haywire-new'] }, ['fail']],
   ])('%s', (_, before, after, expected) => {
     const view = viewOf({}, loss, audit('before', 500, before), audit('after', 30_000, after))
     expect(outcome(check.judge(view))).toEqual(expected)
+  })
+
+  test.each([
+    { twin: false, boot: 'new', clockOffsetMs: 1500, expected: ['pass', 'clock-set-at-boot'] },
+    { twin: false, boot: 'new', clockOffsetMs: 1501, expected: ['fail'] },
+    { twin: false, boot: 'old', clockOffsetMs: 501, expected: ['fail'] },
+    { twin: true, boot: 'new', clockOffsetMs: 501, expected: ['fail'] },
+  ])('twin $twin, $boot boot, $clockOffsetMs ms', ({ twin, boot, clockOffsetMs, expected }) => {
+    const boots = [
+      sample(0.5, 'boot', { boot: 'old' }, { node: primary }),
+      sample(30, 'boot', { boot }, { node: primary }),
+    ]
+    const audits = [audit('before', 500, {}), audit('after', 30_000, { clockOffsetMs })]
+    const view = viewOf({}, loss, boots, ...audits)
+    const run = view.run && { ...view.run, target: { ...view.run.target, twin } }
+    expect(outcome(check.judge({ ...view, run }))).toEqual(expected)
   })
 })
 
