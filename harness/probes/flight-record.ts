@@ -18,7 +18,8 @@ const lifeS = 3600
 /** How often to check that the recorder runs, as a node comes back from a power loss without it. */
 const pollEveryMs = 1000
 const sampleTimeoutMs = 3000
-const startLimitMs = 20_000
+/** A real node may be much slower than a container: an emulated one needs seconds to start Python. */
+const startLimitMs = { twin: 20_000, real: 80_000 }
 const fetchLimitMs = 60_000
 /** The number of samples per write to the history. */
 const batch = 500
@@ -99,7 +100,11 @@ export class FlightRecorders {
     const options = { ...own(this.#context.target), folder: this.#folder, lifeS }
     const { code, stdout, stderr } = await this.#access
       .root(node)
-      .run(runFromStdin(script, 'flight-recorder.py', options), { stdin: script, signal, timeoutMs: startLimitMs })
+      .run(runFromStdin(script, 'flight-recorder.py', options), {
+        stdin: script,
+        signal,
+        timeoutMs: startLimitMs[this.#context.target.twin ? 'twin' : 'real'],
+      })
     if (code !== 0)
       throw new Error(`the flight recorder could not be started on ${node}: ${stderr.trim() || `exit code ${code}`}`)
     const { pid, startTime, boot } = JSON.parse(stdout) as { pid: number; startTime: string; boot: string }
