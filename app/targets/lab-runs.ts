@@ -16,6 +16,8 @@ import { labDir } from './twins.ts'
  */
 export function runsOnLab(lab: string): RegisteredRun[] {
   const key = hostKeyOf(labDir(lab))
+  // Containers have no host key either.
+  if (key === undefined) return []
   return registeredRuns().filter(
     ({ contextPath }) =>
       existsSync(contextPath) && readRunContext(contextPath).target.nodes.every(({ ssh }) => ssh?.hostKey === key),

@@ -24,7 +24,7 @@ function labUp(): string {
 }
 
 /** A registered run with one open fault, on a cluster that has the lab's name and this host key. */
-function runOn(run: string, hostKey: string, harness: ProcessIdentity): Journal {
+function runOn(run: string, hostKey: string | undefined, harness: ProcessIdentity): Journal {
   const folder = join(temporaryFolder(), run)
   mkdirSync(folder)
   const nodes = memoryTarget.nodes.map(node => ({ ...node, ssh: { ...node.ssh, hostKey } }))
@@ -44,6 +44,12 @@ test('lab down is refused while a run uses the lab', async () => {
     code: 3,
     message: `the lab ${lab} is in use by the run tonight (process ${process.pid}). Wait for it, or stop it with \`haywire stop\`.`,
   })
+})
+
+test('a run on nodes without a host key does not belong to a lab that does not exist', () => {
+  labUp()
+  runOn('elsewhere', undefined, dead)
+  expect(runsOnLab('no-such-lab')).toEqual([])
 })
 
 test('the journal of a crashed run is closed; that of a real cluster with the same name stays open', async () => {
