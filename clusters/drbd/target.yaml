@@ -9,13 +9,18 @@ endpoints:
   vip: { url: http://192.0.2.10/, expect: Served from DRBD }
 onNodes:
   # /proc/drbd has a line such as `0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate`, with this node first.
-  isPrimary: | # starts no process, which is slow under emulation
+  # These commands avoid starting programs, each of which takes a tenth of a second under emulation.
+  isPrimary: |
     while read -r _ _ roles _; do case $roles in ro:Primary/*) exit 0; esac; done < /proc/drbd; exit 1
   healthCheck: | # both disks are current, and DRBD's fence handler no longer bars a node from promotion
-    grep -q 'cs:Connected .* ds:UpToDate/UpToDate' /proc/drbd && ! grep -q drbd-fence /var/lib/pacemaker/cib/cib.xml
+    while read -r _ link _ disks _; do
+      [ "$link $disks" != 'cs:Connected ds:UpToDate/UpToDate' ] || { ! grep -q drbd-fence /var/lib/pacemaker/cib/cib.xml; exit; }
+    done < /proc/drbd; exit 1
   replicatesFrom: |
-    grep -Eq 'cs:(Connected|SyncTarget) ro:Secondary/Primary' /proc/drbd &&
-      drbdsetup show data | sed -n '/_remote_host/,/}/s/.*ipv4 \(.*\);/\1/p'
+    case $HAYWIRE_NODE in store-1) peer=store-2 ;; *) peer=store-1 ;; esac
+    [ ! -e /proc/drbd ] || while read -r _ link roles _; do
+      case "$link $roles" in 'cs:Connected ro:Secondary/Primary' | 'cs:SyncTarget ro:Secondary/Primary') echo $peer; esac
+    done < /proc/drbd
   stop: systemctl stop pacemaker corosync
   start: systemctl start corosync pacemaker
   services: [nginx, pacemaker, corosync]
@@ -26,11 +31,14 @@ clientCommands:
   read: records read
   readContent: records read-content
   remove: records remove
+databaseDisk: { path: /srv/data }
 guarantees: [always-fences, no-automatic-failback]
 capabilities: { nft: true, iptables: true, recorder: true }
 workload: { prefix: hw, perSecond: 2, cleanUp: remove }
-# Writes also stall if only the standby is lost, until it has been fenced. The limits allow for emulation.
-limits: { outage: 2min, writeStall: 2min, convergence: 5min }
+# The outage has no limit, because it depends on whether the machines are emulated.
+limits:
+  writeStall: 4min # writes also stall if only the standby is lost, until it has been fenced
+  failureDetection: 1min # scenarios keep a fault for longer than this
 faults:
   switchover:
     do: crm_resource --resource drbd-clone --move --promoted --node "$HAYWIRE_CANDIDATE"

@@ -31,27 +31,14 @@ export async function bootVms(
   const [first = ''] = machines.keys()
   const { accelerator, why } = await chooseAccelerator(existsSync(kvmDevice), command => onHypervisor(first, command))
   say(`booting ${[...machines.keys()].join(', ')} ${why}`)
-  const booting = new Set(machines.keys())
-  const boot = async ([node, links]: [string, Link[]]): Promise<void> => {
+  for (const [node, links] of machines) {
     const run = (command: string[]) => onHypervisor(node, command)
     await waitFor(`libvirt of ${node}`, libvirtStartsWithin, lab, () => run(['virsh', '-c', uriInside, 'version']))
     const domain = { name: domainName(lab, node), accelerator, memoryMiB: settings.memoryMiB, links }
     const { code, output } = await run(startCommand(domain, settings.disksMiB))
     if (code !== 0) throw new DidNotForm(`libvirt could not start ${node}: ${output.trim()}`)
-    await waitFor(`SSH of ${node}`, bootsWithin, lab, () => executeInVm(lab, node, ['true'])).catch(
-      (cause: unknown) => {
-        if (!(cause instanceof DidNotForm)) throw cause
-        const lines = readFileSync(consoleLog(lab, node), 'utf8').trimEnd().split('\n').slice(-shownConsoleLines)
-        throw new DidNotForm(`${cause.message}\nThe end of its console:\n${lines.join('\n')}`, { cause })
-      },
-    )
-    booting.delete(node)
   }
-  await saying(
-    () => `booting ${[...booting].join(', ')}`,
-    say,
-    () => Promise.all([...machines].map(boot)),
-  )
+  for (const node of machines.keys()) await saying(`waiting for SSH on ${node}`, say, () => booted(lab, node))
 }
 
 /** `why` continues the sentence "booting a, b". */
@@ -81,6 +68,16 @@ function startCommand(domain: Omit<Domain, 'disks'>, disksMiB: number[]): string
   ]
   const xml = domainXml({ ...domain, disks: [{ path: root, format: 'qcow2' }, ...raw] })
   return ['sh', '-ec', script.join('\n'), 'sh', uriInside, domain.name, xml]
+}
+
+async function booted(lab: Lab, node: string): Promise<void> {
+  try {
+    await waitFor(`SSH of ${node}`, bootsWithin, lab, () => executeInVm(lab, node, ['true']))
+  } catch (cause) {
+    if (!(cause instanceof DidNotForm)) throw cause
+    const lines = readFileSync(consoleLog(lab, node), 'utf8').trimEnd().split('\n').slice(-shownConsoleLines)
+    throw new DidNotForm(`${cause.message}\nThe end of its console:\n${lines.join('\n')}`, { cause })
+  }
 }
 
 async function waitFor(

@@ -8,6 +8,8 @@ export function setupFile(node: string, links: Link[]): InjectedFile {
     `echo ${node} > /etc/hostname`,
     `printf '127.0.0.1 localhost\\n::1 localhost\\n' > /etc/hosts`,
     'touch /etc/resolv.conf',
+    // Haywire runs several commands a second, and bash is slow to start under emulation.
+    `sed -i '/^root:/s|/bin/bash$|/bin/sh|' /etc/passwd`,
     'modprobe -a virtio_net virtio_rng',
     ...links.flatMap(commandsFor),
     // On every network, .1 is the test host.

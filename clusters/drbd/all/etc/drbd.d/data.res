@@ -1,6 +1,6 @@
 resource data {
     device /dev/drbd0;
-    disk /dev/vdb;
+    disk /dev/mapper/data;
     meta-disk internal;
 
     net {
