@@ -124,7 +124,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        clusters: [keepalived keepalived-two-vips, redis rabbitmq, patroni postgres, etcd galera nats, pacemaker]
+        clusters: [keepalived keepalived-two-vips, redis rabbitmq, patroni postgres, etcd galera nats, pacemaker, drbd]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -140,6 +140,43 @@ jobs:
         with:
           name: known-failures-${{ strategy.job-index }}
           path: runs
+          retention-days: 7
+
+  # Nodes with their own kernels, reached as a real lab is: by SSH and libvirt.
+  virtual-machines:
+    runs-on: ubuntu-latest
+    timeout-minutes: 320
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Power-off and kernel crash
+        timeout-minutes: 70
+        run: timeout --signal=INT 60m npm run demo:vm -- --out runs/demo
+      - name: Other faults, by a lab's target file
+        if: ${{ !cancelled() }}
+        timeout-minutes: 130
+        run: |
+          npx haywire lab up drbd --vm
+          trap 'npx haywire lab down drbd' EXIT
+          timeout --signal=INT 100m npx haywire run any/bond-link-lost any/bond-lost any/clock-jump any/disk-latency --target target-drbd.yaml --yes drbd --out runs/lab
+      - name: Contracts of the faults
+        if: ${{ !cancelled() }}
+        timeout-minutes: 100
+        run: timeout --signal=INT 90m npm run contracts -- machines
+      - name: Summary
+        if: ${{ !cancelled() }}
+        run: find runs -maxdepth 2 -name summary.md -exec cat {} + >> "$GITHUB_STEP_SUMMARY"
+      - name: Keep the runs
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: virtual-machines
+          path: |
+            runs/demo
+            runs/lab
           retention-days: 7
 
   defects:

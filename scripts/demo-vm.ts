@@ -1,0 +1,10 @@
+// `npm run demo:vm`: sets everything up, boots the DRBD pair as virtual machines, and fails it over by a power-off and by
+// a kernel crash.
+import { script } from './stages.ts'
+import { codeOf, run, setUp } from './steps.ts'
+
+const failovers = ['any/loss-of-the-holder', 'any/kernel-crash']
+
+await script(async () => ({
+  code: (await setUp('drbd')) || codeOf(await run('power-off and kernel crash', [...failovers, '--target', 'drbd'])),
+}))
