@@ -83,7 +83,7 @@ async function unitTests(stage: string, command: string[]): Promise<Counts> {
   }
 }
 
-/** Checks that the package works once installed. It needs no containers, but is slow. */
+/** Checks that the package works once installed. Its Vitest example starts containers. */
 export async function checkPackage(): Promise<Counts> {
   const { ok } = await quiet('package')`node scripts/try-package.ts`
   return { passed: 0, failed: ok ? 0 : 1, skipped: 0 }

@@ -49,17 +49,21 @@ await script(async () => {
   laterImages.catch(() => undefined)
   await Promise.allSettled(works)
   const [checked, unfit] = await Promise.all(works)
-  if (unfit) return { code: unfit, counts: sum(checked, await checkPackage()) }
+  if (unfit) return { code: unfit, counts: checked }
   const codes: ExitCode[] = []
   const runOn = async (target: string, ...asked: string[]): Promise<Counts> => {
     const ran = await run(`scenarios on ${target}`, [...asked, '--json', '--target', target], { stdout: 'pipe' })
     codes.push(codeOf(ran) as ExitCode)
     return sum(countScenarios(ran.stdout, ran.exitCode), await checkHistory(target))
   }
-  const runExamples = async (): Promise<Counts> =>
-    sum(await runOn(example.target, example.asked), await runOn(composed.target, composed.asked, '--yes', composed.yes))
+  const onComposed = runOn(composed.target, composed.asked, '--yes', composed.yes)
   // The examples' scenarios mostly wait, and so do the contracts. That leaves one CPU for the remaining work.
-  const together = [runExamples(), checkLabs(name => !withBrowser.includes(name)), laterImages.then(checkPackage)]
+  const together = [
+    onComposed.then(async first => sum(first, await runOn(example.target, example.asked))),
+    checkLabs(name => !withBrowser.includes(name)),
+    // The package's Vitest example uses the same target, which only one run at a time may lock.
+    Promise.all([laterImages, onComposed]).then(checkPackage),
+  ]
   await Promise.allSettled(together)
   let counts = sum(checked, ...(await Promise.all(together)))
   const unbuilt = await laterImages
