@@ -73,12 +73,7 @@ export class Tab {
       // A failure of other access, such as SSH, says nothing about the page.
       if (error instanceof AccessError) throw error
       if (died) throw new AccessError('broken', 'the browser died while loading a page', { cause: error })
-      if (dropped(error))
-        throw new AccessError(
-          'host-changed',
-          'Chromium dropped the request because a network interface of this host appeared or disappeared',
-          { cause: error },
-        )
+      if (dropped(error)) throw hostChanged(error)
       throw error instanceof NoPage ? error : new NoPage(wordOf(error as Error), { cause: error })
     }
   }
@@ -182,6 +177,15 @@ function preventRefresh(): void {
 /** Whether the browser dropped a request because the test host's interfaces changed. */
 export function dropped(error: unknown): boolean {
   return /net::ERR_NETWORK_CHANGED/.test((error as Error).message)
+}
+
+/** The error for a dropped request, which says nothing about the product. */
+export function hostChanged(cause: unknown): AccessError {
+  return new AccessError(
+    'host-changed',
+    'Chromium dropped the request because a network interface of this host appeared or disappeared',
+    { cause },
+  )
 }
 
 /** `timeout`, `refused`, `unreachable`, `reset`, or the browser's first line. */

@@ -2,14 +2,16 @@
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Cookie, Locator, Page } from 'playwright-core'
 import type { KeptBrowser } from '../../access/browser.ts'
+import { whenLoadFails } from '../../access/failed-load.ts'
 import { PageReader } from '../../access/page-reader.ts'
 import { markScriptedLinks } from '../../access/scripted-links.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { fields } from '../../access/phrases.ts'
 import type { Seen } from '../../access/seen.ts'
+import { dropped, hostChanged } from '../../access/tab.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { giveUpPage } from '../../steps/notes.ts'
-import { limited } from '../../time/deadline.ts'
+import { either, limited } from '../../time/deadline.ts'
 import { choose } from './menus.ts'
 import { bracketed } from '../../text/ip-address.ts'
 import { webAddress, type ExpresswayTarget } from './target.ts'
@@ -56,6 +58,8 @@ interface Opened {
   context: BrowserContext
   page: Page
   reader: PageReader
+  /** aborts when the browser shows its error page */
+  failed: AbortSignal
 }
 
 export class PeerPages {
@@ -310,7 +314,7 @@ export class PeerPages {
   /** Waits for a pending login, because its session could otherwise never be logged out. */
   async #untilEntered(opened: Opened): Promise<void> {
     this.#entering = false
-    using limit = limited(milliseconds(loginWithin))
+    using limit = limited(milliseconds(loginWithin), opened.failed)
     const reader = new PageReader(opened.page, { within: loginWithin })
     await reader.until('the menus', seen => this.#isIn(seen) || undefined, limit.signal).catch(() => undefined)
     await this.#leave(opened)
@@ -326,10 +330,12 @@ export class PeerPages {
    */
   async #visit<T>(menus: string[], read: (seen: Seen) => T | undefined, signal: AbortSignal): Promise<T> {
     const title = menus.at(-1) ?? ''
+    if (this.#opened?.failed.aborted) await this.#giveUp()
     const isNew = this.#opened === undefined
     try {
-      const { page, reader } = this.#opened ?? (await this.#open(signal))
-      using limit = limited(pageLimitMs * this.#timeoutFactor, signal)
+      const { page, reader, failed } = this.#opened ?? (await this.#open(signal))
+      using ended = either(signal, failed)
+      using limit = limited(pageLimitMs * this.#timeoutFactor, ended.signal)
       await choose(
         page,
         reader,
@@ -352,16 +358,18 @@ export class PeerPages {
       this.#session = []
       return await this.#visit(menus, read, limit.signal)
     } catch (error) {
+      const cause: unknown = this.#opened?.failed.reason ?? error
       await this.#giveUp()
       signal.throwIfAborted()
-      throw error
+      throw dropped(cause) ? hostChanged(cause) : cause
     }
   }
 
   async #open(signal: AbortSignal): Promise<Opened> {
     await this.#entered
     const { opened, isOut } = await this.#load(signal)
-    if (isOut) await this.#logIn(opened.page, signal)
+    using ended = either(signal, opened.failed)
+    if (isOut) await this.#logIn(opened.page, ended.signal)
     return opened
   }
 
@@ -378,7 +386,7 @@ export class PeerPages {
       void (this.#confirms ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
     })
     const reader = new PageReader(page, { within: `${pageWithinMs * this.#timeoutFactor}ms` })
-    const opened = { context, page, reader }
+    const opened = { context, page, reader, failed: whenLoadFails(page) }
     this.#opened = opened
     await context.addCookies(this.#session)
     await page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout: pageLimitMs * this.#timeoutFactor })

@@ -1,6 +1,7 @@
 // A peer allows few sessions per administrator and keeps them for half an hour, so Haywire logs out of each one, even
 // if its page was abandoned.
 import { once } from 'node:events'
+import type { IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
@@ -16,6 +17,8 @@ let begun = 0
 let answer = Promise.resolve()
 /** called when the overview is asked for, which then never comes */
 let withheld: (() => void) | undefined
+/** the peer closes the connection instead of answering such a request */
+let cut: ((request: IncomingMessage) => boolean) | undefined
 
 const form =
   '<form method=post><label>Username<input name=u></label><label>Password<input type=password name=p></label><button>Login</button></form>'
@@ -25,7 +28,8 @@ const menus =
 const peer = createServer({ key, cert: certificate }, (request, response) => {
   response.setHeader('content-type', 'text/html')
   const own = /id=(\d+)/.exec(request.headers.cookie ?? '')?.[1]
-  if (request.method === 'POST') {
+  if (cut?.(request)) request.socket.destroy()
+  else if (request.method === 'POST') {
     const id = String((begun += 1))
     sessions.add(id)
     void answer.then(() => response.setHeader('set-cookie', `id=${id}; Path=/`).end(menus))
@@ -76,6 +80,18 @@ test('a login that finishes after its page was abandoned is reused, and logged o
   resolve()
   expect(await pages.overview(signal)).toContain('all is well')
   expect(begun).toBe(before + 1)
+  await pages.close()
+  expect(sessions.size).toBe(0)
+})
+
+test.for([
+  ['the login', ({ method }: IncomingMessage) => method === 'POST'],
+  ['the page', ({ url }: IncomingMessage) => url === '/overview'],
+] as const)('starts over as soon as %s fails to load', { timeout: 120_000 }, async ([, fails]) => {
+  cut = fails
+  await expect(pages.overview(signal)).rejects.toThrow(/^https:\S+ did not load: net::ERR_/)
+  cut = undefined
+  expect(await pages.overview(signal)).toContain('all is well')
   await pages.close()
   expect(sessions.size).toBe(0)
 })
