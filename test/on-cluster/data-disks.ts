@@ -1,4 +1,6 @@
 // The contracts of data disks, which are the same for a cluster folder and for a compose project.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Access } from '../../harness/access.ts'
 import { damageFile, damageFileKind } from '../../harness/faults/damage-file.ts'
@@ -44,6 +46,17 @@ export function powerLossContract({ target, node, hasDisks }: DiskSubject): void
     test('loses only what was not synced', async () => {
       const access = open(target)
       await output(access.root(node), `echo synced > ${file} && sync ${file} ${directory} && echo unsynced >> ${file}`)
+      await (await inject(access, powerOffKind, powerOff(node))).heal()
+      expect(await output(access.root(node), `echo again >> ${file} && cat ${file}`)).toBe('synced\nagain')
+    })
+
+    test.skipIf(process.getuid?.() !== 0)('returns although a process has copied the mounts of the host', async () => {
+      const access = open(target)
+      await output(access.root(node), `echo synced > ${file} && sync ${file} ${directory} && echo unsynced >> ${file}`)
+      const copier = spawn('unshare', ['--mount', '--propagation', 'private', 'cat'])
+      onTestFinished(() => void copier.stdin.end())
+      copier.stdin.write('ready')
+      await once(copier.stdout, 'data')
       await (await inject(access, powerOffKind, powerOff(node))).heal()
       expect(await output(access.root(node), `echo again >> ${file} && cat ${file}`)).toBe('synced\nagain')
     })

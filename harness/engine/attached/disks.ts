@@ -12,8 +12,8 @@ import { dockerAt, helperOptions } from './docker.ts'
 
 export type DiskHostAccess = Pick<ContainerAccess, 'socket' | 'image' | 'attachment'>
 
-/** The engine unmounts a volume within a second of its container's exit, unless the host is very busy. */
-const releasedWithinS = 30
+/** The kernel frees a loop device within a second of the last unmount. */
+const releasedWithinS = 3
 
 /** Makes an empty disk for each directory of each service, and resolves with them by service. */
 export async function makeDisks(
@@ -74,9 +74,15 @@ export async function shutDownDisks(node: ContainerAccess): Promise<void> {
 
 /** Mounts the disks that were shut down anew, as the node's boot would. */
 export async function remountDisks(node: ContainerAccess): Promise<void> {
-  const remount = (disk: ContainerDisk): string =>
-    `if [ ! -e ${deviceOf(disk)} ]; then\n${unmountScript(disk)}\n${mountScript(disk)}\nfi`
-  if (node.disks) await runIn(diskHost(node), ['sh', '-ec', node.disks.map(remount).join('\n')])
+  if (!node.disks) return
+  const remount = async (disk: ContainerDisk): Promise<string> => {
+    // The engine would give the node the mount that such a container still has.
+    const [user] = await dockerAt(node.socket).listContainers({ filters: { volume: [disk.volume] } })
+    const inUse = `the disk of ${disk.directory} is still mounted in the container ${user?.Names[0]?.slice(1)}`
+    const script = user ? `echo ${quote(inUse)}; exit 1` : `${unmountScript(disk)}\n${mountScript(disk)}`
+    return `if [ ! -e ${deviceOf(disk)} ]; then\n${script}\nfi`
+  }
+  await runIn(diskHost(node), ['sh', '-ec', (await Promise.all(node.disks.map(remount))).join('\n')])
 }
 
 export function containerDisks(node: ContainerAccess): Disks | undefined {
@@ -106,11 +112,17 @@ mountpoint -q ${folder} || { cat /run/no-own-disk; exit 1; }
 mknod ${deviceOf(disk)} b $(mountpoint --fs-devno ${folder} | tr : ' ')`
 }
 
-/** While anything else has the old file system mounted, a new mount would get that one again. */
+/**
+ * While anything else has the old file system mounted, a new mount of its image would get that one again. Any process
+ * that has copied the host's mounts does, such as a sandboxed service. The disk then continues as a copy of the image.
+ */
 function unmountScript(disk: ContainerDisk): string {
   const folder = folderOf(disk)
-  const untilReleased = `while losetup --associated /own-disks${folder}.img | grep -q .; do sleep 0.02; done`
-  const inUse = quote(`the disk of ${disk.directory} is still mounted somewhere, such as in another container`)
+  const image = `/own-disks${folder}.img`
+  const untilReleased = `while losetup --associated ${image} | grep -q .; do sleep 0.02; done`
   return `! mountpoint -q ${folder} || umount ${folder}
-timeout ${releasedWithinS} sh -c ${quote(untilReleased)} || { echo ${inUse}; exit 1; }`
+if ! timeout ${releasedWithinS} sh -c ${quote(untilReleased)}; then
+  cp --sparse=always ${image} ${image}.new
+  mv ${image}.new ${image}
+fi`
 }
