@@ -29,10 +29,11 @@ import { guardianProgram } from './healing.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
+import { withRunProblems } from './run-problems.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
-import { headOf, unfinished, type RunResult, type ScenarioResult } from '../scenario/result.ts'
+import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 
 export interface RunOptions {
   target: Target
@@ -173,13 +174,13 @@ export async function runOnce(options: RunOptions): Promise<{
   const { crash } = await probes.ended
   // An error outside the scenarios may have hidden something from them.
   const blind = crash ?? (answer.errors.length > 0 ? answer.errors.join('\n') : undefined)
-  const open = stillOpen(journal)
-  const results = scenarios.map(scenario =>
-    withRunProblems(
-      answer.results.find(({ id }) => id === scenario.id) ??
+  const results = withRunProblems(
+    scenarios.map(
+      scenario =>
+        answer.results.find(({ id }) => id === scenario.id) ??
         unfinished(scenario, answer.errors.join('\n') || 'the runner exited without a result for this scenario'),
-      { blind, open },
     ),
+    { blind, open: stillOpen(journal) },
   )
   const about = {
     run: context.run,
@@ -254,21 +255,6 @@ function stillOpen(journal: Journal): string[] {
 function inForce({ id, fault }: JournalLease): string {
   const undo = faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'
   return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${undo}`
-}
-
-/**
- * Applies run-wide problems to a scenario's result: active faults make it unhealed, and a crash of the probes makes a
- * pass inconclusive. Neither is caused by an overloaded host, so neither allows a rerun.
- */
-function withRunProblems(
-  { spoiled, ...result }: ScenarioResult,
-  { blind, open }: { blind: string | undefined; open: string[] },
-): ScenarioResult {
-  if (open.length > 0 && result.verdict !== 'unhealed')
-    return { ...result, verdict: 'unhealed', why: open.join('\n'), clusterInDoubt: true }
-  if (blind !== undefined)
-    return result.verdict === 'pass' ? { ...result, verdict: 'inconclusive', why: blind, clusterInDoubt: true } : result
-  return spoiled === undefined ? result : { ...result, spoiled }
 }
 
 /** Starts the guardian and the probes. If one fails to start, the other is stopped. */
