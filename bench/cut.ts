@@ -5,7 +5,7 @@ import { ruleset, nftTable } from '../harness/faults/cut/nft.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
 import { roles, type Bench } from './bench.ts'
 import type { Figure } from './figure.ts'
-import { tableOn } from './nft-table.ts'
+import { timeNft } from './nft-table.ts'
 
 export async function cut(bench: Bench, times = 20): Promise<Figure> {
   // Isolate the standby, so that the primary is not disturbed.
@@ -29,12 +29,7 @@ export async function cut(bench: Bench, times = 20): Promise<Figure> {
 
 async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ provenMs: number; nftMs: number }> {
   const { provenMs, cut } = await isolateOnce(node, lease, bench)
-  const { asked, inForce } = await tableOn(
-    node,
-    { name: nftTable(lease, 'drop'), rules: ruleset(cut), lengthMs: 0 },
-    bench,
-  )
-  return { provenMs, nftMs: Number(inForce - asked) / 1e6 }
+  return { provenMs, nftMs: await timeNft(node, { name: nftTable(lease, 'drop'), rules: ruleset(cut) }, bench) }
 }
 
 /** Isolates the node and heals it. The times start when its undo is armed. */

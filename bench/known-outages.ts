@@ -5,10 +5,8 @@ import { now, sinceStart } from '../harness/time/clock.ts'
 import { mainEndpoint, roles } from './bench.ts'
 import type { Figure } from './figure.ts'
 import { fping } from './fping.ts'
-import { tableOn } from './nft-table.ts'
+import { dropMs, timedDrop } from './timed-drop.ts'
 import type { Watched } from './watched.ts'
-
-const lengthMs = 1000
 
 export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> {
   const { active } = await roles(run)
@@ -17,14 +15,14 @@ export async function knownOutages(run: Watched, times = 10): Promise<Figure[]> 
   const samplesOf = (read: (round: Round) => number): number[] => rounds.map(read)
   return [
     {
-      name: `outage of ${lengthMs / 1000} s: error of the measured length`,
+      name: `outage of ${dropMs / 1000} s: error of the measured length`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
       // No limit: both sample at the same rate, so an undisturbed fping is as exact as Haywire.
       primitive: { name: 'fping -o', samplesMs: samplesOf(({ pingErrorMs }) => pingErrorMs) },
     },
     {
-      name: `outage of ${lengthMs / 1000} s: error in sampling intervals`,
+      name: `outage of ${dropMs / 1000} s: error in sampling intervals`,
       samplesMs: samplesOf(({ ownErrorMs }) => ownErrorMs),
       shown: 1,
       primitive: { name: 'one interval', samplesMs: [mainEndpoint(run).everyMs] },
@@ -52,7 +50,6 @@ interface Round {
 async function outage(active: string, id: string, run: Watched): Promise<Round> {
   const { clock, history } = run
   const endpoint = mainEndpoint(run)
-  const rules = `table inet haywire_bench { chain in { type filter hook input priority -300; iif != lo ip daddr ${endpoint.host} drop; }; }\n`
   const beganAt = now(clock)
   const ping = fping(endpoint, clock)
   const wokenAfterSilence = async (): Promise<number> => {
@@ -60,11 +57,12 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
     await run.untilDoor(true, '10s')
     return now(clock)
   }
-  const [wokenAt, { inForce, gone }] = await Promise.all([
+  const [wokenAt, start] = await Promise.all([
     wokenAfterSilence(),
-    tableOn(active, { name: 'inet haywire_bench', rules, lengthMs }, run),
+    timedDrop(active, `iif != lo ip daddr ${endpoint.host}`, run),
   ])
-  const [from, to] = [sinceStart(clock, inForce), sinceStart(clock, gone)]
+  const from = sinceStart(clock, start)
+  const to = from + dropMs
   const fault = { type: 'fault', id, fault: 'known-outage', node: active } as const
   history.append({ ...fault, t: from, phase: 'requested', effect: 'cut-off' }, { ...fault, t: to, phase: 'healed' })
   const view = await run.seenSince(beganAt)
@@ -73,10 +71,10 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
     ({ seenBy, ms }) => seenBy === `${endpoint.name}-tcp from harness` && ms > 0,
   )
   const pingedAt = ping.answers.find(t => t > (from + to) / 2)
-  if (!seen || pingedAt === undefined) throw new Error(`an outage of ${lengthMs} ms was not seen at all`)
+  if (!seen || pingedAt === undefined) throw new Error(`an outage of ${dropMs} ms was not seen at all`)
   return {
-    ownErrorMs: Math.abs(seen.ms - (to - from)),
-    pingErrorMs: Math.abs(pingSaidMs - (to - from)),
+    ownErrorMs: Math.abs(seen.ms - dropMs),
+    pingErrorMs: Math.abs(pingSaidMs - dropMs),
     wokenMs: wokenAt - to,
     pingedMs: pingedAt - to,
   }
