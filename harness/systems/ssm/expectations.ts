@@ -194,9 +194,13 @@ export class Ssm {
     this.#willMake(account.name)
     this.#virtualAccounts.set(account.name, account.virtualAccount)
     await this.story.step(
-      message('step.create-and-activate-on-active-server', 'create and activate {account} on the active server', {
-        account: account.name,
-      }),
+      message(
+        'step.create-and-activate-on-active-server',
+        'create and activate the test account “{account}” on the active server',
+        {
+          account: account.name,
+        },
+      ),
       () => this.gui.createAccount(account, this.story.signal),
     )
   }
@@ -205,7 +209,9 @@ export class Ssm {
   async deleteAccount(name: string): Promise<void> {
     if (!this.mayMakeAccounts) return
     await this.story.step(
-      message('step.delete-on-active-server', 'delete {account} on the active server', { account: name }),
+      message('step.delete-on-active-server', 'delete the test account “{account}” on the active server', {
+        account: name,
+      }),
       () => this.gui.deleteAccount(name, this.story.signal),
     )
   }
