@@ -19,21 +19,28 @@ onNodes:
   logs: { units: [patroni.service], failOn: PANIC|invalid page|could not read block }
   readContent: list-records -h /run/postgresql -U postgres
 clientCommands:
-  setup: psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text)'
+  setup: |
+    psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text);
+      create table if not exists registers (name text primary key, value text)'
   write: | # psql quotes its variables for SQL
     echo "insert into haywire (name, content) values (:'name', :'content')" |
       psql service=demo -q -v ON_ERROR_STOP=1 -v name="$HAYWIRE_NAME" -v content="$HAYWIRE_CONTENT"
   refused: 'ERROR:|psql: error: connection to server'
   read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
   readContent: list-records service=demo
-  remove: psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%'"
+  set: set-register "$HAYWIRE_NAME" "$HAYWIRE_VALUE"
+  get: psql service=demo -Atqc "select value from registers where name = '$HAYWIRE_NAME'"
+  remove: |
+    psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%';
+      delete from registers where name like '$HAYWIRE_PREFIX%'"
 faults:
   switchover:
     do: /usr/local/sbin/switch-over
     undo: |
       curl -sSf -X PATCH -d '{"synchronous_node_count": null}' http://$HAYWIRE_ADDRESS:8008/config
 dataDirectories: [/var/lib/postgresql]
-guarantees: [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
+guarantees:
+  [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order, reads-are-durable]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
 # If the synchronous standby is lost, writes stall until Patroni has chosen another.
