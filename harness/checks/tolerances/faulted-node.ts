@@ -36,9 +36,7 @@ export function isOfFaultedNodeOnly(
 /** The faults on the endpoint's node whose recovery contains the interruption: it ended with a healthy cluster. */
 export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: Interruption): FaultTimeline[] {
   if (!failed) return []
-  const healthy = evidenceOf(view).steps.filter(
-    ({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass',
-  )
+  const healthy = timesSeenHealthy(view)
   // The first attempt may have been in flight when the fault began.
   const failedAt = surface.readings.find(({ t }) => t === failed.first)?.end ?? failed.first
   return faultsAndFencingsOf(view).filter(
@@ -46,6 +44,19 @@ export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: I
       fault.node === surface.door.node &&
       fault.effect !== 'unharmed' &&
       fault.began <= failedAt &&
-      failed.last <= (healthy.find(({ t }) => t > ended(fault))?.t ?? -Infinity),
+      failed.last <= (healthy.find(({ from }) => from > ended(fault))?.to ?? -Infinity),
   )
+}
+
+/**
+ * A health check may pass before a former primary has restarted as a standby. If the direction of replication is
+ * checked next, the node has rejoined only when that holds too.
+ */
+function timesSeenHealthy(view: ScenarioView): { from: number; to: number }[] {
+  const passed = evidenceOf(view).steps.filter(({ outcome }) => outcome === 'pass')
+  return passed.flatMap(({ check, t }, index) => {
+    const next = passed[index + 1]
+    if (check !== 'cluster-converges') return []
+    return { from: t, to: next?.check === 'standbys-follow-the-primary' ? next.t : t }
+  })
 }

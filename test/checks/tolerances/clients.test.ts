@@ -24,6 +24,12 @@ const recovering = (effect: 'off' | 'hurt', ...requests: NonNullable<Served['req
     { t: 90_000, type: 'step', step: 's', phase: 'end', title: 'healthy', check: 'cluster-converges', outcome: 'pass' },
   ],
 })
+/** The same, but n1 restarts at 70 s and again at `from`, and follows the primary only at 98 s. */
+const restarting = (from: number): Served => {
+  const served = recovering('hurt', { node: 'n1', from: 70, to: 73 }, { node: 'n1', from, to: from + 1, status: 503 })
+  const follows = { ...served.more?.[0], t: 98_000, step: 'd', check: 'standbys-follow-the-primary' } as HistoryEvent
+  return { ...served, more: [...(served.more ?? []), follows] }
+}
 const n1Until = (to: number) => ({ node: 'n1', from: 10, to })
 const partition = (...peers: string[]) => [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60, peers }]
 const pause = (from: number, to: number): HistoryEvent[] => [
@@ -128,6 +134,7 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
     { eachNode: true, requests: [{ node: 'n1', from: 70, to: 80 }] },
     { eachNode: true, requests: [{ from: 70, to: 80 }] },
   ],
+  ['rejoining-node', 'no-read-refused-in-service', restarting(96), restarting(99)],
   ['writes-may-wait', 'no-write-fails', { writes: [failover] }, { writes: [{ ...failover, refused: true }] }],
   [
     'writes-around-an-outage',
