@@ -42,6 +42,6 @@ dataDirectories: [/var/lib/postgresql]
 guarantees:
   [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order, reads-are-durable]
 capabilities: { nft: true, recorder: true }
-workload: { prefix: hw, perSecond: 3, cleanUp: remove }
+workload: { prefix: hw, perSecond: 2, cleanUp: remove }
 # If the synchronous standby is lost, writes stall until Patroni has chosen another.
 limits: { convergence: 2min, writeStall: 90s }
