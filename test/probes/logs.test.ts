@@ -309,6 +309,17 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect([0, 750, 1400, 1600, 2250, 2999].filter(index => kept.has(index))).toEqual([0, 1400, 1600, 2999])
   })
 
+  test.skipIf(program === '')('so are those of a long file, in any time zone', () => {
+    const start = Date.now() - 3000_000
+    const inKathmandu = (ms: number) => new Date(ms + 345 * 60_000).toISOString().slice(0, 19)
+    const line = (index: number) => `${index} ${inKathmandu(start + index * 1000)} ${'x'.repeat(1500)}\n`
+    writeFileSync(join(folder, 'log'), Array.from({ length: 3000 }, (_, index) => line(index)).join(''))
+    const said = onNode({ since: { wallNs: `${start}000000`, files: {} }, agesMs: [1500_000] })
+    const kept = said.slice(1).map(({ text }) => parseInt(String(text)))
+    expect([0, 750, 1400, 1600, 2250, 2999].filter(index => kept.includes(index))).toEqual([0, 1400, 1600, 2999])
+    expect(kept).toEqual(kept.toSorted((a, b) => a - b))
+  })
+
   test.skipIf(program === '')('of a flood the beginning and the end are kept, and the rest is counted', () => {
     const [since] = onNode({})
     const said = onNode(

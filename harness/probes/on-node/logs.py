@@ -9,6 +9,7 @@ import collections
 import glob
 import json
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -25,6 +26,11 @@ READ_S = 5
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
 USUAL_FILE_S = 0.5
+# Every time zone is a multiple of 15 minutes from UTC, so the minutes and seconds of a timestamp are enough to place it.
+STAMP = re.compile(r'\d:([0-5]\d):([0-5]\d)')
+ZONE_STEP_S = 900
+# Programs that share a file write their lines this far out of order.
+OUT_OF_ORDER_S = 60
 
 
 class Kept:
@@ -86,8 +92,11 @@ def journal(since_ns, units, identifiers, moments):
         told['error'] = said or 'journalctl ended with %d' % code
     else:
         told['firstWallMs'] = first_entry_ms()
-    lines = [line for kept in periods for line in kept.lines()]
-    return dict(told, dropped=sum(kept.dropped for kept in periods)), lines
+    return joined(told, periods)
+
+
+def joined(told, periods):
+    return dict(told, dropped=sum(kept.dropped for kept in periods)), [line for kept in periods for line in kept.lines()]
 
 
 def journalctl(*arguments):
@@ -120,9 +129,10 @@ def whole(text):
     return int(text) if text and text.isdigit() else None
 
 
-def file_log(path, mark):
+def file_log(path, mark, since_ns=0, moments=()):
     """The same of a file: what was written behind the mark, also if it has been rotated since, and all of a new file."""
-    kept, told = Kept(), {'log': path}
+    periods, told = [Kept() for _ in range(len(moments) + 1)], {'log': path}
+    latest_s = [since_ns // 1000000000]
     until = time.monotonic_ns() + READ_S * 1000000000
 
     def read(name, start):
@@ -133,7 +143,10 @@ def file_log(path, mark):
             while left > 0:
                 text = file.readline(left)
                 left -= len(text)
-                kept.add({'log': path, 'text': text.decode('utf-8', 'replace').rstrip('\n')[:LINE_CHARACTERS], 'wallMs': None, 'identifier': None, 'unit': None, 'pid': None, 'priority': None})
+                text = text.decode('utf-8', 'replace').rstrip('\n')[:LINE_CHARACTERS]
+                latest_s[0] = stamped_s(text, latest_s[0])
+                kept = periods[bisect.bisect(moments, latest_s[0] * 1000)]
+                kept.add({'log': path, 'text': text, 'wallMs': None, 'identifier': None, 'unit': None, 'pid': None, 'priority': None})
                 if time.monotonic_ns() > until:
                     told['error'] = 'reading it took longer than %d s' % READ_S
                     break
@@ -148,7 +161,14 @@ def file_log(path, mark):
         read(path, mark[1] if mark and goes_on else 0)
     except EnvironmentError as error:
         told['error'] = error.strerror
-    return dict(told, dropped=kept.dropped), kept.lines()
+    return joined(told, periods)
+
+
+def stamped_s(text, latest_s):
+    """The time of a line's timestamp, or that of the lines before it if it has no later one."""
+    stamp = STAMP.search(text, 0, 80)
+    later_s = (int(stamp.group(1)) * 60 + int(stamp.group(2)) - latest_s) % ZONE_STEP_S if stamp else 0
+    return latest_s if later_s > ZONE_STEP_S - OUT_OF_ORDER_S or latest_s + later_s > time.time() else latest_s + later_s
 
 
 def renamed(path, mark):
@@ -175,10 +195,13 @@ def usual_rates(options):
     return {told['log']: round((len(lines) + told['dropped']) / float(seconds), 1) for (told, lines), seconds in counted}
 
 
+def moments_of(options):
+    return sorted(time.time() * 1000 - age for age in options.get('agesMs', []))
+
+
 def journals(since_ns, options):
-    moments = sorted(time.time() * 1000 - age for age in options.get('agesMs', []))
     units, identifiers = options['units'], options['identifiers']
-    return [journal(since_ns, units, identifiers, moments)] if units or identifiers else []
+    return [journal(since_ns, units, identifiers, moments_of(options))] if units or identifiers else []
 
 
 def stands(path):
@@ -203,7 +226,9 @@ def main():
     if not since:
         print(json.dumps(mark(options)))
         return
-    read = journals(int(since['wallNs']), options) + [file_log(path, since['files'].get(path)) for path in options['files']]
+    since_ns = int(since['wallNs'])
+    read = journals(since_ns, options)
+    read += [file_log(path, since['files'].get(path), since_ns, moments_of(options)) for path in options['files']]
     clock = {'wallMs': time.time_ns() / 1e6, 'ns': str(time.monotonic_ns()), 'startedNs': str(started_ns())}
     print(json.dumps(dict(clock, logs=[told for told, _ in read])))
     for line in (line for _, lines in read for line in lines):
