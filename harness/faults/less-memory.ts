@@ -31,17 +31,21 @@ interface MemoryLimit {
   totalMiB?: number
 }
 
-/** Creates memory pressure: `limitMemory(node, 10)` leaves 10 % of the node's memory free. */
+/** Creates memory pressure: `limitMemory(node, 10)` leaves 10 % of the node's memory free, but at least 48 MiB. */
 export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit> {
   const name = nameOf(node)
   return {
     kind: 'less-memory',
     node: name,
     parameters: { percent },
-    title: message('fault.neighbour-leaves-of-its-memory', 'leave {node} only {share} % of its memory', {
-      node: name,
-      share: percent,
-    }),
+    title: message(
+      'fault.neighbour-leaves-of-its-memory',
+      'leave {node} only {share} % of its memory (at least 48 MiB)',
+      {
+        node: name,
+        share: percent,
+      },
+    ),
   }
 }
 
@@ -60,16 +64,13 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     const unsafe = await whyNotTakeMemory(node, context)
     if (unsafe !== undefined) throw new Error(unsafe)
     const { leftMiB, totalMiB, isOwn } = await memoryOf(node, context)
-    const toLeave = toLeaveMiB({ percent, totalMiB })
     if (!isOwn)
       throw new Error(`${node} is a container without a memory limit, so this fault would take the memory of its host`)
-    if (!(percent >= leastPercent && toLeave >= leastMiB))
-      throw new Error(
-        `${node} needs ${leastPercent} % of its memory and at least ${leastMiB} MiB; ` +
-          `${percent} % is only ${toLeave} MiB`,
-      )
-    if (leftMiB <= toLeave) throw new Error(`${node} has only ${leftMiB} of ${totalMiB} MiB free before the fault`)
-    return { percent, totalMiB }
+    if (!(percent >= leastPercent)) throw new Error(`${node} needs ${leastPercent} % of its memory, not ${percent} %`)
+    const limit = { percent: Math.max(percent, Math.ceil((100 * leastMiB) / totalMiB)), totalMiB }
+    if (leftMiB <= toLeaveMiB(limit))
+      throw new Error(`${node} has only ${leftMiB} of ${totalMiB} MiB free before the fault`)
+    return limit
   },
 
   async inject({ percent }, node, context) {

@@ -119,10 +119,19 @@ const said = (answer: string): MemoryCluster =>
 
 test.each([
   ['1000 24000 shared', 10, 'a is a container without a memory limit, so this fault would take the memory of its host'],
-  ['200 1000 own', 4, 'a needs 5 % of its memory and at least 48 MiB; 4 % is only 40 MiB'],
+  ['200 1000 own', 4, 'a needs 5 % of its memory, not 4 %'],
+  ['40 256 own', 10, 'a has only 40 of 256 MiB free before the fault'],
   ['90 1000 own', 10, 'a has only 90 of 1000 MiB free before the fault'],
 ])('with %s the memory is not taken', async (answer, percent, why) => {
   await expect(lessMemoryKind.prepare?.({ percent }, 'a', context(said(answer)))).rejects.toThrow(why)
+})
+
+test.each([
+  [1000, 10],
+  [256, 19],
+])('of %d MiB, %d percent stay free', async (totalMiB, percent) => {
+  const node = context(said(`200 ${totalMiB} own`))
+  expect(await lessMemoryKind.prepare?.({ percent: 10 }, 'a', node)).toEqual({ percent, totalMiB })
 })
 
 test.each([

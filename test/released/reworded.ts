@@ -107,7 +107,7 @@ const generic: Rewording[] = [
   [/the disk under the database of (\S+) is full/g, 'fill the database disk of $1'],
   [/the disk under the database of (\S+) turns read-only/g, 'make the database disk of $1 read-only'],
   [/a neighbour keeps the disk of (\S+) busy/g, 'saturate the disk of $1 with I/O'],
-  [/a neighbour leaves (\S+) (\d+) % of its memory/g, 'leave $1 only $2 % of its memory'],
+  [/a neighbour leaves (\S+) (\d+) % of its memory/g, 'leave $1 only $2 % of its memory (at least 48 MiB)'],
   [/the services of (\S+) share (\d+) % of a processor/g, 'throttle the services of $1 to $2 % of one CPU'],
   [/(\S+)'s link to the network (\S+) goes down/g, 'take down the link of $1 to the network $2'],
   [/(\S+) has an IPv6 address beside its IPv4 address/g, 'add an IPv6 address to $1'],
