@@ -112,7 +112,13 @@ export function systemMeant(asked: string[], option: string): string {
 
 const leftoverAdvice = 'Run `haywire heal` to remove its leftovers; the next run also does that.'
 
+/** Throws ExitError 2 for a name that would lead to another folder, because removing a lab deletes this one. */
 export function labDir(name: string): string {
+  if (/^\.{0,2}$|\//.test(name))
+    throw new ExitError(
+      exitCodes.usage,
+      `${JSON.stringify(name)} is not the name of a lab. Run \`haywire lab status\` to list the labs.`,
+    )
   return join(stateDir(), 'labs', name)
 }
 
@@ -251,9 +257,10 @@ export async function removeLab(
   name: string,
   { say, asked = false }: { say(text: string): void; asked?: boolean },
 ): Promise<string[]> {
+  const dir = labDir(name)
   const engine = await findEngine()
   dropDeadHold(name)
-  return engine ? downTwin(engine, { name, dir: labDir(name), say, asked }) : []
+  return engine ? downTwin(engine, { name, dir, say, asked }) : []
 }
 
 /**

@@ -54,3 +54,14 @@ test('the journal of a crashed run is closed; that of a real cluster with the sa
   expect(journals.map(journal => openLeases(journal.read()).length)).toEqual([0, 1])
   expect(registeredRuns().map(({ run }) => run)).toEqual(['on-real'])
 })
+
+test.for(['', '.', '..', '../my-cluster'])(
+  'lab down %j is refused, since it would delete another folder',
+  async name => {
+    labUp()
+    await expect(labCommand().parseAsync(['down', name], { from: 'user' })).rejects.toMatchObject({
+      code: 2,
+      message: `${JSON.stringify(name)} is not the name of a lab. Run \`haywire lab status\` to list the labs.`,
+    })
+  },
+)
