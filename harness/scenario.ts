@@ -152,8 +152,8 @@ export function limitFor(
   const sum = (of: (name: string, usual: number) => number): number =>
     waitedFor.reduce((total, [name, { limit: usual }]) => total + of(name, usual), 0)
   const usually = sum((_, usual) => usual)
-  // Two nodes may be switched on one after the other.
-  const boots = !target.twin && needs.includes('power') ? 2 * bootLimitMs(target) : 0
+  // Two nodes may be switched on one after the other, and a fault in a kernel may end in a reboot.
+  const boots = !target.twin && (needs.includes('power') || needs.includes('own-kernel')) ? 2 * bootLimitMs(target) : 0
   return (
     boots +
     milliseconds(limit) * (usually === 0 ? 1 : sum((name, usual) => Math.max(usual, there[name] ?? 0)) / usually)

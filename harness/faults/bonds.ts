@@ -9,8 +9,6 @@ export interface Bond {
   network: string
   /** the bond's own interface, such as `bond0` */
   device: string
-  /** the interfaces that it combines */
-  links: string[]
   /** the bridge that has the network's address, if any */
   bridge?: string
   /** Haywire's SSH session passes through it */

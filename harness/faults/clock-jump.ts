@@ -82,7 +82,8 @@ read -r up _ < /proc/uptime; echo "clock $(date +%s) \${up%.*}"`,
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: stepBack(offsetS, before), afterMs: deadlineMs }), context)
     context.armed(`the node corrects its clock automatically after ${deadlineMs} ms`)
-    const stop = before.daemons.map(daemon => `systemctl stop ${daemon} || exit 1`)
+    // Services that require the daemon must keep running.
+    const stop = before.daemons.map(daemon => `systemctl stop --job-mode=ignore-dependencies ${daemon} || exit 1`)
     const script = [onlyInBoot(before.boot), onlyIfArmed(lease), ...stop, onlyIfArmed(lease), step(offsetS)]
     await asRoot(node, script.join('\n'), { ...context, lastsMs: serviceMs })
   },

@@ -117,18 +117,20 @@ export async function requireDelayable(node: string, context: Context): Promise<
 
 const deviceOf = (path: string): string => `findmnt --noheadings --raw --first-only --output MAJ:MIN --target ${path}`
 
-/** The topmost linear volumes below the path. One that also holds the root file system, such as a thin pool, is left. */
+/**
+ * The topmost linear volumes below the path, except one that also holds the root file system. The search ends at any
+ * other mapped device but LUKS: the volumes below a thin one belong to its whole pool.
+ */
 async function requireVolumes(path: string, node: string, context: Context): Promise<string[]> {
   const said = await asRoot(
     node,
     `below() { cat $1/dev; for lower in $1/slaves/*; do [ ! -e $lower ] || below $lower; done; }
 system=$(below /sys/dev/block/$(${deviceOf('/')}) 2>/dev/null)
 look() {
-  if [ -e $1/dm ] && [ "$(dmsetup table "$(cat $1/dm/name)" | cut -d' ' -f3 | sort -u)" = linear ]; then
-    echo "$system" | grep -qx "$(cat $1/dev)" || echo "volume $(cat $1/dm/name)"
-  else
-    for lower in $1/slaves/*; do [ ! -e $lower ] || look $lower; done
-  fi
+  case $([ -e $1/dm ] && dmsetup table "$(cat $1/dm/name)" | cut -d' ' -f3 | sort -u || echo unmapped) in
+    linear) echo "$system" | grep -qx "$(cat $1/dev)" || echo "volume $(cat $1/dm/name)" ;;
+    unmapped | crypt) for lower in $1/slaves/*; do [ ! -e $lower ] || look $lower; done ;;
+  esac
 }
 look /sys/dev/block/$(${deviceOf(path)})
 if [ -e /sys/module/dm_delay ] || modinfo dm-delay >/dev/null 2>&1; then echo dm-delay; fi`,
@@ -147,10 +149,13 @@ function undelay(volumes: string[]): string {
 
 /**
  * Shell commands that edit each volume's current table, so that a volume that was resized meanwhile keeps its size.
- * `resume` swaps the table in one system call, so the volume is not left suspended if the shell dies.
+ * `resume` swaps the table in one system call, so the volume is not left suspended if the shell dies. A volume that the
+ * cluster has deactivated has no table.
  */
 function rewrite(volumes: string[], edit: string): string {
   return `for volume in ${volumes.join(' ')}; do
+  active=$(dmsetup ls) || exit 1
+  echo "$active" | awk '{ print $1 }' | grep -qxF $volume || continue
   old=$(dmsetup table $volume) && new=$(echo "$old" | sed '${edit}') || exit 1
   [ "$new" != "$old" ] || continue
   echo "$new" | dmsetup load $volume && dmsetup resume --nolockfs $volume || { dmsetup clear $volume; exit 1; }

@@ -69,12 +69,11 @@ export class Topology {
     )
   }
 
-  /** The bond that this device is or lies on, with its links, and the device itself if it is a bridge. */
-  bondUnder(name: string): { device: string; links: string[]; bridge?: string } | undefined {
+  /** The bond that this device is or lies on, and the device itself if it is a bridge. */
+  bondUnder(name: string): { device: string; bridge?: string } | undefined {
     const bond = this.#downFrom(name).find(({ kind }) => kind === 'bond')
     if (!bond) return undefined
-    const links = this.#devices.filter(({ master }) => master === bond.name).map(link => link.name)
-    return { device: bond.name, links, ...(this.#named(name)?.kind === 'bridge' && { bridge: name }) }
+    return { device: bond.name, ...(this.#named(name)?.kind === 'bridge' && { bridge: name }) }
   }
 
   #named(name: string): Device | undefined {

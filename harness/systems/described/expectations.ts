@@ -204,8 +204,8 @@ export class Described implements ClusterDriver, ServiceFaults {
       })
     if (returned)
       throw new Error(
-        `the cluster rebooted ${returned}, which became primary again before another node took over, so the failover ` +
-          'was not tested. To test it, set the fence action to `off`',
+        `${returned} was rebooted and became primary again before another node took over, so the failover was not ` +
+          'tested. To test it, set the fence action to `off`, and for a crash also `kernel.panic` to 0',
       )
     const services = Object.keys(target.services ?? {})
     for (const service of services) if (service !== (this.#service ?? services[0])) await this.#expectHeld(service, by)

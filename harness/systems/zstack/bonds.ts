@@ -38,6 +38,8 @@ interface NodeBonds {
   named: Bond[]
   /** the bonds in mode 802.3ad that have two links or more */
   lacp: string[]
+  /** the networks in which the target file gives the node an address */
+  networks: string[]
 }
 
 type Judge = (bonds: NodeBonds, network: string) => { found: string } | { wrong: string }
@@ -49,9 +51,15 @@ const bridgedBond: Judge = ({ named, lacp }, network) => {
   return bond.bridge ? { found: `${bond.device} under ${bond.bridge}` } : { wrong: `${bond.device} has no bridge` }
 }
 
-/** The data network needs no address on the nodes. */
-const furtherBond: Judge = ({ named, lacp }) => {
-  const others = lacp.filter(device => !named.some(bond => bond.device === device && bond.network !== dataNetwork))
+/** The data network needs no address on the nodes. If it has one, that must be on the bond. */
+const furtherBond: Judge = ({ named, lacp, networks }) => {
+  const carries = (device: string, isWanted: (network: string) => boolean): boolean =>
+    named.some(bond => bond.device === device && isWanted(bond.network))
+  const others = lacp.filter(
+    device =>
+      !carries(device, network => network !== dataNetwork) &&
+      (!networks.includes(dataNetwork) || carries(device, network => network === dataNetwork)),
+  )
   return others.length > 0 ? { found: others.join(', ') } : { wrong: 'there is none' }
 }
 
@@ -63,9 +71,10 @@ async function findOnEach({ cluster }: Zstack, network: string, signal: AbortSig
   if grep -qs 802.3ad $bond/mode && [ $(wc -w < $bond/slaves) -ge 2 ]; then basename \${bond%/*}; fi
 done`
   const judged = await Promise.all(
-    nodes.map(async ({ name }) => {
+    nodes.map(async ({ name, addresses }) => {
       const lacp = (await asRoot(name, list, { access, signal })).split('\n').filter(line => line !== '')
-      return { name, ...judge({ named: await bondsOf(name, { access, signal }), lacp }, network) }
+      const named = await bondsOf(name, { access, signal })
+      return { name, ...judge({ named, lacp, networks: Object.keys(addresses) }, network) }
     }),
   )
   return unless(

@@ -17,14 +17,16 @@ const link = (name: string, kind: string, master = ''): string =>
   `link 2: ${name}: <UP> mtu 1500${master && ` master ${master}`} state UP\\    link/ether 0c:c4:7a:00:00:01 \\    ${kind} x`
 
 /** A node as sections 1.2.2 to 1.2.4 of the manual set it up. */
-function clusterWith({ storageOn = 'br_bond0', lacp = 'bond0\nbond1\nbond2\n' } = {}): Cluster {
-  const machine = new ScriptedMachine({ ...machineTarget, nodes: [{ ...machineTarget.nodes[0]!, addresses }] })
+function clusterWith({ storageOn = 'br_bond0', lacp = 'bond0\nbond1\nbond2\n', data = '' } = {}): Cluster {
+  const nodes = [{ ...machineTarget.nodes[0]!, addresses: { ...addresses, ...(data && { data }) } }]
+  const machine = new ScriptedMachine({ ...machineTarget, nodes })
   machine.sendPacket = async () => undefined
   machine.answers['802.3ad'] = lacp
   machine.answers.SSH_CONNECTION = [
     `ssh 172.20.198.9 50000 ${addresses.management} 22`,
     `7: ${storageOn}    inet ${addresses.storage}/24 brd`,
     `8: br_bond1    inet ${addresses.management}/24 brd`,
+    `9: em1    inet 10.0.0.3/24 brd`,
     'route 172.20.198.9 dev br_bond1 src',
     ...[0, 1].flatMap(n => [
       link(`br_bond${n}`, 'bridge'),
@@ -52,6 +54,7 @@ test.each([
   [{ storageOn: 'em1' }, `fail ZST-03: ${node}: it is not on a bond`],
   [{ storageOn: 'bond0' }, `fail ZST-03: ${node}: bond0 has no bridge`],
   [{ lacp: 'bond0\nbond2\n' }, `fail ZST-04: ${node}: bond1 is not an LACP bond of two links`],
+  [{ data: '10.0.0.3' }, `fail ZST-04: ${node}: there is none`],
   [{ lacp: 'bond0\nbond1\n' }, `fail ZST-04: ${node}: there is none`],
 ])('%o fails', async (setup, step) => {
   expect((await stepsWith(clusterWith(setup))).at(-1)).toBe(step)
