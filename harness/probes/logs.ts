@@ -13,7 +13,7 @@ import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { rounded } from './samples.ts'
 
 /** Reading takes 0.1 s, but many seconds on a busy emulated machine. This timeout is for a node that hangs. */
-const limitMs = { twin: 15_000, real: 60_000 }
+const limitMs = 60_000
 /** The most distinct lines per node in the history. The rest are counted, and kept only in the evidence file. */
 const maxErrorLines = 1000
 
@@ -165,7 +165,7 @@ export class ProductLogs {
     const shell: Shell = this.#access.root(node)
     const { code, stdout, stderr } = await shell.run(
       runFromStdin(script, 'logs.py', { units, identifiers, files, ...more }),
-      { stdin: script, signal, timeoutMs: limitMs[this.#target.twin ? 'twin' : 'real'] },
+      { stdin: script, signal, timeoutMs: limitMs },
     )
     if (code !== 0) throw new Error(stderr.trim().split('\n').at(-1) ?? `exit code ${code}`)
     return container ? withOutput(stdout, container, more.since, more.agesMs) : stdout

@@ -22,7 +22,7 @@ EPOCH = [True]
 # A log is cut into periods at the scenario's moments. Of a longer period, the beginning and the end are kept.
 PERIOD_BYTES = 1000000
 LINE_CHARACTERS = 2000
-READ_S = 5
+READ_S = 20
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
 USUAL_FILE_S = 0.5
