@@ -101,7 +101,7 @@ export async function checkHistory(of: string): Promise<Counts> {
 export function run(stage: string, asked: string[], options?: Parameters<typeof shown>[1]): Promise<ProcessOutput> {
   const typed = process.argv.slice(2)
   // A shared machine can be overloaded for minutes, so rerun the scenarios that this made inconclusive on a twin.
-  const reruns = typed.some(word => /^--(target|rerun|retake)\b/.test(word)) ? [] : ['--rerun', '12']
+  const reruns = [...asked, ...typed].some(word => /^--(target|rerun|retake)\b/.test(word)) ? [] : ['--rerun', '12']
   return shown(stage, options)`${haywire} run ${asked} ${reruns} ${typed}`
 }
 
