@@ -17,7 +17,7 @@ const swapMs = 60_000
 
 interface DiskLatency {
   delayMs: number
-  /** found on the node before; `volumes` are names in /dev/mapper */
+  /** found on the node before; `volumes` are device-mapper names */
   found?: { boot: string; volumes: string[] }
 }
 
@@ -67,7 +67,9 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
     const delayed = await proveDelayed(parameters, node, context)
     if (!delayed.proven) return delayed
     const [volume] = inspected(parameters.found).volumes
-    const read = `LC_ALL=C dd if=/dev/mapper/${volume} of=/dev/null bs=4096 count=1 iflag=direct 2>&1`
+    // Without udev there is nothing in /dev/mapper.
+    const device = `/dev/$(dmsetup info --columns --noheadings --options blkdevname ${volume})`
+    const read = `dd if=${device} of=/dev/null bs=4096 count=1 iflag=direct 2>&1`
     const said = await asRoot(node, read, { ...context, lastsMs: mostMs })
     const tookMs = Math.round(Number(/ copied, (\S+) s/.exec(said)?.[1]) * 1000)
     const observed = `a read from ${volume} of ${node} took ${tookMs} ms`

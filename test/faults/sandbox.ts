@@ -2,7 +2,7 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { onTestFinished } from 'vitest'
-import type { Access, Shell } from '../../harness/access.ts'
+import type { Access, CommandOptions, Shell } from '../../harness/access.ts'
 import type { Fault, FaultKind } from '../../harness/fault.ts'
 import { searchPath } from '../../harness/host/programs.ts'
 import { Leases, type Lease } from '../../harness/leases/lease.ts'
@@ -71,8 +71,8 @@ until [ ${count} -gt $before ]; do sleep 0.01; done`)
   }
 }
 
-export async function output(shell: Shell, command: string): Promise<string> {
-  const { code, stdout, stderr } = await shell.run(command)
+export async function output(shell: Shell, command: string, options?: CommandOptions): Promise<string> {
+  const { code, stdout, stderr } = await shell.run(command, options)
   if (code !== 0) throw new Error(`${command}\nexited ${code}: ${stderr}`)
   return stdout.trim()
 }

@@ -63,7 +63,9 @@ async function partitionedRun(target: Target) {
     readHistory(join(out, 'history.jsonl')).flatMap(event =>
       event.type === 'fault' ? `${event.phase} ${event.detail}` : [],
     )
-  await expect.poll(() => details().at(-1), waiting).toMatch(/^proven /)
+  const state = (): string | undefined => (child.exitCode === null ? details().at(-1) : 'exited')
+  await expect.poll(state, waiting).toMatch(/^(proven |exited)/)
+  expect(child.exitCode).toBeNull()
   const { on, by } = unreachable('public')
   return {
     pid: child.pid!,
@@ -74,13 +76,13 @@ async function partitionedRun(target: Target) {
   }
 }
 
-/** A target file for the same machines, whose only service is the second node's SSH server. */
+/** A target file for the same machines, whose only service is web.py on the second node. */
 function withoutCluster({ nodes, power, capabilities }: Target): string {
   const machines = targetFileText({ nodes, power, capabilities } as Target)
   return `${machines}${stringify({
     name,
     system: 'described',
-    endpoints: { ssh: `tcp://${nodes[1]?.ssh?.host}:22` },
+    endpoints: { web: { url: `http://${nodes[1]?.addresses.public}:8080/`, expect: 'up' } },
     onNodes: { isPrimary: `test "$(hostname)" = ${nodes[0]?.name}`, healthCheck: 'true' },
   })}`
 }

@@ -7,5 +7,8 @@ export default scenario(
   async t => {
     await using partition = await t.cluster.inject(isolate(await t.primary()), { for: '45s' })
     await partition.hold('45s', t.signal)
+    await t.expectServed(t.cluster.nodes)
+    await partition.heal()
+    await t.expectHealthy()
   },
 )

@@ -1,6 +1,9 @@
 // The faults keep the contract on virtual machines, which have their own kernels, clocks, disks and a bond. The cluster
 // software is stopped meanwhile, because it would fence the nodes and so end each fault.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { quote } from '../../harness/access.ts'
 import { disarm, whetherArmed } from '../../harness/faults/armed-undo.ts'
 import { bondDown, bondDownKind, bondLinkDown, bondLinkDownKind } from '../../harness/faults/bond-links.ts'
 import { clockJump, clockJumpKind } from '../../harness/faults/clock-jump.ts'
@@ -28,21 +31,25 @@ const disk = { path: '/mnt/contract', user: 'root', largestGiB: 1 }
 const keys = { databaseDisk: disk, netem: true } as const
 const access = accessTo({ ...target, ...keys })
 const sh = (command: string, on = node): Promise<string> => output(access.root(on), command)
-const onEach = (command: string): Promise<string[]> => Promise.all(nodes.map(name => sh(command, name)))
+/** Pacemaker may take minutes to stop or start under emulation. */
+const onEach = (command: string): Promise<string[]> =>
+  Promise.all(nodes.map(name => output(access.root(name), command, { timeoutMs })))
 
 /** Services to break: `chronyd` only has the name of a time daemon. */
-const units = ['web', 'chronyd']
-const unitFiles = units.map(unit => `/etc/systemd/system/${unit}.service`).join(' ')
+const units = 'web chronyd'
+const files = '/etc/systemd/system/web.service /etc/systemd/system/chronyd.service /var/lib/web.py'
 
 beforeAll(async () => {
-  await onEach('systemctl disable --now pacemaker corosync && sync')
-  await sh(`printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=multi-user.target\\n' | tee ${unitFiles}
-systemctl enable --now ${units.join(' ')} && sync`)
+  await onEach(`set -e
+echo ${quote(readFileSync(join(import.meta.dirname, 'web.py'), 'utf8'))} > /var/lib/web.py
+unit() { printf '[Service]\\nExecStart=%s\\n[Install]\\nWantedBy=multi-user.target\\n' "$2" > /etc/systemd/system/$1.service; }
+unit web '/usr/bin/python3 /var/lib/web.py'; unit chronyd '/bin/sleep infinity'
+systemctl enable --no-reload ${units}; systemctl mask --now pacemaker corosync; systemctl start ${units}; sync`)
 }, timeoutMs)
 
 afterAll(async () => {
-  await sh(`systemctl disable --now ${units.join(' ')} && rm ${unitFiles}`)
-  await onEach('systemctl enable --now corosync pacemaker && sync')
+  await onEach(`systemctl stop ${units}; systemctl disable --no-reload ${units}; rm -f ${files}
+systemctl unmask pacemaker corosync && sync && systemctl start corosync pacemaker`)
   await access.close()
   await untilHealthy('5min', new AbortController().signal)
 }, timeoutMs)
@@ -59,8 +66,8 @@ function contracts(list: OnCluster[], more: OnCluster['keys'] = {}): void {
 }
 
 /** Injects a fault with a short deadline, and then leaves it to the node. */
-function nodeUndoes({ kind, fault, seen }: OnCluster): void {
-  test(`${kind.name}: the node undoes it at its deadline`, { timeout: timeoutMs }, async () => {
+function nodeUndoes({ title, kind, fault, seen }: OnCluster): void {
+  test(`${kind.name}: ${title}, undone by the node at its deadline`, { timeout: timeoutMs }, async () => {
     const context = { access, lease: 'a1b2c3d4', deadlineMs: 20_000, signal: untilEnd(), armed: () => undefined }
     const parameters = await kind.prepare?.(fault.parameters, node, context)
     const isSeen = async (): Promise<boolean> => (await access.root(seen!.on).run(seen!.by)).code === 0
@@ -169,11 +176,13 @@ truncate -s 128M /var/tmp/contract.img
 modprobe -a loop dm-mod
 loop=$(losetup --find --show /var/tmp/contract.img)
 printf '0 131072 linear %s 0\\n131072 131072 linear %s 131072\\n' $loop $loop | dmsetup create contract
-losetup --detach $loop
+losetup --detach $loop; dmsetup mknodes contract
 mkfs.ext4 -q /dev/mapper/contract; mkdir ${disk.path}; mount /dev/mapper/contract ${disk.path}`)
   })
   afterAll(async () => {
-    await sh(`umount ${disk.path} && rmdir ${disk.path} && dmsetup remove contract && rm /var/tmp/contract.img`)
+    await sh(
+      `umount ${disk.path} && rmdir ${disk.path} && dmsetup remove contract && rm -f /var/tmp/contract.img /dev/mapper/contract`,
+    )
   })
   const write = `dd if=/dev/zero of=${disk.path}/sample bs=4k count=1 conv=notrunc oflag=direct,dsync 2>&1`
   const slow = {
