@@ -13,6 +13,10 @@ export function inTodaysWords(plan: string): string {
 type Rewording = [released: string | RegExp, today: string]
 
 const ssm: Rewording[] = [
+  [
+    /(create and activate|delete) (?!the test account)(.+) on the active server/g,
+    '$1 the test account “$2” on the active server',
+  ],
   ['the cluster is steady', 'the cluster is healthy'],
   [
     'one master and its streaming slave on the consoles, nothing under way, Normal on the page, and the VIP served ' +

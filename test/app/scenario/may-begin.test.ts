@@ -15,7 +15,10 @@ test('a second upgrade is skipped where there is no way back from the first', as
   const { journal, history, folder } = runFiles()
   const how = { command: `echo 2 >${folder}/version`, version: `cat ${folder}/version || echo 1` }
   const kept = { ...complete, upgrade: { ...how, forGood: true as const } }
-  const scenarios = (await catalogue()).filter(({ system, destroys }) => system === complete.system && !destroys)
+  // The target's nodes are containers.
+  const scenarios = (await catalogue()).filter(
+    ({ system, destroys, needs }) => system === complete.system && !destroys && !needs.includes('own-kernel'),
+  )
   const skipped = async (target: typeof complete): Promise<string[]> => {
     const session = { context: { target }, interrupted: untilEnd(), journal } as never as Session
     const all = await Promise.all(
