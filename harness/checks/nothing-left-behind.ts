@@ -6,7 +6,7 @@ import { conclude, finding, violation, type Finding } from './analysis/findings.
 import { auditsOf, type Audit } from './analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
-import { clockCorrection, clockSetAtBoot, clockToleranceFor } from './tolerances/moved-clock.ts'
+import { clockCorrection, clockSetAtBoot, clockToleranceFor, isClockUnclear } from './tolerances/moved-clock.ts'
 
 export interface LeakedStateFacts {
   statement: string
@@ -187,7 +187,8 @@ function compare(
   for (const [field, section] of Object.entries(sections)) compareSection(field, section)
   compareSection('enabledUnits', units)
   compareSection('files', sameList('files of the product'))
-  compareSection('clockOffsetMs', clock(view, audit))
+  if (isClockUnclear(view, audit)) missing.push(finding(`the clock of ${node} was read too slowly to tell if it moved`))
+  else compareSection('clockOffsetMs', clock(view, audit))
   compareSection('power', sameWord('power'))
   compareSection('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }
