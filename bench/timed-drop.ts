@@ -1,5 +1,5 @@
-// Makes a node drop packets for exactly one second. The kernel keeps the time, because a rule takes effect at an unknown
-// moment of the 10 to 40 ms for which `nft` runs.
+// Makes a node drop packets for exactly one second. The kernel keeps the time, because a rule takes effect at an
+// unknown moment of the 10 to 40 ms for which `nft` runs.
 import { quote } from '../harness/access.ts'
 import type { Bench } from './bench.ts'
 

@@ -1,5 +1,5 @@
-// `npm run demo:vm`: sets everything up, boots the DRBD pair as virtual machines, and fails it over by a power-off and by
-// a kernel crash.
+// `npm run demo:vm`: sets everything up, boots the DRBD pair as virtual machines, and fails it over by a power-off and
+// by a kernel crash.
 import { script } from './stages.ts'
 import { codeOf, run, setUp } from './steps.ts'
 

@@ -32,7 +32,7 @@ export function isInContainers(target: Target): boolean {
   return target.twin || hasContainers(target) || target.power?.driver === 'engine'
 }
 
-/** Resolves with the node's boot id. Rejects unless the node is shown to be a machine, and not the one Haywire is on. */
+/** Resolves with the node's boot id. Rejects unless it is shown to be a machine other than Haywire's own. */
 export async function requireOwnKernel(
   node: string,
   context: Pick<FaultContext, 'access' | 'signal'>,

@@ -1,4 +1,5 @@
-// A cluster folder as virtual machines: its target, its hardware, and the choice between KVM and emulation. Nothing boots.
+// A cluster folder as virtual machines: its target, its hardware, and the choice between KVM and emulation.
+// Nothing boots.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
