@@ -16,7 +16,10 @@ export async function executeInVm(
 ): Promise<{ code: number; output: string }> {
   const options = ['-F', loginFile(lab), '-o', 'BatchMode=yes', '-o', `ConnectTimeout=${connectTimeoutS}`]
   const run = $({ nothrow: true, quiet: true, signal: lab.signal, input: input ?? Buffer.alloc(0) })
-  const { exitCode, stdall } = await run`ssh ${options} root@${lab.address(node)} ${command.map(quote).join(' ')}`
+  const ssh = run`ssh ${options} root@${lab.address(node)} ${command.map(quote).join(' ')}`
+  // If the connection is refused, ssh exits before it reads its input. Its exit code reports that.
+  ssh.stdin.on('error', () => undefined)
+  const { exitCode, stdall } = await ssh
   lab.signal.throwIfAborted()
   return { code: exitCode ?? 255, output: stdall }
 }
