@@ -1,4 +1,4 @@
-// Measures how late the endpoint probe runs, compared with a bare timer. This limits the precision of outage times.
+// Measures how late the endpoint probe runs, compared with a bare probe. This limits the precision of outage times.
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -12,16 +12,17 @@ export async function lateness<T>(
   run: Watched,
   during: () => Promise<T>,
 ): Promise<{ result: T; figure: Figure }> {
-  const { name, everyMs } = mainEndpoint(run)
-  const timer = spawn(process.execPath, [join(import.meta.dirname, 'bare-timer.ts'), String(everyMs)], {
+  const { name, everyMs, host, port } = mainEndpoint(run)
+  const script = join(import.meta.dirname, 'bare-probe.ts')
+  const bare = spawn(process.execPath, [script, String(everyMs), host, String(port)], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
-  const said = text(timer.stdout)
+  const said = text(bare.stdout)
   const from = now(run.clock)
   try {
     const result = await during()
     const { events } = await run.seenSince(from)
-    timer.stdin.end()
+    bare.stdin.end()
     return {
       result,
       figure: {
@@ -32,10 +33,10 @@ export async function lateness<T>(
             : [],
         ),
         shown: 0.99,
-        primitive: { name: 'a bare timer', samplesMs: JSON.parse(await said) as number[] },
+        primitive: { name: 'a bare probe', samplesMs: JSON.parse(await said) as number[] },
       },
     }
   } finally {
-    timer.kill()
+    bare.kill()
   }
 }
