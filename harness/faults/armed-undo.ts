@@ -1,7 +1,7 @@
 // The undo timer: a node undoes a fault by itself if Haywire is locked out or dies. Healing disarms the timer.
 import { quote } from '../access.ts'
-import type { FaultContext } from '../fault.ts'
-import { asRoot } from './on-node.ts'
+import type { FaultContext, Proof } from '../fault.ts'
+import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
 
 /** Longer than a command may take, so a node that is only slow does not roll a fault back. */
 const usualConfirmWithinMs = 30_000
@@ -102,6 +102,13 @@ export function disarmByHand(lease: string): string {
 /** Shell commands that print `armed` if the timer is still armed. */
 export function whetherArmed(lease: string): string {
   return `if [ -e ${undoFile(lease)} ] || systemctl is-active --quiet ${unit(lease)}.timer 2>/dev/null; then echo armed; fi`
+}
+
+/** Decides the proof of a heal early: a node that is off has lost the fault, and an armed timer is a leftover. */
+export async function proofIfOffOrArmed(node: string, context: FaultContext): Promise<Proof | undefined> {
+  const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
+  if (armed === 'off') return goneWithPower
+  return armed.trim() === '' ? undefined : { proven: false, why: `the undo on ${node} is still armed` }
 }
 
 /** Sets `now` to the uptime in hundredths of a second. The leading 1 keeps `08` from being read as octal. */

@@ -3,7 +3,7 @@ import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
-import { applyWithRollback, disarm, disarmByHand, whetherArmed } from './armed-undo.ts'
+import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from './armed-undo.ts'
 import { bondsOf, describeLockout, type Bond } from './bonds.ts'
 import { passing } from './cut/passing.ts'
 import { requireSessionSurvives, survey, type Plan } from './cut/survey.ts'
@@ -84,9 +84,8 @@ const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what'> = {
 
   async proveHealed({ found }, node, context) {
     if (!found) return { proven: true, evidence: 'it was never injected' }
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     const observe = async () => {
       const links = await linksOf(found.bond, node, context)
       const satisfied = found.links.every(name => links.some(link => link.name === name && link.isUp && link.works))

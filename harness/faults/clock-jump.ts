@@ -4,7 +4,7 @@ import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { message } from '../message.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
-import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from './armed-undo.ts'
+import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, serviceMs, unlessOff } from './on-node.ts'
 import { inspected, isInBoot, onlyInBoot, requireOwnKernel } from './own-kernel.ts'
 
@@ -103,9 +103,8 @@ read -r up _ < /proc/uptime; echo "clock $(date +%s) \${up%.*}"`,
 
   async proveHealed({ found }, node, context) {
     if (!found) return { proven: true, evidence: 'it was never injected' }
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     return isOffBy(0, found, node, context)
   },
 

@@ -6,8 +6,8 @@ import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { ServiceClock } from '../target.ts'
-import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
-import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
+import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from './armed-undo.ts'
+import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
 /** The service may pick up the offset only periodically, and an overloaded server answers slowly. */
 const seenWithin = '10s'
@@ -93,9 +93,8 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
   },
 
   async proveHealed(parameters, node, context) {
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     return proofOf(becomes(0, parameters, node, context))
   },
 

@@ -4,7 +4,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { message } from '../message.ts'
 import { databaseDiskOf } from '../target.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
-import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from './armed-undo.ts'
+import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from './armed-undo.ts'
 import { databaseDisk } from './database-disk.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
 import { inspected, onlyInBoot, requireOwnKernel } from './own-kernel.ts'
@@ -93,9 +93,8 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
 
   async proveHealed({ found }, node, context) {
     if (!found) return { proven: true, evidence: 'it was never injected' }
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     const left = await delayedOf(found.volumes, node, context)
     return left.length === 0
       ? { proven: true, evidence: `${found.volumes.join(', ')} of ${node} has no delay` }

@@ -5,11 +5,11 @@ import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext } from '../fault.ts'
 import { putBackRoutes, readRoutes, showRoutes } from '../host/routes.ts'
-import { applyWithRollback, disarm, disarmByHand, whetherArmed } from './armed-undo.ts'
+import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from './armed-undo.ts'
 import { passing } from './cut/passing.ts'
 import { hasRoot, orByPorts, type ByPorts, type LastingKind } from './cut/ports.ts'
 import { requireSessionSurvives, survey, type Plan } from './cut/survey.ts'
-import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
+import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
 /** The link is down as soon as the command returns. */
 const downWithin = '5s'
@@ -106,9 +106,8 @@ const onNode: LastingKind<LinkDown> = {
 
   async proveHealed({ found }, node, context) {
     if (!found) return { proven: true, evidence: 'it was never injected' }
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     const { down, said } = await inspect(found.device, node, context)
     if (down) return { proven: false, why: said }
     const routes = await routesOf(found.device, node, context)

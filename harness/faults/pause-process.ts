@@ -4,8 +4,8 @@ import { message, nested } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { ProcessIdentity } from '../host/process-identity.ts'
-import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
-import { asRoot, goneWithPower, proofOf, unlessOff } from './on-node.ts'
+import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from './armed-undo.ts'
+import { asRoot, proofOf, unlessOff } from './on-node.ts'
 import { processesOf, runningService, sayService, signalAll, stillThere, type Service } from './processes.ts'
 
 /** A process stops when it is next scheduled. */
@@ -118,10 +118,8 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
   },
 
   async proveHealed({ found }, node, context) {
-    const { lease } = context
-    const state = await unlessOff(node, context, () => asRoot(node, whetherArmed(lease), context))
-    if (state === 'off') return goneWithPower
-    if (state !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     return proofOf(
       eventually(
         `no process of ${found ? sayService(found.service) : 'it'} is stopped`,

@@ -4,8 +4,8 @@ import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
-import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
-import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
+import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from './armed-undo.ts'
+import { asRoot, proofOf, serviceMs, serviceWithin, unlessOff } from './on-node.ts'
 import { processesOf } from './processes.ts'
 
 interface StopService {
@@ -70,9 +70,8 @@ export const stopServiceKind: FaultKind<StopService> = {
   },
 
   async proveHealed({ unit }, node, context) {
-    const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
-    if (armed === 'off') return goneWithPower
-    if (armed !== '') return { proven: false, why: `the undo on ${node} is still armed` }
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
     return untilItIs(['active'], unit, node, context)
   },
 
