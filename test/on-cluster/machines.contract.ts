@@ -10,6 +10,7 @@ import { clockJump, clockJumpKind } from '../../harness/faults/clock-jump.ts'
 import { closePorts, closePortsKind } from '../../harness/faults/close-ports.ts'
 import { diskFull, diskFullKind } from '../../harness/faults/disk-full.ts'
 import { diskLatency, diskLatencyKind } from '../../harness/faults/disk-latency.ts'
+import { diskReadOnly, diskReadOnlyKind } from '../../harness/faults/disk-read-only.ts'
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk-traffic.ts'
 import { impairLinks, impairLinksKind } from '../../harness/faults/impair-links.ts'
 import { crashKernel, kernelCrashKind } from '../../harness/faults/kernel-crash.ts'
@@ -197,6 +198,22 @@ mkfs.ext4 -q /dev/mapper/contract; mkdir ${disk.path}; mount /dev/mapper/contrac
     { title: 'on ext4', kind: diskTrafficKind, fault: diskTraffic(node) },
   ])
   nodeUndoes(slow)
+})
+
+describe('with a disk that is mounted at boot', () => {
+  const [image, modules] = ['/var/tmp/contract.img', '/etc/modules-load.d/contract.conf']
+  beforeAll(async () => {
+    await sh(`set -e
+truncate -s 32M ${image}; mkfs.ext4 -q ${image}; mkdir ${disk.path}; echo loop > ${modules}; modprobe loop
+echo '${image} ${disk.path} ext4 loop,errors=remount-ro,x-systemd.after=systemd-modules-load.service' >> /etc/fstab
+mount ${disk.path}; sync`)
+  })
+  afterAll(async () => {
+    await untilBooted()
+    await sh(`sed -i '\\,^${image} ,d' /etc/fstab; umount ${disk.path} && rmdir ${disk.path} && rm ${image} ${modules}`)
+  }, timeoutMs)
+  const seen = onNode(`touch ${disk.path}/sample 2>&1 | grep -q Read-only`)
+  contracts([{ title: 'on ext4', kind: diskReadOnlyKind, fault: diskReadOnly(node), seen }])
 })
 
 describe('with a kernel', () => {
