@@ -10,11 +10,14 @@ import { clusterIn } from '../../../app/targets/cluster-folder.ts'
 import { knownTwin } from '../../../app/targets/twins.ts'
 import { vmSettingsOf } from '../../../app/targets/vm-settings.ts'
 import { unbuilt } from '../../../containers/twin-lab.ts'
+import type { Lab } from '../../../containers/twin.ts'
 import { chooseAccelerator } from '../../../containers/vm/boot.ts'
 import { setupFile } from '../../../containers/vm/guest-setup.ts'
 import { linksOf } from '../../../containers/vm/hardware.ts'
 import { libvirtDriver, prepareHypervisor } from '../../../containers/vm/hypervisor.ts'
+import { executeInVm } from '../../../containers/vm/shell.ts'
 import { powerSchema } from '../../../harness/access/power/index.ts'
+import { untilEnd } from '../../until-end.ts'
 
 test('a run takes virtual machines for real ones, with the libvirt driver and no simulated disks', () => {
   const inContainers = knownTwin('postgres').described()
@@ -120,4 +123,13 @@ test('`doctor --vm` requires more than `doctor`, but not KVM', () => {
     'kernel: tun',
     'x86-64',
   ])
+})
+
+test('an ssh that exits before it reads its input gives its exit code, and does not crash Haywire', async () => {
+  // Without its configuration file, ssh exits before it connects. The input is more than a pipe holds.
+  const lab = { dir: '/no/such/lab', address: () => '127.0.0.1', signal: untilEnd() } as unknown as Lab
+  expect(await executeInVm(lab, 'a', ['true'], Buffer.alloc(4_000_000))).toEqual({
+    code: 255,
+    output: expect.stringContaining('/no/such/lab/ssh-config'),
+  })
 })
