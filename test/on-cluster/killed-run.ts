@@ -82,7 +82,7 @@ function withoutCluster({ nodes, power, capabilities }: Target): string {
   return `${machines}${stringify({
     name,
     system: 'described',
-    endpoints: { web: { url: `http://${nodes[1]?.addresses.public}:8080/`, expect: 'up' } },
+    endpoints: { web: { url: `http://${nodes[1]?.addresses.public}:8090/`, expect: 'up' } },
     onNodes: { isPrimary: `test "$(hostname)" = ${nodes[0]?.name}`, healthCheck: 'true' },
   })}`
 }

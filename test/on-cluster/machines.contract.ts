@@ -57,7 +57,7 @@ systemctl unmask pacemaker corosync && sync && systemctl start corosync pacemake
 
 async function untilBooted(): Promise<void> {
   await expect
-    .poll(() => sh('systemctl is-active web multi-user.target; :'), { timeout: timeoutMs })
+    .poll(() => sh('systemctl is-active web multi-user.target; :'), { timeout: timeoutMs, interval: 1000 })
     .toBe('active\nactive')
 }
 

@@ -1,9 +1,9 @@
-"""Answers every request on port 8080, cheaply enough for an emulated machine."""
+"""Answers every request on port 8090, cheaply enough for an emulated machine."""
 
 import contextlib
 import socket
 
-server = socket.create_server(('', 8080))
+server = socket.create_server(('', 8090))
 while True:
     client, _ = server.accept()
     with client, contextlib.suppress(OSError):
