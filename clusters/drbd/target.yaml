@@ -34,7 +34,8 @@ clientCommands:
 databaseDisk: { path: /srv/data }
 guarantees: [always-fences, no-automatic-failback]
 capabilities: { nft: true, iptables: true, recorder: true }
-workload: { prefix: hw, perSecond: 2, cleanUp: remove }
+# A write takes a dozen disk requests in a row. With `any/disk-latency`, the pair cannot keep up with one a second.
+workload: { prefix: hw, perSecond: 0.5, cleanUp: remove }
 # The outage has no limit, because it depends on whether the machines are emulated.
 limits:
   writeStall: 4min # writes also stall if only the standby is lost, until it has been fenced
