@@ -42,6 +42,8 @@ export const diskFullKind: FaultKind<DiskFull> = {
 
   async prepare(_parameters, node, context) {
     const found = await databaseDisk(node, context)
+    const why = await whyNotFill(node, context)
+    if (why !== undefined) throw new Error(why)
     const largest = databaseDiskOf(context.access.target)?.largestGiB ?? 0
     if (found.sizeGiB > largest)
       throw new Error(
@@ -116,6 +118,18 @@ export const diskFullKind: FaultKind<DiskFull> = {
 
   undo: ({ found }, node, lease) =>
     `as root on ${node}: rm -f ${found?.path ?? 'PATH'}/haywire-${lease}.fill; ${disarmByHand(lease)}`,
+}
+
+/** DRBD mirrors the file that fills the disk, so no node would be left that could accept a write. */
+export async function whyNotFill(
+  node: string,
+  context: Pick<FaultContext, 'access' | 'signal'>,
+): Promise<string | undefined> {
+  const path = databaseDiskOf(context.access.target)?.path
+  if (path === undefined) return undefined
+  const source = `findmnt --noheadings --first-only --nofsroot --output SOURCE --target ${path}`
+  const devices = await asRoot(node, `lsblk --inverse --raw --output KNAME "$(${source})" 2>/dev/null; :`, context)
+  return /^drbd\d+$/m.test(devices) ? `${path} of ${node} is on DRBD, so every node's copy would fill up` : undefined
 }
 
 /** A shared or replicated disk moves to another node in a failover, with the fill file on it. */

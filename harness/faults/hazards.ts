@@ -6,6 +6,7 @@ import type { Hazard, Target } from '../target.ts'
 import { requireBonds } from './bonds.ts'
 import { hasFirewall } from './cut/ports.ts'
 import { whyNotIsolate } from './cut/survey.ts'
+import { whyNotFill } from './disk-full.ts'
 import { requireDelayable } from './disk-latency.ts'
 import { whyNotTakeMemory } from './less-memory.ts'
 import { isInContainers, requireOwnKernel } from './own-kernel.ts'
@@ -31,6 +32,7 @@ export async function hazardsOn(node: string, access: Access, signal: AbortSigna
     [[...(hasFirewall(access.target) ? ['isolate', 'blips'] : []), 'link-down'], whyNotIsolate],
     [['less-memory'], whyNotTakeMemory],
     [['less-processor'], whyNotThrottle],
+    [['disk-full'], whyNotFill],
     // The need `own-kernel` skips them there.
     ...(isInContainers(access.target) ? [] : ofKernel),
   ]

@@ -31,6 +31,19 @@ describe.skipIf(noSandbox)(`a node${noSandbox}`, () => {
     expect(await hazardsOn(node, access, untilEnd())).toContainEqual({ faults: ['less-memory'], why })
   })
 
+  test.each([
+    ['dm-1 drbd0 sdb', `/run of ${node} is on DRBD, so every node's copy would fill up`],
+    ['dm-1 sdb', undefined],
+  ])('whose database disk is on %s: the reason not to fill it is %s', async (devices, why) => {
+    const { access, sh } = await sandbox({
+      ...memoryTarget,
+      databaseDisk: { path: '/run', user: 'root', largestGiB: 1 },
+    })
+    await sh(`printf '#!/bin/sh\\nprintf "%%s\\\\n" KNAME ${devices}' > /run/bin/lsblk; chmod +x /run/bin/lsblk`)
+    const hazards = await hazardsOn(node, access, untilEnd())
+    expect(hazards.find(({ faults }) => faults.includes('disk-full'))?.why).toBe(why)
+  })
+
   test('with several Mnesia schemas has none of them damaged', async () => {
     const { access, sh } = await sandbox()
     // Its `find` searches only the sandbox's own /run, not this host's disk.
