@@ -16,6 +16,13 @@ const kernelArguments = 'root=/dev/vda rw console=ttyS0 quiet init=/usr/lib/hayw
 /** This hardening is costly under emulation. With random addresses, QEMU translates a program again at each start. */
 const withoutHardening = 'mitigations=off norandmaps init_on_alloc=0'
 
+const processors: Record<Accelerator, string> = {
+  kvm: '<vcpu>1</vcpu><cpu mode="maximum"/>',
+  // Before version 8.1, QEMU leaves out the memory barriers of a guest that can have only one CPU. A virtio card then
+  // misses a notification now and then, and never sends again. An empty second socket keeps the barriers.
+  emulation: '<vcpu current="1">2</vcpu>',
+}
+
 export function domainXml({ name, accelerator, memoryMiB, disks, links }: Domain): string {
   // `unsafe` spares this host's disk the syncs. A power-off still loses exactly what the guest had not written.
   const drives = disks.map(
@@ -41,7 +48,7 @@ export function domainXml({ name, accelerator, memoryMiB, disks, links }: Domain
   return `<domain type="${accelerator === 'kvm' ? 'kvm' : 'qemu'}">
   <name>${name}</name>
   <memory unit="MiB">${memoryMiB}</memory>
-  <vcpu>1</vcpu>${accelerator === 'kvm' ? '\n  <cpu mode="maximum"/>' : ''}
+  ${processors[accelerator]}
   <os>
     <type arch="x86_64" machine="pc">hvm</type>
     <kernel>/vm/kernel</kernel>
