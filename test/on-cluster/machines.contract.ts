@@ -45,7 +45,9 @@ beforeAll(async () => {
 echo ${quote(readFileSync(join(import.meta.dirname, 'web.py'), 'utf8'))} > /var/lib/web.py
 unit() { printf '[Service]\\nExecStart=%s\\n[Install]\\nWantedBy=multi-user.target\\n' "$2" > /etc/systemd/system/$1.service; }
 unit web '/usr/bin/python3 /var/lib/web.py'; unit chronyd '/bin/sleep infinity'
-systemctl enable --no-reload ${units}; systemctl mask --now pacemaker corosync; systemctl start ${units}; sync`)
+systemctl enable --no-reload ${units}; systemctl start ${units}
+# In this order, because a masked unit loses the settings that let it stop its resources.
+systemctl stop pacemaker corosync; systemctl mask pacemaker corosync; sync`)
 }, timeoutMs)
 
 afterAll(async () => {
