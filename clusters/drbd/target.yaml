@@ -34,8 +34,8 @@ clientCommands:
 databaseDisk: { path: /srv/data }
 guarantees: [always-fences, no-automatic-failback]
 capabilities: { nft: true, iptables: true, recorder: true }
-# A write takes a dozen disk requests in a row. With `any/disk-latency`, the pair cannot keep up with one a second.
-workload: { prefix: hw, perSecond: 0.5, cleanUp: remove }
+# A write takes several disk requests in a row, so on a slow disk the pair cannot sustain more.
+workload: { prefix: hw, perSecond: 1, cleanUp: remove }
 # The outage has no limit, because it depends on whether the machines are emulated.
 limits:
   writeStall: 4min # writes also stall if only the standby is lost, until it has been fenced

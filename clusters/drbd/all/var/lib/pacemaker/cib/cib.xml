@@ -35,8 +35,8 @@
             <nvpair id="files-device" name="device" value="/dev/drbd0"/>
             <nvpair id="files-directory" name="directory" value="/srv/data"/>
             <nvpair id="files-fstype" name="fstype" value="ext4"/>
-            <!-- nginx does not sync the files that it writes. -->
-            <nvpair id="files-options" name="options" value="sync,dirsync,noatime"/>
+            <!-- nginx does not sync the files that it writes. The journal's options make each sync shorter. -->
+            <nvpair id="files-options" name="options" value="sync,noatime,data=journal,journal_async_commit"/>
           </instance_attributes>
           <operations>
             <op id="files-monitor" name="monitor" interval="60s"/>
