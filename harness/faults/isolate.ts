@@ -128,11 +128,12 @@ const onNode: LastingKind<Isolation> = {
 
   async prove(parameters, node, context) {
     const { plan, tool, direction, manner } = known(parameters)
+    const busyPeers = new Set<string>()
     const proof = await proofOf(
       eventually(
         'a test packet was dropped on every link, in every blocked direction',
         async () => {
-          const counted = tool.counted(await sendAndCount(parameters, node, context))
+          const counted = tool.counted(await sendAndCount(parameters, node, context, busyPeers))
           const parts = plan.links.map((link, index) => describeLink(link, index, direction, counted))
           return {
             value: counted,
@@ -198,6 +199,7 @@ async function sendAndCount(
   parameters: Isolation,
   node: string,
   { access, signal, lease }: FaultContext,
+  busyPeers: Set<string>,
 ): Promise<string> {
   const {
     tool,
@@ -213,7 +215,7 @@ async function sendAndCount(
           ...others.map(({ address }) => address),
           ...(ours && !peers ? [ssh.harness] : []),
         ])
-  const incoming = direction === 'out' ? [] : sendTo(there, !peers, { access, signal })
+  const incoming = direction === 'out' ? [] : sendTo(there, !peers, { access, signal }, busyPeers)
   // A packet that arrives after the count costs another round, which takes longer than this sleep. Failed sends are
   // ignored: a peer may be down, and the counters show whether any packet arrived.
   await Promise.race([Promise.allSettled(incoming), pause(sentWithinMs, undefined, { signal })])

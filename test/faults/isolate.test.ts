@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest'
 import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
+import { untilEnd } from '../until-end.ts'
+import { plan } from './cut/plan.ts'
 
 test('titles say what is cut', () => {
   expect(
@@ -48,4 +50,33 @@ route 10.10.10.1 dev eth0 src 10.10.10.5
   await expect(isolateKind.prepare(parameters, 'primary-node', context)).rejects.toThrow(
     'nft on primary-node cannot create this partition (nft needs Linux 5.16 and nftables 1.0.1 or newer for it; to use iptables instead, set `nft: false` and `iptables: true` under `capabilities`): primary-node: Error: unknown chain hook',
   )
+})
+
+test('a slow peer is asked for its test packet once, and has time to send it', async () => {
+  const sent = Promise.withResolvers<void>()
+  const timeouts: (number | undefined)[] = []
+  let rounds = 0
+  const access = new MemoryCluster({
+    root: {
+      async run(command, options) {
+        if (command.includes('list counters')) rounds += 1
+        else {
+          timeouts.push(options?.timeoutMs)
+          await sent.promise
+        }
+        if (rounds === 4) sent.resolve()
+        const stdout = `counter packets_in_0 {\n packets ${rounds < 4 ? 0 : 1} bytes 36\n}`
+        return { code: 0, stdout, stderr: '', tookMs: 1 }
+      },
+      stream: () => Promise.reject(new Error('no streams')),
+    },
+  })
+  const known = { network: 'public', own: '10.10.10.5', peers: [{ node: 'secondary-node', address: '10.10.10.6' }] }
+  const parameters = {
+    ...isolate('primary-node', { peers: ['secondary-node'], direction: 'in' }).parameters,
+    plan: { ...plan, links: [{ device: 'eth0', ours: true, known }], peers: {} },
+  }
+  const context = { access, lease: 'a1b2', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
+  expect(await isolateKind.prove(parameters, 'primary-node', context)).toMatchObject({ proven: true })
+  expect(timeouts).toEqual([10_000])
 })

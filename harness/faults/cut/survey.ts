@@ -8,8 +8,8 @@ import { showTopology, Topology } from './topology.ts'
 
 /** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
 const firstPriority = -500
-/** Timeout for a peer to send one packet, in ms: one that is down must not delay the proof. */
-const peerLimitMs = 2000
+/** Timeout for a peer to send one packet, in ms. It is short if the caller waits, because the peer may be down. */
+const peerLimitMs = { awaited: 2000, inBackground: 10_000 }
 
 export type Direction = 'both' | 'in' | 'out'
 
@@ -196,16 +196,25 @@ export function parseSurvey(text: string, node: string): Survey {
   }
 }
 
-/** Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked. */
+/**
+ * Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked.
+ * A caller that repeats this without waiting passes the same `busy` each time. A peer is then asked only after its last
+ * command has ended, since more commands would slow a slow one down further.
+ */
 export function sendTo(
   links: NonNullable<Link['known']>[],
   fromHere: boolean,
   { access, signal }: Pick<FaultContext, 'access' | 'signal'>,
+  busy?: Set<string>,
 ): Promise<unknown>[] {
   const senders = [...new Set(links.flatMap(({ peers }) => peers.map(({ node }) => node)))]
-  const fromPeers = senders.map(sender => {
+  const timeoutMs = busy ? peerLimitMs.inBackground : peerLimitMs.awaited
+  const fromPeers = senders.flatMap(sender => {
+    if (busy?.has(sender)) return []
+    busy?.add(sender)
     const addresses = links.filter(({ peers }) => peers.some(({ node }) => node === sender)).map(({ own }) => own)
-    return access.root(sender).run(packets(addresses), { signal, timeoutMs: peerLimitMs })
+    const sent = access.root(sender).run(packets(addresses), { signal, timeoutMs })
+    return sent.finally(() => busy?.delete(sender))
   })
   return fromHere ? [...fromPeers, ...links.map(({ own }) => access.sendPacket(own))] : fromPeers
 }
