@@ -20,7 +20,7 @@ test("a planted defect's description matches its row", () => {
       })
 })
 
-test('every planted defect of a cluster has a row, except those that only `explore` finds', () => {
+test('every planted defect of a cluster has a row, except those that name no scenario', () => {
   const rows = failures.flatMap(({ defect }) => defect ?? [])
   expect(rows.toSorted()).toEqual(
     globSync('clusters/*/defects/*')
