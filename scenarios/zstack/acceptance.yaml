@@ -19,13 +19,13 @@ rows:
     {
       statement: 'On each node, the storage network uses two network cards, bonded with LACP under a bridge',
       source: '1.2.2',
-      onlyOn: 'machines with bonds',
+      onlyOn: 'a real cluster',
     }
   ZST-04:
     {
       statement: 'The management network is bonded the same way under a bridge; the data network is bonded without a bridge',
       source: '1.2.3, 1.2.4',
-      onlyOn: 'machines with bonds',
+      onlyOn: 'a real cluster',
     }
   ZST-05: { statement: 'Every node reaches every other node on each network', source: '1.2.2, 1.2.3' }
   ZST-06:

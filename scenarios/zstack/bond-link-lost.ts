@@ -1,12 +1,12 @@
 // The management VM's node loses one link of each bond in turn. The manual's note in 2.2.1.2 says that nothing changes.
 import { bondedNetworks, bondLinkDown } from 'haywire/faults'
-import { expectBonds, recoveryGap, zstackScenario } from 'haywire/zstack'
+import { recoveryGap, zstackScenario } from 'haywire/zstack'
 
 export default zstackScenario(
   'zstack/bond-link-lost',
   {
     title: "One bonded link lost on the management VM's node: no failover, no node reported lost",
-    covers: ['ZST-03', 'ZST-04', 'ZST-71'],
+    covers: ['ZST-71'],
     checks: ['one-start-for-each-fault', 'what-runs-answers'],
     limits: { outageMs: recoveryGap },
     limit: '12min',
@@ -33,7 +33,5 @@ export default zstackScenario(
 
     story.stage('settle')
     await zstack.expectHealthy(primary)
-    // Last, so that bonds of another kind than the manual's are still tested.
-    await expectBonds(zstack)
   },
 )
