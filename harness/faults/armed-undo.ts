@@ -104,7 +104,7 @@ export function whetherArmed(lease: string): string {
   return `if [ -e ${undoFile(lease)} ] || systemctl is-active --quiet ${unit(lease)}.timer 2>/dev/null; then echo armed; fi`
 }
 
-/** Decides the proof of a heal early: a node that is off has lost the fault, and an armed timer is a leftover. */
+/** A heal is proven if the node is off, and unproven if its undo timer is still armed. Otherwise undefined. */
 export async function proofIfOffOrArmed(node: string, context: FaultContext): Promise<Proof | undefined> {
   const armed = await unlessOff(node, context, () => asRoot(node, whetherArmed(context.lease), context))
   if (armed === 'off') return goneWithPower

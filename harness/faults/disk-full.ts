@@ -35,8 +35,8 @@ export const diskFullKind: FaultKind<DiskFull> = {
   what: 'Fills the disk that holds the database.',
   details:
     'One file takes every free block, including those reserved for root. Existing data can still be overwritten, ' +
-    'and space that the product frees stays free. Haywire never fills the root file system, or a disk larger ' +
-    'than the target allows.',
+    'and space that the product frees stays free. Haywire never fills the root file system, DRBD, or a disk ' +
+    'larger than the target allows.',
   effect: () => 'hurt',
   needs: ['root-shell', 'database-disk'],
 

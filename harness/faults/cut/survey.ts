@@ -198,8 +198,8 @@ export function parseSurvey(text: string, node: string): Survey {
 
 /**
  * Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked.
- * A caller that repeats this without waiting passes the same `busy` each time. A peer is then asked only after its last
- * command has ended, since more commands would slow a slow one down further.
+ * A caller that repeats this without waiting passes the same `busy` each time. A peer then has more time, and is asked
+ * again only after its last command has ended, since more commands would slow a slow one down further.
  */
 export function sendTo(
   links: NonNullable<Link['known']>[],
