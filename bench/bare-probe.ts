@@ -4,6 +4,9 @@
 import { connect } from 'node:net'
 import { setPriority } from 'node:os'
 
+/** The same as the probe's. Importing it would load Haywire into the baseline. */
+const connectMs = 900
+
 const [period, host, port] = process.argv.slice(2)
 const periodMs = Number(period)
 const lateMs: number[] = []
@@ -21,6 +24,6 @@ function tick(): void {
   lateMs.push(late)
   due += (Math.floor(late / periodMs) + 1) * periodMs
   timer = setTimeout(tick, due - performance.now())
-  const socket = connect({ host, port: Number(port), timeout: 900 }, () => socket.resetAndDestroy())
+  const socket = connect({ host, port: Number(port), timeout: connectMs }, () => socket.resetAndDestroy())
   socket.on('timeout', () => socket.destroy()).on('error', () => undefined)
 }

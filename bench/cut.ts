@@ -1,35 +1,44 @@
-// Measures how long it takes to isolate a node and prove it, compared with plain nft and the same rules.
+// Measures how long it takes to isolate a node and prove it, compared with the same work by hand.
 import type { FaultContext } from '../harness/fault.ts'
 import type { Cut } from '../harness/faults/cut/firewall.ts'
-import { ruleset, nftTable } from '../harness/faults/cut/nft.ts'
+import { nft } from '../harness/faults/cut/nft.ts'
+import { packets, sendTo } from '../harness/faults/cut/survey.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
+import { asRoot } from '../harness/faults/on-node.ts'
 import { roles, type Bench } from './bench.ts'
 import type { Figure } from './figure.ts'
-import { timeNft } from './nft-table.ts'
 
 export async function cut(bench: Bench, times = 20): Promise<Figure> {
   // Isolate the standby, so that the primary is not disturbed.
   const { standby } = await roles(bench)
   const samplesMs: number[] = []
-  const alone: number[] = []
+  const byHand: number[] = []
   for (let round = 0; round < times; round += 1) {
-    const { provenMs, nftMs } = await cutOnce(standby, `bench${round}`, bench)
+    const { provenMs, cut: made } = await isolateOnce(standby, `bench${round}`, bench)
     samplesMs.push(provenMs)
-    alone.push(nftMs)
+    byHand.push(await timeByHand(standby, made, bench))
   }
   return {
     name: 'isolate a node and prove it',
     samplesMs,
     shown: 0.95,
-    primitive: { name: 'nft alone', samplesMs: alone },
-    // Plain nft proves nothing. The proof adds commands on this node and on its peers.
-    mostRatio: 5,
+    primitive: { name: 'nft and a test packet', samplesMs: byHand },
+    mostRatio: 2,
   }
 }
 
-async function cutOnce(node: string, lease: string, bench: Bench): Promise<{ provenMs: number; nftMs: number }> {
-  const { provenMs, cut } = await isolateOnce(node, lease, bench)
-  return { provenMs, nftMs: await timeNft(node, { name: nftTable(lease, 'drop'), rules: ruleset(cut) }, bench) }
+/** Loads the same rules, sends a packet each way and reads the counters, in the same SSH sessions. Returns ms. */
+async function timeByHand(node: string, made: Cut, bench: Bench): Promise<number> {
+  const links = made.plan.links.flatMap(({ known }) => known ?? [])
+  const peers = links.flatMap(link => link.peers.map(({ address }) => address))
+  const began = performance.now()
+  // An error ends the benchmark, which removes the twin with these rules.
+  await asRoot(node, nft.begin(made), bench)
+  await Promise.all(sendTo(links, false, bench))
+  await asRoot(node, `${packets(peers)}; ${nft.counters(made.lease, made.manner)}`, bench)
+  const tookMs = performance.now() - began
+  await asRoot(node, nft.undo(made.lease, made.manner), bench)
+  return tookMs
 }
 
 /** Isolates the node and heals it. The times start when its undo is armed. */

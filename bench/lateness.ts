@@ -12,7 +12,7 @@ export async function lateness<T>(
   run: Watched,
   during: () => Promise<T>,
 ): Promise<{ result: T; figure: Figure }> {
-  const { name, everyMs, host, port } = mainEndpoint(run)
+  const { everyMs, host, port } = mainEndpoint(run)
   const script = join(import.meta.dirname, 'bare-probe.ts')
   const bare = spawn(process.execPath, [script, String(everyMs), host, String(port)], {
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -21,17 +21,13 @@ export async function lateness<T>(
   const from = now(run.clock)
   try {
     const result = await during()
-    const { events } = await run.seenSince(from)
+    const samplesMs = await delaysSince(from, run)
     bare.stdin.end()
     return {
       result,
       figure: {
         name: `probe every ${everyMs} ms, ${when}: delay`,
-        samplesMs: events.flatMap(event =>
-          event.type === 'sample' && event.probe === `${name}-tcp` && event.from === 'harness'
-            ? [event.slipMs ?? 0]
-            : [],
-        ),
+        samplesMs,
         shown: 0.99,
         primitive: { name: 'a bare probe', samplesMs: JSON.parse(await said) as number[] },
       },
@@ -39,4 +35,13 @@ export async function lateness<T>(
   } finally {
     bare.kill()
   }
+}
+
+/** How late each sample of the endpoint probe began, in ms. */
+export async function delaysSince(from: number, run: Watched): Promise<number[]> {
+  const probe = `${mainEndpoint(run).name}-tcp`
+  const { events } = await run.seenSince(from)
+  return events.flatMap(event =>
+    event.type === 'sample' && event.probe === probe && event.from === 'harness' ? (event.slipMs ?? 0) : [],
+  )
 }

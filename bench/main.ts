@@ -94,7 +94,7 @@ async function faultsOnTwin(bench: Bench, startedInMs: number): Promise<Figure[]
 
 async function whileWatched(run: Watched): Promise<Figure[]> {
   const idle = await lateness('idle', run, () => pause(idleMs, undefined, { signal }))
-  const followed = await watchedByMany(run, idle.figure, () => pause(idleMs, undefined, { signal }))
+  const followed = await watchedByMany(run)
   const known = await knownOutages(run)
   const taken = await lateness('in a failover', run, () => failover(run))
   return [{ ...idle.figure, mostRatio: 1.5 }, followed, ...known, taken.result, taken.figure]
