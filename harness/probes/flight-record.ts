@@ -2,6 +2,7 @@
 // record is fetched, converted to the run's clock and deleted.
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
+import { aborted } from 'node:util'
 import { quote, type Access } from '../access.ts'
 import { sinceStart, type RunClock } from '../time/clock.ts'
 import type { HistoryWriter, SampleEvent } from '../history/history.ts'
@@ -57,6 +58,8 @@ export class FlightRecorders {
   readonly #running = new Map<string, Recorder>()
   /** by node and boot, as the monotonic clock restarts at each boot */
   readonly #clocks = new Map<string, NodeClock>()
+  /** by node: settles when its latest launch has ended */
+  readonly #launched = new Map<string, Promise<unknown>>()
   readonly #over = new AbortController()
 
   constructor({
@@ -94,7 +97,21 @@ export class FlightRecorders {
       clock.measured(this.#context.target.twin ? sharedClock : await measureClock(this.#access.root(node), signal))
   }
 
+  /** An abort ends only the wait: the node would start the recorder anyway, and `remove()` must learn its pid. */
   async #launch(node: string, signal: AbortSignal): Promise<Recorder> {
+    signal.throwIfAborted()
+    const launch = this.#startOn(node)
+    this.#launched.set(node, Promise.allSettled([launch]))
+    await this.#untilLaunched(node, signal)
+    return launch
+  }
+
+  async #untilLaunched(node: string, signal: AbortSignal): Promise<void> {
+    await Promise.race([this.#launched.get(node), aborted(signal, this)])
+    signal.throwIfAborted()
+  }
+
+  async #startOn(node: string): Promise<Recorder> {
     const { script: path, options: own } = this.#record
     const script = recorderScript(path)
     const options = { ...own(this.#context.target), folder: this.#folder, lifeS }
@@ -102,7 +119,6 @@ export class FlightRecorders {
       .root(node)
       .run(runFromStdin(script, 'flight-recorder.py', options), {
         stdin: script,
-        signal,
         timeoutMs: startLimitMs[this.#context.target.twin ? 'twin' : 'real'],
       })
     if (code !== 0)
@@ -148,6 +164,7 @@ export class FlightRecorders {
   async remove(signal: AbortSignal): Promise<void> {
     this.#over.abort(new Error('the recorders are being removed'))
     await this.#onEach('the flight recorder could not be removed', async node => {
+      await this.#untilLaunched(node, signal)
       const recorder = this.#running.get(node)
       const end = recorder ? `if ${isAlive(recorder)}; then kill -9 ${recorder.pid}; fi; ` : ''
       const { code, stderr } = await this.#access
