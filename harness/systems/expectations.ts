@@ -70,7 +70,9 @@ export async function expectWritten(
     within,
     rows,
     look: async signal => {
-      await workload.acknowledgedOnce(signal)
+      await workload.acknowledgedOnce(signal).catch((cause: unknown) => {
+        throw new Error(`no ${thing} was acknowledged`, { cause })
+      })
       return { value: true, satisfied: true, observed: message('reason.acknowledged', 'acknowledged') }
     },
   })
