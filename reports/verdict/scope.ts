@@ -1,5 +1,5 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
-import { customChecksIn } from '../../harness/check.ts'
+import { customChecksIn, type Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
@@ -101,18 +101,26 @@ export function scopeOf(
   if (!view) return countedScope(verdicts, [])
   const checks = checksFor(view, glossary)
   const where = view.scenario === undefined ? {} : { scenario: view.scenario }
-  const { outages = [], convergences = [] } = view.measures
+  const { convergences = [] } = view.measures
   const recoveryMs = hasNoLimit(view, 'convergenceMs') ? Math.max(0, ...convergences.map(({ ms }) => ms ?? 0)) : 0
   const { neverPrimary } = view
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
     ...(neverPrimary && { neverPrimary }),
     notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
-    noLimit: outages
-      .filter(outage => outage.ms > 0 && limitOf(outage, view).unbounded)
-      .map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
+    noLimit: outagesWithoutLimit(view).map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
     caveats: [...view.caveats, ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : [])],
   }
+}
+
+/** At most one for each fault. Its longest outage may be a write stall that has a limit, while its reads have none. */
+function outagesWithoutLimit(view: ObservedScenario): Outage[] {
+  const { outages = [], sightings = [] } = view.measures
+  const ofAllClients = sightings.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
+  return outages.flatMap(longest => {
+    const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
+    return ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded) ?? []
+  })
 }
 
 /** The part of a scope that verdicts alone give. */

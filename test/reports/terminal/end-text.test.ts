@@ -155,6 +155,24 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
 })
 
+test('reads without a limit are named, even if a write stall with a limit lasted longer', () => {
+  const bounds = { ...scenarioBegin.bounds, writeStallMs: 60_000 }
+  const limited = { ...scenarioBegin, bounds, boundSources: { outageMs: nobodyStates } }
+  const events = [runEvent, limited, ...healed, ended, verdict('views-agree', 'pass', 'they agree')]
+  const stalled: Glossary = {
+    ...glossary,
+    measure: view => {
+      const [one] = glossary.measure(view).outages as [Outage]
+      const writes: Outage = { ...one, ms: 41_000, affects: 'writes', limitName: 'writeStallMs' }
+      const ofOneNode = { ...one, ms: 300_000 }
+      return { outages: [writes], sightings: [ofOneNode, { ...one, ms: 38_000, affects: 'reads' }, writes] }
+    },
+  }
+  expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(
+    'PASSED: 1 check passed; no limit set for the 38 s outage',
+  )
+})
+
 test('durability counts as tested if the containers had data disks', () => {
   const target = { ...runEvent.target, dataDirectories: ['/data'] }
   const events = [{ ...runEvent, target }, scenarioBegin, ...healed, ended]
