@@ -7,6 +7,7 @@ import { limitsFor, nobodyStates } from '../../harness/scenario.ts'
 import { formatAmount } from '../../harness/units.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { addressOf, type Target } from '../../harness/target.ts'
+import { count } from '../../reports/say.ts'
 import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchOf, recoveryWatchTitle } from './recovery-watch.ts'
@@ -45,7 +46,7 @@ function printTarget(target: Target, say: Say): void {
   say(`target: ${name}, ${twin ? 'a test cluster in containers' : 'a real cluster'} (${described(target)})`)
   say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
   if (!workload) return say('workload: none')
-  const things = `${workload.perSecond} ${allWrites[0]?.thing ?? 'record'}s`
+  const things = count(workload.perSecond, allWrites[0]?.thing ?? 'record')
   const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'
   say(`workload: Haywire creates ${things} per second with the prefix ${workload.prefix}, and ${afterwards}`)
 }
