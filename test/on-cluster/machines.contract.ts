@@ -2,7 +2,7 @@
 // software is stopped meanwhile, because it would fence the nodes and so end each fault.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { quote } from '../../harness/access.ts'
 import { disarm, whetherArmed } from '../../harness/faults/armed-undo.ts'
 import { bondDown, bondDownKind, bondLinkDown, bondLinkDownKind } from '../../harness/faults/bond-links.ts'
@@ -57,10 +57,10 @@ systemctl unmask pacemaker corosync && sync && systemctl start corosync pacemake
   await untilHealthy('5min', new AbortController().signal)
 }, timeoutMs)
 
+/** Hooks call this too, and `expect.poll` works only inside a test. */
 async function untilBooted(): Promise<void> {
-  await expect
-    .poll(() => sh('systemctl is-active web multi-user.target; :'), { timeout: timeoutMs, interval: 1000 })
-    .toBe('active\nactive')
+  const isBooted = async () => expect(await sh('systemctl is-active web multi-user.target; :')).toBe('active\nactive')
+  await vi.waitFor(isBooted, { timeout: timeoutMs, interval: 1000 })
 }
 
 function contracts(list: OnCluster[], more: OnCluster['keys'] = {}): void {
