@@ -145,7 +145,7 @@ jobs:
   # Nodes with their own kernels, reached as a real lab is: by SSH and libvirt.
   virtual-machines:
     runs-on: ubuntu-latest
-    timeout-minutes: 320
+    timeout-minutes: 190
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -155,13 +155,6 @@ jobs:
       - name: Power-off and kernel crash
         timeout-minutes: 70
         run: timeout --signal=INT 60m npm run demo:vm -- --out runs/demo
-      - name: Other faults, by a lab's target file
-        if: ${{ !cancelled() }}
-        timeout-minutes: 130
-        run: |
-          npx haywire lab up drbd --vm
-          trap 'npx haywire lab down drbd' EXIT
-          timeout --signal=INT 100m npx haywire run any/bond-link-lost any/bond-lost any/clock-jump any/disk-latency --target target-drbd.yaml --yes drbd --out runs/lab
       - name: Contracts of the faults
         if: ${{ !cancelled() }}
         timeout-minutes: 100
@@ -174,9 +167,35 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: virtual-machines
-          path: |
-            runs/demo
-            runs/lab
+          path: runs/demo
+          retention-days: 7
+
+  scenarios-on-virtual-machines:
+    runs-on: ubuntu-latest
+    timeout-minutes: 340
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Set up
+        run: npm run setup -- drbd
+      - name: Every scenario that applies, by a lab's target file
+        timeout-minutes: 300
+        run: |
+          npx haywire lab up drbd --vm
+          trap 'npx haywire lab down drbd' EXIT
+          timeout --signal=INT 260m npx haywire run any --target target-drbd.yaml --yes drbd --out runs/lab
+      - name: Summary
+        if: ${{ !cancelled() }}
+        run: cat runs/lab/summary.md >> "$GITHUB_STEP_SUMMARY"
+      - name: Keep the run
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: scenarios-on-virtual-machines
+          path: runs/lab
           retention-days: 7
 
   defects:
