@@ -17,7 +17,7 @@ import { Story } from '../../harness/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { NotObserved } from '../../harness/time/eventually.ts'
-import { limited } from '../../harness/time/deadline.ts'
+import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { announce } from './announce.ts'
 import { Baseline } from './baseline.ts'
@@ -243,12 +243,4 @@ function judge(
 function droppedByHost(error: unknown): string | undefined {
   const cause = error instanceof NotObserved ? error.blind : error
   return cause instanceof AccessError && cause.kind === 'host-changed' ? cause.message : undefined
-}
-
-async function aborted(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => {
-    const end = (): void => reject(signal.reason instanceof Error ? signal.reason : new Error(String(signal.reason)))
-    if (signal.aborted) end()
-    else signal.addEventListener('abort', end, { once: true })
-  })
 }

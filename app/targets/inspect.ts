@@ -9,7 +9,7 @@ import { versionOf } from '../../harness/faults/upgrade.ts'
 import { openHealth } from '../../harness/systems/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { dataNodesOf, type Hazard, type Target } from '../../harness/target.ts'
-import { limited } from '../../harness/time/deadline.ts'
+import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
@@ -57,7 +57,8 @@ export async function inspectTarget(
     using limit = limited(limitMs, signal)
     // The advice is for logins to nodes; power drivers give their own.
     const reason = subject.what === 'power' ? (error: unknown) => (error as Error).message : explainError
-    const finding = await Promise.race([see(limit.signal), abortOf(limit.signal)]).then(
+    // A browser that hangs while it starts ignores the abort signal.
+    const finding = await Promise.race([see(limit.signal), aborted(limit.signal)]).then(
       seen => ({
         ...subject,
         works: true,
@@ -109,13 +110,6 @@ export async function inspectTarget(
     await browser.close()
     await access.close()
   }
-}
-
-/** A browser that hangs while it starts ignores the abort signal. */
-function abortOf(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => {
-    signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true })
-  })
 }
 
 /** The error's message, with advice if there is any. */

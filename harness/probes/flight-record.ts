@@ -2,9 +2,9 @@
 // record is fetched, converted to the run's clock and deleted.
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
-import { aborted } from 'node:util'
 import { quote, type Access } from '../access.ts'
 import { sinceStart, type RunClock } from '../time/clock.ts'
+import { aborted } from '../time/deadline.ts'
 import type { HistoryWriter, SampleEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { RunContext } from '../run-context.ts'
@@ -102,13 +102,7 @@ export class FlightRecorders {
     signal.throwIfAborted()
     const launch = this.#startOn(node)
     this.#launched.set(node, Promise.allSettled([launch]))
-    await this.#untilLaunched(node, signal)
-    return launch
-  }
-
-  async #untilLaunched(node: string, signal: AbortSignal): Promise<void> {
-    await Promise.race([this.#launched.get(node), aborted(signal, this)])
-    signal.throwIfAborted()
+    return Promise.race([launch, aborted(signal)])
   }
 
   async #startOn(node: string): Promise<Recorder> {
@@ -164,7 +158,7 @@ export class FlightRecorders {
   async remove(signal: AbortSignal): Promise<void> {
     this.#over.abort(new Error('the recorders are being removed'))
     await this.#onEach('the flight recorder could not be removed', async node => {
-      await this.#untilLaunched(node, signal)
+      await Promise.race([this.#launched.get(node), aborted(signal)])
       const recorder = this.#running.get(node)
       const end = recorder ? `if ${isAlive(recorder)}; then kill -9 ${recorder.pid}; fi; ` : ''
       const { code, stderr } = await this.#access

@@ -52,6 +52,15 @@ export function either(...signals: (AbortSignal | undefined)[]): Disposable & { 
   return joinedSignals(signals)
 }
 
+/** Rejects with the signal's reason as soon as it aborts. Race it with work that ignores the signal. */
+export function aborted(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => {
+    const end = (): void => reject(signal.reason instanceof Error ? signal.reason : new Error(String(signal.reason)))
+    if (signal.aborted) end()
+    else signal.addEventListener('abort', end, { once: true })
+  })
+}
+
 function joinedSignals(
   signals: (AbortSignal | undefined)[],
 ): Disposable & { signal: AbortSignal; abort(reason: unknown): void } {

@@ -14,9 +14,11 @@ class SlowNode extends MemoryCluster {
 
   override root(): Shell {
     return {
-      run: async (command, { stdin } = {}) => {
+      run: async (command, { stdin, signal } = {}) => {
         if (stdin === undefined) this.commands.push(command)
-        return { code: 0, stdout: stdin === undefined ? '' : await this.launch.promise, stderr: '', tookMs: 1 }
+        const stdout = stdin === undefined ? '' : await this.launch.promise
+        signal?.throwIfAborted()
+        return { code: 0, stdout, stderr: '', tookMs: 1 }
       },
       stream: () => Promise.reject(new Error('no streams')),
     }

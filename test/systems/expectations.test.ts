@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { expectWritten } from '../../harness/systems/expectations.ts'
 import { stepsOf } from '../steps-of.ts'
 
-test('if every write is refused, the step says that none was acknowledged', async () => {
+test('a wait for a write that times out says that none was acknowledged', async () => {
   const workload = {
     acknowledgedOnce: (signal: AbortSignal) => once(signal, 'abort').then(() => signal.throwIfAborted()),
     unlisted: () => Promise.reject(new Error('not asked')),
