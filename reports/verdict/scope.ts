@@ -116,7 +116,8 @@ export function scopeOf(
 /** At most one for each fault. Its longest outage may be a write stall that has a limit, while its reads have none. */
 function outagesWithoutLimit(view: ObservedScenario): Outage[] {
   const { outages = [], sightings = [] } = view.measures
-  const ofAllClients = sightings.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
+  const mayLackLimit = view.bounds.readGapMs === undefined ? sightings : []
+  const ofAllClients = mayLackLimit.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
   return outages.flatMap(longest => {
     const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
     return ofFault.find(outage => outage.ms > 0 && limitOf(outage, view).unbounded) ?? []

@@ -155,8 +155,11 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   expect(scenario?.checks.map(({ name }) => name)).toEqual(['views-agree'])
 })
 
-test('reads without a limit are named, even if a write stall with a limit lasted longer', () => {
-  const bounds = { ...scenarioBegin.bounds, writeStallMs: 60_000 }
+test.each([
+  ['are named if they have no limit', {}, 'PASSED: 1 check passed; no limit set for the 38 s outage'],
+  ['are not named if the read gap limits them', { readGapMs: 40_000 }, 'PASSED: 1 check passed'],
+])('behind a longer write stall with a limit, failed reads %s', (_, ofReads, headline) => {
+  const bounds = { ...scenarioBegin.bounds, ...ofReads, writeStallMs: 60_000 }
   const limited = { ...scenarioBegin, bounds, boundSources: { outageMs: nobodyStates } }
   const events = [runEvent, limited, ...healed, ended, verdict('views-agree', 'pass', 'they agree')]
   const stalled: Glossary = {
@@ -168,9 +171,7 @@ test('reads without a limit are named, even if a write stall with a limit lasted
       return { outages: [writes], sightings: [ofOneNode, { ...one, ms: 38_000, affects: 'reads' }, writes] }
     },
   }
-  expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(
-    'PASSED: 1 check passed; no limit set for the 38 s outage',
-  )
+  expect(printed(events, { verdict: 'pass' }, stalled)[0]).toBe(headline)
 })
 
 test('durability counts as tested if the containers had data disks', () => {
