@@ -142,7 +142,7 @@ jobs:
           path: runs
           retention-days: 7
 
-  # Nodes with their own kernels, reached as a real lab is: by SSH and libvirt.
+  # Nodes with their own kernels.
   virtual-machines:
     runs-on: ubuntu-latest
     timeout-minutes: 190
@@ -161,7 +161,7 @@ jobs:
         run: timeout --signal=INT 90m npm run contracts -- machines
       - name: Summary
         if: ${{ !cancelled() }}
-        run: find runs -maxdepth 2 -name summary.md -exec cat {} + >> "$GITHUB_STEP_SUMMARY"
+        run: cat runs/demo/summary.md >> "$GITHUB_STEP_SUMMARY"
       - name: Keep the runs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
@@ -170,6 +170,7 @@ jobs:
           path: runs/demo
           retention-days: 7
 
+  # The machines are reached as a real lab is: by SSH and libvirt.
   scenarios-on-virtual-machines:
     runs-on: ubuntu-latest
     timeout-minutes: 340
@@ -186,7 +187,7 @@ jobs:
         run: |
           npx haywire lab up drbd --vm
           trap 'npx haywire lab down drbd' EXIT
-          timeout --signal=INT 260m npx haywire run any --target target-drbd.yaml --yes drbd --out runs/lab
+          timeout --signal=INT 260m npx haywire run any --target target-drbd.yaml --yes drbd --rerun 2 --out runs/lab
       - name: Summary
         if: ${{ !cancelled() }}
         run: cat runs/lab/summary.md >> "$GITHUB_STEP_SUMMARY"
