@@ -145,6 +145,7 @@ const failureOf: Record<Effect, Disruption['failure']> = {
   upgraded: 'upgrade',
   restarted: 'degraded',
   hurt: 'degraded',
+  'redundancy-lost': 'degraded',
   unharmed: 'degraded',
 }
 

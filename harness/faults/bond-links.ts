@@ -55,8 +55,7 @@ export function bondDown(node: NodeLike, network: string): Fault<BondLinks> {
   }
 }
 
-const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what'> = {
-  effect: () => 'hurt',
+const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what' | 'effect'> = {
   needs: ['root-shell', 'own-kernel'],
 
   async inject({ found }, node, context) {
@@ -103,6 +102,7 @@ const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what'> = {
 export const bondLinkDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-link-down',
+  effect: () => 'redundancy-lost',
   what: 'Takes down one link of a bond.',
   details:
     'Takes an active link down on the node, so its switch port loses the carrier. A link that keeps its carrier ' +
@@ -120,6 +120,7 @@ export const bondLinkDownKind: FaultKind<BondLinks> = {
 export const bondDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-down',
+  effect: () => 'hurt',
   what: 'Takes down all links of a bond.',
   details: 'The bond itself stays up, without a carrier. Refused for the bond that Haywire connects through.',
   drops: ({ network }) => ({ direction: 'both', networks: [network] }),

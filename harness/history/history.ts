@@ -168,6 +168,7 @@ export type StepEvent = WithMessages & {
  * - `upgraded`: the node gets another version, for which its software or the machine may restart
  * - `restarted`: a part of the node is broken, and the heal power-cycles it
  * - `hurt`: the node runs and is reachable, but a part of it is broken
+ * - `redundancy-lost`: a part that has a spare is broken, such as one link of a bond, so the node should work as before
  * - `unharmed`: the node is intact, but something that it depends on is broken
  */
 export type Effect = (typeof effects)[number]
@@ -181,6 +182,7 @@ export const effects = [
   'upgraded',
   'restarted',
   'hurt',
+  'redundancy-lost',
   'unharmed',
 ] as const
 

@@ -4,7 +4,7 @@ import { bondedNetworks, bondLinkDown } from 'haywire/faults'
 
 export default scenario(
   {
-    title: 'Each node loses one link of a bond: no failover, no outage',
+    title: 'Each node in turn loses one link of a bond: no failover, no outage',
     needs: ['root-shell', 'own-kernel'],
     disruption: { failure: 'degraded', primary: 'stays' },
     systems: ['described'],

@@ -68,7 +68,7 @@ export function faultsBefore(view: ScenarioView, { after, by }: Pick<Fencing, 'a
 /**
  * A fault on the node itself; a partition in which its side is not a majority, since either side may then win; or the
  * loss of so many others that it has no quorum, to which a watchdog may react. One node of a pair needs no quorum,
- * unless the target guarantees that.
+ * unless the target guarantees that. The loss of a part that has a spare is no reason.
  */
 function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'>): FaultTimeline | undefined {
   const count = nodesOf(view).length
@@ -78,7 +78,7 @@ function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'
     fault => needsQuorum && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
   )
   return (
-    faults.findLast(({ node }) => node === down.node) ??
+    faults.findLast(({ node, effect }) => node === down.node && effect !== 'redundancy-lost') ??
     faults.findLast(fault => {
       const side = peersCutBy(view, fault)
       return side.includes(down.node) && side.length * 2 <= count

@@ -120,11 +120,12 @@ const effectWords = /** @type {const} */ ({
   upgraded: 'being-upgraded',
   restarted: 'broken-restarts',
   hurt: 'hurt',
+  'redundancy-lost': 'hurt',
   unharmed: 'at-work',
 })
 
 /** With these effects a node still runs, so its own reported state is shown. */
-const ableStill = ['hurt', 'unharmed', 'cut-apart', 'restarted']
+const ableStill = ['hurt', 'redundancy-lost', 'unharmed', 'cut-apart', 'restarted']
 
 /** @param {ReturnType<typeof nodeNow> & { answers: boolean }} node */
 function nodeCard({ name, address, effect, holds, answers, style, text }) {

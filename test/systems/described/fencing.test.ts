@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { ScenarioView } from '../../../harness/check.ts'
 import { ended, faultsOf } from '../../../harness/checks/analysis/faults.ts'
 import { withoutMajority } from '../../../harness/checks/analysis/majority.ts'
+import { bondDownKind, bondLinkDownKind } from '../../../harness/faults/bond-links.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { fencedBeforeTakeover } from '../../../harness/systems/described/fencing/fenced-before-takeover.ts'
@@ -22,6 +23,11 @@ import {
   type Events,
 } from './fenced.ts'
 import { record } from './literal.ts'
+
+const lossBy = ({ name, effect }: typeof bondDownKind): HistoryEvent[] =>
+  fault(name, 'n2', { effect: effect({ network: 'cluster' }) }).map(event => ({ ...event, id: name }))
+const linkLost = lossBy(bondLinkDownKind)
+const bondLost = lossBy(bondDownKind)
 
 function judged(check: string, view: ScenarioView): string {
   const [{ verdict, why } = {}] = judgeScenario(view, [check])
@@ -129,6 +135,19 @@ test.each<[string, number, Events, string]>([
     [isolated, rebooted('n3', 6, 8), boots],
     'fail: expected every healthy node to keep running; n3 rebooted between 6 s and 8 s ' +
       '(5.9 s after isolate on n1 was proven at 2.1 s), although no fault had hit it',
+  ],
+  [
+    'a node that has lost one link of a bond',
+    2,
+    [linkLost, rebooted('n2', 6, 8), boots],
+    'fail: expected every healthy node to keep running; n2 rebooted between 6 s and 8 s ' +
+      '(5.9 s after bond-link-down on n2 was proven at 2.1 s), although it had lost only a redundant part',
+  ],
+  [
+    'a node that has lost its other link too',
+    2,
+    [linkLost, bondLost, rebooted('n2', 6, 8), boots],
+    'pass: n2 rebooted between 6 s and 8 s, after bond-down on n2',
   ],
 ])('who may be fenced: %s', (_, size, events, expected) => {
   expect(judged('no-healthy-node-fenced', cluster({ size }, ...events))).toBe(expected)

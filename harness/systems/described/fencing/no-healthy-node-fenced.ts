@@ -1,7 +1,7 @@
 // A node is powered off or rebooted only if a fault gave the cluster a reason.
 import type { ScenarioView } from '../../../check.ts'
 import { ended, named, sinceFault } from '../../../checks/analysis/faults.ts'
-import { fencingsOf, sayFencing } from '../../../checks/analysis/fencings.ts'
+import { faultsBefore, fencingsOf, sayFencing, type Fencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { lateFencingMs } from '../../../leases/limits.ts'
@@ -36,7 +36,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
         .map(fencing =>
           violation(
             'every healthy node to keep running',
-            `${sayFencing(fencing)} (${sinceFault(view, fencing.by)}), although no fault had hit it`,
+            `${sayFencing(fencing)} (${sinceFault(view, fencing.by)}), although ${sayHealth(view, fencing)}`,
             fencing.by,
           ),
         ),
@@ -50,4 +50,9 @@ export const noHealthyNodeFenced: ReactiveCheck = {
         ),
     })
   },
+}
+
+function sayHealth(view: ScenarioView, fencing: Fencing): string {
+  const lostSpare = faultsBefore(view, fencing).some(({ node }) => node === fencing.node)
+  return lostSpare ? 'it had lost only a redundant part' : 'no fault had hit it'
 }
