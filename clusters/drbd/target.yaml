@@ -10,8 +10,9 @@ endpoints:
 onNodes:
   # /proc/drbd has a line such as `0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate`, with this node first.
   # These commands avoid starting programs, each of which takes a tenth of a second under emulation.
-  isPrimary: |
-    while read -r _ _ roles _; do case $roles in ro:Primary/*) exit 0; esac; done < /proc/drbd; exit 1
+  isPrimary: | # DRBD's role or the VIP: a standby that has taken the VIP is a split brain too
+    while read -r _ _ roles _; do case $roles in ro:Primary/*) exit 0; esac; done < /proc/drbd
+    while read -r _ address; do [ "$address" != 192.0.2.10 ] || exit 0; done < /proc/net/fib_trie; exit 1
   healthCheck: | # both disks are current, and DRBD's fence handler no longer bars a node from promotion
     while read -r _ link _ disks _; do
       [ "$link $disks" != 'cs:Connected ds:UpToDate/UpToDate' ] || { ! grep -q drbd-fence /var/lib/pacemaker/cib/cib.xml; exit; }
