@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { InjectedFile } from '../harness/engine/engine.ts'
 import { filesOf } from './folder-files.ts'
-import { DidNotForm, type Lab } from './twin.ts'
+import { DidNotForm, type Lab, type Twin } from './twin.ts'
 
 export interface TwinDefect {
   name: string
@@ -30,8 +30,9 @@ export function defectsOn(node: string, defects: TwinDefect[], when: TwinDefect[
 }
 
 /** A defect's files, at the path where the node expects them. Defects are applied in the order of their numbers. */
-export function defectFiles({ dir, name }: TwinDefect, number: number): InjectedFile[] {
-  return filesOf(dir, `${planted}/${String(number).padStart(2, '0')}-${name.replaceAll(/[^A-Za-z0-9._-]/g, '-')}`)
+export function defectFiles(twin: Twin, lab: Lab, { dir, name }: TwinDefect, number: number): InjectedFile[] {
+  const to = `${planted}/${String(number).padStart(2, '0')}-${name.replaceAll(/[^A-Za-z0-9._-]/g, '-')}`
+  return filesOf(dir, to, text => twin.readdress?.(lab, text) ?? text)
 }
 
 export async function applyNow(lab: Lab, node: string): Promise<void> {

@@ -120,7 +120,9 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   const own = ownLabels(options)
   const plantedOn = (machine: string): InjectedFile[] => [
     applyFile,
-    ...defectsOn(machine, defects, 'before-start').flatMap(defect => defectFiles(defect, defects.indexOf(defect))),
+    ...defectsOn(machine, defects, 'before-start').flatMap(defect =>
+      defectFiles(twin, lab, defect, defects.indexOf(defect)),
+    ),
   ]
   const filesOf = (node: string, of: Lab): InjectedFile[] => [
     ...contentsOf(of, twin.node(of, node).files),
@@ -303,7 +305,7 @@ async function plantNow(engine: Engine, twin: Twin, lab: Lab, defects: TwinDefec
   for (const node of variantOf(twin, lab.demonstration).nodes) {
     const late = defectsOn(node, defects, 'formed')
     if (late.length === 0) continue
-    const files = late.flatMap(defect => defectFiles(defect, defects.indexOf(defect)))
+    const files = late.flatMap(defect => defectFiles(twin, lab, defect, defects.indexOf(defect)))
     await (twin.guests?.putFiles(lab, node, files) ?? engine.putFiles(`${lab.name}-${node}`, files))
     await applyNow(lab, node)
     await applied(lab, node, late.length + defectsOn(node, defects, 'before-start').length)

@@ -30,6 +30,8 @@ export interface Twin {
   certified?(lab: Lab): string[] | undefined
   /** the path of that script, if it is not in `folder` */
   tlsScript?: string
+  /** Replaces the addresses in a planted defect's text with the lab's. Absent if its folder has no fixed addresses. */
+  readdress?(lab: Lab, text: string): string
   node(lab: Lab, name: string): TwinNode
   /** Present if the nodes are virtual machines. */
   guests?: Guests

@@ -72,6 +72,7 @@ export function clusterTwin(
     ...(vm && { guests: virtualMachines(new Map(target.nodes.map(({ name }) => [name, networksOfNode(name)])), vm) }),
     certified: fence.certified,
     tlsScript: bmcTlsScript,
+    readdress: (lab, text) => readdressed(text, target, lab),
     node: (lab, node) => ({
       name: node,
       networks: networksOfNode(node),
@@ -110,13 +111,7 @@ function configuration(folder: string, machine: string, readdress: (text: string
   return ['all', machine]
     .map(part => join(folder, part))
     .filter(part => existsSync(part))
-    .flatMap(part => filesOf(part, '/usr/lib/haywire/files'))
-    .map(file => ({ ...file, content: asText(file.content, readdress) }))
-}
-
-/** Replaces addresses in any file, even a binary one. Latin-1 leaves all other bytes unchanged. */
-function asText(content: InjectedFile['content'], readdress: (text: string) => string): Uint8Array {
-  return Buffer.from(readdress(Buffer.from(content).toString('latin1')), 'latin1')
+    .flatMap(part => filesOf(part, '/usr/lib/haywire/files', readdress))
 }
 
 /** The client machine has the cluster's programs, so that client commands need nothing installed on this host. */

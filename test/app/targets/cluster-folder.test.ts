@@ -8,6 +8,7 @@ import { clusterIn } from '../../../app/targets/cluster-folder.ts'
 import { exampleClusters } from '../../../app/targets/example-clusters.ts'
 import { knownTwin } from '../../../app/targets/twins.ts'
 import { readdressed } from '../../../containers/described/networks.ts'
+import { defectFiles } from '../../../containers/twin-defects.ts'
 import { variantOf, unbuilt } from '../../../containers/twin-lab.ts'
 import { firstVariant } from '../../../containers/twin.ts'
 
@@ -81,6 +82,15 @@ test('addresses become those of the lab, and nothing that only looks like them',
   expect(readdressed(text, { nodes }, lab)).toBe(
     'vip 10.77.1.10/24, peer 10.77.2.12:80; not 1192.0.2.10, 192.0.20.1 or 1.192.0.2.1',
   )
+})
+
+test("a planted defect gets the lab's addresses, and keeps every other byte", () => {
+  const twin = clusterIn(folder({ 'target.yaml': target(), Dockerfile: '' }))
+  if (!twin) throw new Error('it is not found')
+  const lab = { ...unbuilt(twin, 'usual'), address: () => '10.77.3.11' }
+  const dir = folder({ 'apply.sh': 'ping 192.0.2.12 127.0.0.1 # größer\n' })
+  const files = defectFiles(twin, lab, { name: 'pings', dir, nodes: 'all', when: 'formed' }, 0)
+  expect(files.map(({ content }) => Buffer.from(content).toString())).toEqual(['ping 10.77.3.12 127.0.0.1 # größer\n'])
 })
 
 test('what is wrong with a folder is said', () => {
