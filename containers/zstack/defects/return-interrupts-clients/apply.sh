@@ -1,4 +1,5 @@
 #!/bin/sh
+# Longer than the 3.5 s that `still-settling` allows right after a heal, which is when a node that boots quickly returns.
 set -eu
 PYTHONPATH=/usr/lib/haywire python3 -B - <<'PYTHON'
 from replace import replace
@@ -9,7 +10,7 @@ replace(path, old, '''        import subprocess
         others = [address for address, _ in configured.nodes(configured.parse(configuration_text()))]
         here = len([said for said in presence.ask(others).values() if said])
         if here > getattr(self, 'here', here) and guest.copies():
-            subprocess.Popen(['sh', '-c', 'ip link set vnet0 down; sleep 2.5; ip link set vnet0 up'])
+            subprocess.Popen(['sh', '-c', 'ip link set vnet0 down; sleep 5; ip link set vnet0 up'])
         self.here = here
 ''' + old)
 PYTHON
