@@ -1,5 +1,5 @@
 #!/bin/sh
-# Longer than the 3.5 s that `still-settling` allows right after a heal, which is when a node that boots quickly returns.
+# The interruption must exceed 3.5 s: a node may return right after the heal, when `still-settling` allows that much.
 set -eu
 PYTHONPATH=/usr/lib/haywire python3 -B - <<'PYTHON'
 from replace import replace
