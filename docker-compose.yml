@@ -100,7 +100,7 @@ services:
       - sh
       - /bin/sh
       - -c
-      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || mount -t cgroup2 cgroup2 /sys/fs/cgroup; exec /sbin/init'
+      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || { umount /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup; }; exec /sbin/init'
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - credentials:/credentials:ro
@@ -170,7 +170,7 @@ services:
       - sh
       - /bin/sh
       - -c
-      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || mount -t cgroup2 cgroup2 /sys/fs/cgroup; exec /sbin/init'
+      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || { umount /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup; }; exec /sbin/init'
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - credentials:/credentials:ro
@@ -537,7 +537,7 @@ services:
       - sh
       - /bin/sh
       - -c
-      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || mount -t cgroup2 cgroup2 /sys/fs/cgroup; exec /sbin/init'
+      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || { umount /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup; }; exec /sbin/init'
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - zstack-share-ps:/opt/smp/ps/
@@ -643,7 +643,7 @@ services:
       - sh
       - /bin/sh
       - -c
-      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || mount -t cgroup2 cgroup2 /sys/fs/cgroup; exec /sbin/init'
+      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || { umount /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup; }; exec /sbin/init'
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - zstack-share-ps:/opt/smp/ps/
@@ -749,7 +749,7 @@ services:
       - sh
       - /bin/sh
       - -c
-      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || mount -t cgroup2 cgroup2 /sys/fs/cgroup; exec /sbin/init'
+      - '[ "$$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || { umount /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup; }; exec /sbin/init'
     volumes:
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - zstack-share-ps:/opt/smp/ps/
