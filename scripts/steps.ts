@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import type { ProcessOutput } from 'zx/core'
 import { findTwin } from '../app/targets/twins.ts'
 import { findEngine } from '../harness/engine/open.ts'
+import { runArguments } from './run-arguments.ts'
 import { quiet, say, shown } from './stages.ts'
 import { countUnitTests, skipReasons, type Counts } from './summary.ts'
 import { installedVariable } from './test-programs.ts'
@@ -100,9 +101,7 @@ export async function checkHistory(of: string): Promise<Counts> {
 /** Runs `haywire run` with the arguments given after the script's name. */
 export function run(stage: string, asked: string[], options?: Parameters<typeof shown>[1]): Promise<ProcessOutput> {
   const typed = process.argv.slice(2)
-  // A shared machine can be overloaded for minutes, so rerun the scenarios that this made inconclusive on a twin.
-  const reruns = [...asked, ...typed].some(word => /^--(target|rerun|retake)\b/.test(word)) ? [] : ['--rerun', '12']
-  return shown(stage, options)`${haywire} run ${asked} ${reruns} ${typed}`
+  return shown(stage, options)`${haywire} run ${runArguments(asked, typed)}`
 }
 
 export function codeOf({ exitCode }: ProcessOutput): number {
