@@ -192,6 +192,8 @@ export interface Target {
     recorder: boolean
     /** Haywire may query the nodes' databases */
     sql: boolean
+    /** scenarios may crash a kernel or step a clock, even if they are not named */
+    kernel?: boolean
   }
   /** detected when a run starts: a node has no usable Python */
   python?: false

@@ -198,6 +198,7 @@ const common = {
       iptables: z.boolean().default(false),
       recorder: z.boolean().default(false),
       sql: z.boolean().default(false),
+      kernel: z.boolean().optional(),
     })
     .prefault({}),
   // The scenarios define which limits exist.

@@ -73,6 +73,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
         whole: command.optional(),
         stop: command.optional(),
         start: command.optional(),
+        afterBoot: command.optional(),
         readContent: command.optional(),
         services: z
           .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })

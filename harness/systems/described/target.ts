@@ -28,6 +28,8 @@ interface BasicKeys extends Target {
     /** stops the node's cluster services gracefully */
     stop?: string
     start?: string
+    /** runs after every boot, for cluster software that does not start by itself */
+    afterBoot?: string
     /** systemd units or process names that Haywire may kill or freeze */
     services?: string[]
     logs?: DescribedLogs
