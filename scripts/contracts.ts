@@ -16,8 +16,10 @@ await script(async () => {
     process.stderr.write(`The contract tests run on: ${Object.keys(all).join(', ')}\n`)
     return { code: 2 }
   }
-  const unfit = (await setUp(...labs.map(([, twin = contractLabs.plain]) => twin))) || (await installTestPrograms())
+  const unfit = await setUp(...labs.map(([, twin = contractLabs.plain]) => twin))
   if (unfit) return { code: unfit }
+  // Most of them are for other tests. A contract that lacks one fails, and names it.
+  if (process.getuid?.() === 0) await installTestPrograms()
   let counts = sum()
   for (const [name, twin] of labs) counts = sum(counts, await checkContracts(name, twin))
   return { code: Math.min(counts.failed, 1), counts }
