@@ -2,9 +2,9 @@
 import { Command } from 'commander'
 import { findProgram } from '../../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { apply } from './doctor/fix.ts'
+import { examineAndFix } from './doctor/fix.ts'
 import { describeExamined, examine, fixCommand, hostFitnessOf, type Examined } from './doctor/need.ts'
-import { needs } from './doctor/needs.ts'
+import { browserNeed, needs } from './doctor/needs.ts'
 import { withVmNeeds } from './doctor/vm.ts'
 
 export function doctorCommand(): Command {
@@ -29,16 +29,9 @@ async function doctor({
   const all: Examined[] = []
   // In order: fixing one prerequisite can change the result of the next.
   for (const need of vm ? withVmNeeds(needs) : needs) {
-    let examined = await examine(need)
-    if (fix && examined.finding.state === 'missing' && need.without === undefined) {
-      const { finding } = examined
-      print(describeExamined(examined, host))
-      try {
-        if (await apply(finding.fix, print)) examined = await examine(need)
-      } catch (error) {
-        print(`         the fix failed: ${(error as Error).message}`)
-      }
-    }
+    const examined = await (fix && (need.without === undefined || need === browserNeed)
+      ? examineAndFix(need, print)
+      : examine(need))
     print(describeExamined(examined, host))
     all.push(examined)
   }

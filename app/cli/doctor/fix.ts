@@ -4,7 +4,7 @@ import { $, type ProcessOutput } from 'zx/core'
 import { saying } from '../../../harness/engine/progress.ts'
 import { findProgram, searchPath } from '../../../harness/host/programs.ts'
 import { healRuns } from '../heal.ts'
-import type { Fix } from './need.ts'
+import { examine, type Examined, type Fix, type Prerequisite } from './need.ts'
 
 type Say = (line: string) => void
 
@@ -17,6 +17,18 @@ const run = $({
   quiet: true,
 })
 const apt = [...(process.getuid?.() === 0 ? [] : ['sudo']), 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get']
+
+/** Examines a prerequisite, and again after fixing it if it is missing. A fix that fails is reported, not thrown. */
+export async function examineAndFix(need: Prerequisite, say: Say): Promise<Examined> {
+  const examined = await examine(need)
+  if (examined.finding.state !== 'missing') return examined
+  try {
+    if (await apply(examined.finding.fix, say)) return await examine(need)
+  } catch (error) {
+    say(`the fix for ${need.name} failed: ${(error as Error).message}`)
+  }
+  return examined
+}
 
 /** Applies the fix. Returns false if it needs a person, and throws if it fails. */
 export async function apply(fix: Fix, say: Say): Promise<boolean> {

@@ -5,9 +5,10 @@ import { dirname } from 'node:path'
 import { $ } from 'zx/core'
 import { findBrowser } from '../../../harness/access/browser.ts'
 import { baseSource } from '../../../harness/engine/base.ts'
-import { findEngine } from '../../../harness/engine/open.ts'
+import { findEngine, openOwnEngine } from '../../../harness/engine/open.ts'
 import { privateDir } from '../../../harness/engine/private.ts'
 import { freeSubnets, hostSubnets } from '../../../harness/engine/subnets.ts'
+import { tryContainer } from '../../../harness/engine/trial.ts'
 import { EngineUnfit } from '../../../harness/engine/unfit.ts'
 import { isAlive } from '../../../harness/host/process-identity.ts'
 import { findProgram } from '../../../harness/host/programs.ts'
@@ -19,12 +20,22 @@ import type { PrerequisiteStatus, Prerequisite } from './need.ts'
 /** Node images of three systems (2 GB), the base image (0.2 GB), cached nodes, older builds and a run's evidence. */
 const diskGiB = 6
 
-export const needs: Prerequisite[] = [
-  { name: 'Node 24', check: node },
+export const engineNeeds: Prerequisite[] = [
   { name: 'container engine', check: engine },
   { name: 'base image', check: base },
+]
+
+export const browserNeed: Prerequisite = {
+  name: 'Chromium',
+  without: "Haywire cannot read a product's web pages or write a PDF",
+  check: chromium,
+}
+
+export const needs: Prerequisite[] = [
+  { name: 'Node 24', check: node },
+  ...engineNeeds,
   { name: 'openssl', check: async () => program('openssl', ['version'], ['openssl']) },
-  { name: 'Chromium', check: chromium },
+  browserNeed,
   { name: 'Chinese font', without: 'screenshots of Chinese pages show boxes instead of text', check: chineseFont },
   {
     name: 'Java',
@@ -64,32 +75,17 @@ async function node(): Promise<PrerequisiteStatus> {
 
 async function engine(): Promise<PrerequisiteStatus> {
   try {
-    const found = await findEngine()
-    if (found) return { state: 'found', what: `running at ${found.socket}` }
+    const running = await findEngine()
+    if (!running && process.getuid?.() === 0 && !findProgram('dockerd'))
+      return { state: 'missing', what: 'none is running or installed', fix: { packages: ['docker.io', 'iptables'] } }
+    const found = running ?? (await openOwnEngine(line => void process.stderr.write(`${line}\n`)))
+    const refusal = await tryContainer(found)
+    if (refusal) throw new EngineUnfit(refusal.reason)
+    return { state: 'found', what: `running at ${found.socket}; a trial container started and answered` }
   } catch (error) {
-    if (error instanceof EngineUnfit)
-      return { state: 'missing', what: error.message, fix: { advice: 'see the message above' } }
-    throw error
+    if (!(error instanceof EngineUnfit)) throw error
+    return { state: 'missing', what: error.message, fix: { advice: 'see the message above' } }
   }
-  if (process.platform !== 'linux')
-    return {
-      state: 'missing',
-      what: 'none is running, and twins need Linux containers on this host',
-      fix: { advice: 'use a Linux machine' },
-    }
-  if (process.getuid?.() !== 0)
-    return {
-      state: 'missing',
-      what: 'none is running, and only root can start a private one',
-      fix: { advice: 'start Docker (members of the group docker may use it), or run this as root' },
-    }
-  if (!findProgram('dockerd'))
-    return {
-      state: 'missing',
-      what: 'none is running or installed',
-      fix: { packages: ['docker.io', 'iptables'] },
-    }
-  return { state: 'found', what: `none is running; Haywire starts a private ${findProgram('dockerd')} when needed` }
 }
 
 async function base(): Promise<PrerequisiteStatus> {
