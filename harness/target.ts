@@ -160,6 +160,8 @@ export interface Target {
   system: string
   /** true for a twin, which Haywire may break freely; a real cluster needs `--yes NAME` */
   twin: boolean
+  /** true for a simulator of the product: it is tested like a real cluster, but reports say what it is */
+  simulator?: boolean
   nodes: TargetNode[]
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
@@ -203,6 +205,8 @@ export interface Target {
   ownMemory?: boolean
   /** detected when a run starts: every node's kernel can add latency and packet loss */
   netem?: true
+  /** detected when a run starts: nft is allowed and filters IP packets, but has no egress hook */
+  basicNft?: true
   /** detected when a run starts: scenarios with these faults are skipped */
   hazards?: Hazard[]
   bounds: LimitValues

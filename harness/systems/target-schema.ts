@@ -174,6 +174,7 @@ export const workload = z.strictObject({
 const common = {
   name,
   twin: z.boolean().default(false),
+  simulator: z.boolean().optional(),
   mayLose: z.enum(['one node', 'the service']).optional(),
   client: z.strictObject({ ssh: rootAccess, address }).optional(),
   power: powerSchema.optional(),
