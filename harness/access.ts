@@ -12,6 +12,8 @@ export interface CommandResult {
 
 export interface CommandOptions {
   stdin?: string
+  /** for a user's command: its variables, which appear on no command line. It runs in the node's locale */
+  userEnv?: Record<string, string>
   /** a line to type when the command prints this question */
   answer?: { question: string; text: string }
   /** after this time, the call rejects with an AccessError of kind `timeout` */

@@ -1,7 +1,17 @@
 // Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
 import { quote, type Access, type Shell } from './access.ts'
 import { runHere, sayEnded } from './host/commands.ts'
-import { dataNodesOf, hasContainers, addressOf, type OwnCommand, type Target, type TargetNode } from './target.ts'
+import {
+  dataNodesOf,
+  hasContainers,
+  addressOf,
+  type OwnCommand,
+  type SecretRef,
+  type Target,
+  type TargetNode,
+} from './target.ts'
+import { readSecret } from './access/secrets.ts'
+import { withoutSecrets } from './access/secrets-in-text.ts'
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 const usualLimitMs = 180_000
@@ -21,22 +31,46 @@ export async function runFor(
     const { here, folder } = command
     const ended = await runHere(here, { env: known ? introduction(known) : {}, folder, limitMs, signal })
     if (ended.code === 0) return ended.stdout.trim()
-    throw new Error(`\`${called}\` for ${node}: ${sayEnded(ended)}`)
+    throw new Error(`\`${called}\` for ${node}: ${withoutSecrets(sayEnded(ended))}`)
   }
-  const { code, stdout } = await shellOn(access, node).run(
-    `${introduced(known)}
-said=$(mktemp -d); sh -c ${quote(command)} </dev/null >"$said/out" 2>"$said/errors"; code=$?
+  const { code, stdout } = await userShellOn(access, node).run(
+    `said=$(mktemp -d); sh -c ${quote(command)} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, evidence: { name: called }, timeoutMs: limitMs },
   )
   if (code === 0) return stdout.trim()
-  throw new Error(`\`${called}\` on ${node} exited with ${code}: ${stdout.trim() || command}`)
+  throw new Error(`\`${called}\` on ${node} exited with ${code}: ${withoutSecrets(stdout.trim() || command)}`)
 }
 
 /** The node's root shell if it has one, otherwise its console. */
 export function shellOn(access: Access, name: string): Shell {
   return nodeOf(access.target, name)?.root ? access.root(name) : access.console(name)
+}
+
+/** The same for a user's commands, which get HAYWIRE_NODE, HAYWIRE_ADDRESS and `onNodes.env`. */
+export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
+  const { target } = access
+  return {
+    run: async (command, options) =>
+      shellOn(access, name).run(`${introduced(nodeOf(target, name))}\n${command}`, {
+        ...options,
+        userEnv: nodeEnvOf(target),
+      }),
+  }
+}
+
+/** `onNodes.env`: each variable has a value, or refers to a secret. */
+export type NodeEnv = Record<string, string | { secret: SecretRef }>
+
+/** The values of `onNodes.env`. Throws an AccessError if a secret cannot be read. */
+export function nodeEnvOf({ onNodes }: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(onNodes?.env ?? {}).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : readSecret(value.secret),
+    ]),
+  )
 }
 
 /** A shell line that exports HAYWIRE_NODE and HAYWIRE_ADDRESS for a user's command. */

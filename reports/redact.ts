@@ -13,6 +13,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { blocksOf } from '../harness/history/lines.ts'
+import { quote } from '../harness/access.ts'
 
 export const redacted = '[redacted]'
 
@@ -25,7 +26,7 @@ type Redact = (text: string) => string
 export function redactor(secrets: string[]): Redact {
   const forms = formsOf(secrets)
   if (forms.length === 0) return text => text
-  const any = new RegExp(forms.map(form => RegExp.escape(form)).join('|'), 'g')
+  const any = new RegExp([redacted, ...forms].map(form => RegExp.escape(form)).join('|'), 'g')
   return text => text.replace(any, redacted)
 }
 
@@ -33,7 +34,7 @@ export function redactor(secrets: string[]): Redact {
 function formsOf(secrets: string[]): string[] {
   const plainOnes = secrets
     .flatMap(secret => [secret, secret.trim(), ...linesOf(secret)])
-    .filter(secret => secret !== '')
+    .filter(secret => secret !== '' && !secret.includes(redacted))
   const forms = plainOnes.flatMap(secret => [secret, ...encodings(secret), ...insideBase64(secret)])
   return [...new Set(forms)].sort((a, b) => b.length - a.length)
 }
@@ -53,7 +54,7 @@ function encodings(secret: string): string[] {
     percent.replaceAll(/%[0-9A-F]{2}/g, code => code.toLowerCase()),
     percent.replaceAll('%20', '+'),
     new URLSearchParams({ s: secret }).toString().slice(2),
-    JSON.stringify(secret).slice(1, -1),
+    ...[secret, quote(secret).slice(1, -1)].flatMap(text => [text, inJson(text), inJson(inJson(text))]),
     secret
       .replaceAll('&', '&amp;')
       .replaceAll('<', '&lt;')
@@ -62,6 +63,10 @@ function encodings(secret: string): string[] {
       .replaceAll("'", '&#39;'),
     Buffer.from(secret).toString('hex'),
   ]
+}
+
+function inJson(text: string): string {
+  return JSON.stringify(text).slice(1, -1)
 }
 
 const shortestInside = 6
@@ -82,7 +87,10 @@ function insideBase64(secret: string): string[] {
   return [...whole, ...inside].filter(form => form.length >= shortestInside)
 }
 
-/** Redacts every file of a folder in place, and returns the changed ones. Binary files keep their length. */
+/**
+ * Redacts the files of a run's folder in place, and returns the changed ones. Binary files keep their length. The runs
+ * in `retakes` may still be running, and redact their own folders.
+ */
 export function redactFolder(folder: string, secrets: string[]): string[] {
   const forms = formsOf(secrets).map(form => Buffer.from(form))
   if (forms.length === 0) return []
@@ -91,6 +99,7 @@ export function redactFolder(folder: string, secrets: string[]): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => join(entry.parentPath, entry.name))
+    .filter(path => !path.startsWith(join(folder, 'retakes/')))
     .filter(path => statSync(path).size > 0 && redactFile(path, forms, any, redact))
 }
 
@@ -131,7 +140,7 @@ function redactLines(path: string, redact: Redact): void {
         copy,
         text
           .split('\n')
-          .map(line => redactJson(line, redact))
+          .map(line => redactLine(line, redact))
           .join('\n'),
       )
     copyFileSync(copy, path)
@@ -140,17 +149,27 @@ function redactLines(path: string, redact: Redact): void {
   }
 }
 
-/** Only the strings of a JSON line are replaced, so that it stays JSON whatever the secret is. */
-function redactJson(line: string, redact: Redact): string {
+/** A field by which a run is judged again, with a word of Haywire's; or any other string, and a key's colon. */
+const jsonStrings =
+  /"(?:type|phase|verdict|ending|kind|probe|check|effect|system)": ?"[a-z-]+"|("[^"\\\n]*(?:\\.[^"\\\n]*)*")(:)?/g
+
+/** Replaces only in the values that are strings, so that JSON keeps its structure whatever the secret is. */
+export function redactJson(json: string, redact: Redact): string {
+  return json.replace(jsonStrings, (found, text?: string, colon?: string) => {
+    if (text === undefined || (colon && /^"\w+"$/.test(text))) return found
+    try {
+      return JSON.stringify(redact(JSON.parse(text) as string)) + (colon ?? '')
+    } catch {
+      return redact(found)
+    }
+  })
+}
+
+/** A killed writer may have left a line that ends inside a string. */
+function redactLine(line: string, redact: Redact): string {
   const replaced = redact(line)
   if (replaced === line) return line
-  try {
-    return JSON.stringify(JSON.parse(line), (_key, value: unknown) =>
-      typeof value === 'string' ? redact(value) : value,
-    )
-  } catch {
-    return replaced
-  }
+  return line.replace(jsonStrings, '').includes('"') ? replaced : redactJson(line, redact)
 }
 
 function masked(content: Buffer, forms: Buffer[]): Buffer {

@@ -3,7 +3,7 @@ import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { messageOf } from '../../harness/text/error-text.ts'
-import { secretsOf } from '../../harness/access/secrets.ts'
+import { allSecretsOf } from '../../harness/access/secrets.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import type { ShownRun } from '../../reports/dashboard/follow.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -52,7 +52,7 @@ function readFolder(run: string): ShownRun {
   return {
     runDir: folder,
     clock: known ? clockOf(known) : { startNs: 0n, startUtc: '' },
-    secrets: known ? secretsOf(known.target) : [],
+    secrets: known ? allSecretsOf(known.target) : [],
     lasts:
       known !== undefined && !existsSync(join(folder, 'run.json')) && Date.now() - statSync(history).mtimeMs < silentMs,
   }

@@ -1,6 +1,7 @@
 // `haywire heal`: undoes the faults that crashed runs left behind, and reports what it did.
 import { messageOf } from '../../harness/text/error-text.ts'
 import { existsSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'
 import { removeAbandonedBrowserFolders } from '../../harness/access/browser-folder.ts'
@@ -8,7 +9,7 @@ import { accessTo, faultKinds } from '../../harness/systems/index.ts'
 import { openOwnEngine } from '../../harness/engine/open.ts'
 import { wasKilled } from '../../harness/engine/private.ts'
 import { endOwners, endProcesses, healRun, type HealReport } from '../../harness/leases/heal.ts'
-import { Journal, openLeases } from '../../harness/leases/journal.ts'
+import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
 import type { Target } from '../../harness/target.ts'
@@ -20,6 +21,8 @@ import { holdLab } from '../run/hold-lab.ts'
 import { readTargetFile } from '../targets/target-file.ts'
 import { abandonedLabs, labDir, removeLab } from '../targets/twins.ts'
 import { readyForHealing, releaseAbandoned } from '../targets/containers/heal-containers.ts'
+import { dropOriginals, healingFilesOf, redactRun } from '../run/redaction.ts'
+import { hideSecretsOf } from '../console-secrets.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -86,13 +89,15 @@ export async function healRuns(target: string | undefined, say: (line: string) =
     reports.push({ healed: [`removed ${folder}, left by a killed browser`], left: [] })
     say(`removed ${folder}, left by a killed browser`)
   }
+  dropOriginals()
   if (reports.length === 0)
     say(`Nothing to heal: no run${name === undefined ? '' : ` on ${name}`} left anything behind.`)
   return { healed: reports.flatMap(({ healed }) => healed), left: reports.flatMap(({ left }) => left) }
 }
 
 /** The time limit for healing a run: its active faults, one at a time, and then its test data. */
-export function healsWithinMs({ contextPath, journalPath }: RegisteredRun): number {
+export function healsWithinMs(run: RegisteredRun): number {
+  const { contextPath, journalPath } = healingFilesOf(run)
   if (!existsSync(contextPath)) return 0
   const { target } = readRunContext(contextPath)
   const kinds = openLeases(new Journal(journalPath).read()).map(({ fault }) => faultKinds[fault.kind])
@@ -101,7 +106,7 @@ export function healsWithinMs({ contextPath, journalPath }: RegisteredRun): numb
 
 /** Heals a run whose process is gone. */
 export async function healOne(entry: RegisteredRun, say: (line: string) => void): Promise<HealReport> {
-  const { run, harness, guardian, contextPath } = entry
+  const { run, harness, guardian } = entry
   if (isAlive(harness)) {
     say(
       `${run} is still running (process ${harness.pid}), so it was skipped. Stop it with kill -INT ${harness.pid}; ` +
@@ -115,6 +120,7 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
     const limit = performance.now() + healsWithinMs(entry)
     while (isAlive(guardian) && performance.now() < limit) await pause(200)
   }
+  const { contextPath } = healingFilesOf(entry)
   if (!existsSync(contextPath)) {
     unregisterRun(entry)
     return {
@@ -125,15 +131,18 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
       ],
     }
   }
-  const report = await healFromFolder(entry, say)
+  const report = await healFromFolder({ ...entry, contextPath }, say)
+  noted(() => redactRun(dirname(entry.contextPath)))
   for (const text of report.healed) say(`${run}: healed: ${text}`)
   if (report.left.length === 0) unregisterRun(entry)
+  dropOriginals()
   if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing left to heal`)
   return report
 }
 
 async function healFromFolder({ run, contextPath }: RegisteredRun, say: (line: string) => void): Promise<HealReport> {
   const context = readRunContext(contextPath)
+  hideSecretsOf(context.target)
   const access = accessTo(context.target)
   const journal = new Journal(context.journalPath)
   try {

@@ -5,6 +5,12 @@ import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import { ExitError, exitCodes, type ExitCode } from '../exit.ts'
 import { withCurrentCommand } from './old-names.ts'
 import { buildProgram } from './program.ts'
+import { redactWrites } from '../console-secrets.ts'
+import { forgetPasswordTrials } from '../../harness/access/password-trial.ts'
+
+redactWrites(process.stdout)
+redactWrites(process.stderr)
+forgetPasswordTrials()
 
 const args = withCurrentCommand(process.argv.slice(2))
 const program = await buildProgram(args)

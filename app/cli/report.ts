@@ -1,5 +1,4 @@
 // `haywire report`: regenerates a run's reports from its folder, or compares and summarizes several runs.
-import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { Command } from 'commander'
 import { runsThatTell } from '../../reports/trends/chance.ts'
@@ -10,14 +9,13 @@ import { isRunFolder, writeReports } from '../../reports/index.ts'
 import { oneLine, plain } from '../../reports/redact.ts'
 import { repeatSummary } from '../../reports/trends/summary.ts'
 import { compareText, buildVerdictOf } from '../../reports/trends/worse.ts'
-import { readRunContext } from '../../harness/run-context.ts'
-import { secretsOf } from '../../harness/access/secrets.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { asUsage, endingIn, findRun, runFolders } from '../run/folder.ts'
 import { runsDir } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
 import { examples, strictHelp } from './help.ts'
 import { parseKnown, unusedKnown } from './report/known.ts'
+import { redactRun } from '../run/redaction.ts'
 
 interface Options {
   compare?: boolean
@@ -137,8 +135,9 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
     )
   const nights = earlier === undefined ? [] : runsIn(earlier)
   const { baselines, unreadable } = baselinesFor(endingIn(folder), nights, glossary())
+  const redacted = redactAgain(folder)
   const written = await writeReports(folder, {
-    secrets: stillKnown(folder),
+    secrets: [],
     glossary: glossary(),
     earlier: nights.map(({ run }) => run),
     baselines,
@@ -147,7 +146,7 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
   }).catch((error: unknown) => {
     throw asUsage(folder, error)
   })
-  const { html, junit, allureResults, redacted } = written
+  const { html, junit, allureResults } = written
   const allure = await written.allure
   for (const file of redacted) process.stderr.write(`a secret was removed from ${file}\n`)
   for (const why of unreadable) process.stderr.write(`not compared with ${oneLine(why)}\n`)
@@ -166,12 +165,12 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
 }
 
 /** The run redacted its secrets when it ended. Those that can still be resolved are searched for again. */
-function stillKnown(folder: string): string[] {
-  const path = join(folder, 'context.json')
-  if (!existsSync(path)) return []
+function redactAgain(folder: string): string[] {
   try {
-    return secretsOf(readRunContext(path).target)
-  } catch {
-    return []
+    return redactRun(folder)
+  } catch (error) {
+    // Earlier releases could leave a context that is not JSON.
+    if (error instanceof SyntaxError) return []
+    throw asUsage(folder, error)
   }
 }

@@ -8,12 +8,12 @@ import { followLive } from '../../reports/terminal/live.ts'
 import type { Screen } from '../../reports/terminal/screen.ts'
 import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
 import { whileWaiting } from '../../reports/terminal/waiting.ts'
-import { secretsOf } from '../../harness/access/secrets.ts'
+import { allSecretsOf } from '../../harness/access/secrets.ts'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { accessTo, faultKinds, systemOf } from '../../harness/systems/index.ts'
 import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
 import type { GoneOn } from '../../harness/history/history.ts'
-import { Journal, openLeases, type JournalLease } from '../../harness/leases/journal.ts'
+import { Journal, noted, openLeases, type JournalLease } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import type { Target } from '../../harness/target.ts'
@@ -34,6 +34,7 @@ import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
+import { redactRun } from './redaction.ts'
 
 export interface RunOptions {
   target: Target
@@ -138,7 +139,7 @@ export async function runOnce(options: RunOptions): Promise<{
     now: () => now(clock),
   })
   const webhook = new Webhook(screen.say)
-  const secrets = [...secretsOf(target), ...webhook.secrets]
+  const secrets = [...allSecretsOf(target), ...webhook.secrets]
   const shown = dashboard?.show({ runDir, clock, secrets, lasts: true })
   // Nothing waits for this post until all healing is over.
   let alarm: Promise<void> | undefined
@@ -165,6 +166,7 @@ export async function runOnce(options: RunOptions): Promise<{
   const unhealed = stillOpen(journal)
   if (unhealed.length > 0) notHealed(unhealed.join('\n'))
   if (abandoned.aborted && unhealed.length > 0) {
+    noted(() => redactRun(runDir))
     throw new ExitError(
       exitCodes.unhealed,
       `interrupted twice, so healing was stopped.\n${unhealed.join('\n')}\nRun \`haywire heal\` to undo all of it.`,
@@ -200,8 +202,9 @@ export async function runOnce(options: RunOptions): Promise<{
     const result: RunResult = { ...endRun(context, history, results), ...about }
     await writeFile(join(runDir, 'run.json'), `${JSON.stringify(result, null, 2)}\n`)
     await shown?.end()
-    const { allure, redacted } = await writeReports(runDir, {
-      secrets,
+    const redacted = redactRun(runDir)
+    const { allure } = await writeReports(runDir, {
+      secrets: [],
       glossary: glossary(),
       allureReport,
       alone: true,

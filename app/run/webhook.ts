@@ -1,6 +1,6 @@
 // Posts a run's start, end and failed heals to the URL in HAYWIRE_WEBHOOK. A post never throws, and no message shows
 // the URL, which is a secret.
-import { secretsOf } from '../../harness/access/secrets.ts'
+import { allSecretsOf } from '../../harness/access/secrets.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import { sayMs } from '../../harness/time/duration.ts'
@@ -53,7 +53,7 @@ export class Webhook {
   async #post(event: string, { target, runDir }: AnnouncedRun, what: string, fields: object): Promise<void> {
     if (this.#given === '') return
     const name = stableTarget(target)
-    const text = plain(redactor([...secretsOf(target), ...this.secrets])(`Haywire on ${name}: ${what}`))
+    const text = plain(redactor([...allSecretsOf(target), ...this.secrets])(`Haywire on ${name}: ${what}`))
     const body = {
       event,
       time: new Date().toISOString(),

@@ -2,13 +2,13 @@
 // format, plugin and `group_vars` folder works.
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { z } from 'zod'
 import { hopOfCommand } from '../../harness/access/openssh/host.ts'
 import { decoded } from '../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { fileOf } from '../../harness/access/secrets.ts'
 
 export interface InventoryHost {
   name: string
@@ -41,7 +41,7 @@ export async function readInventory(path: string, group = 'all'): Promise<Invent
 
 function savedListing(path: string): Listing | undefined {
   try {
-    return listing.parse(JSON.parse(decoded(readFileSync(path))[0]))
+    return listingIn(decoded(readFileSync(path))[0])
   } catch {
     return undefined
   }
@@ -60,7 +60,14 @@ async function listed(path: string): Promise<Listing> {
         : `Ansible cannot read ${path}:\n${stderr.trim()}`,
     )
   })
-  return listing.parse(JSON.parse(stdout))
+  return listingIn(stdout)
+}
+
+/** Ansible wraps each text that a plugin has fetched, even a host's name, as `{ "__ansible_unsafe": TEXT }`. */
+function listingIn(json: string): Listing {
+  return listing.parse(
+    JSON.parse(json, (_key, value: { __ansible_unsafe?: unknown } | null) => value?.__ansible_unsafe ?? value),
+  )
 }
 
 function hostsIn(group: string, all: Listing, above: string[] = []): string[] {
@@ -124,7 +131,7 @@ function routeIn(options: string): { jump?: string; config?: string; ignored: st
 }
 
 function absolute(path: string): string {
-  return resolve(path.replace(/^~(?=\/)/, homedir()))
+  return resolve(fileOf(path))
 }
 
 function unusable(message: string): ExitError {

@@ -17,6 +17,7 @@ import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { textKindOf } from './text-kinds.ts'
+import { hideSecretsOf } from '../console-secrets.ts'
 
 /** Throws ExitError 2 with the file, the line and what was expected. */
 export function readTargetFile(path: string): Target {
@@ -45,6 +46,7 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   const { value: outline } = documentContentOf(source, outlineFormat)
   const read = readAs(source, formatFor(outline), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
+  hideSecretsOf(read.value)
   return withModuleFound(withComposeFound(read.value, path), path)
 }
 

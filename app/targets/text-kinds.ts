@@ -17,6 +17,7 @@ export function textKindOf(path: readonly string[], constrained: boolean): TextK
   const [part] = path
   const key = path.findLast(step => !/^\d+$/.test(step)) ?? ''
   if (part === 'words' || part === 'unwatched') return 'prose'
+  if (part === 'onNodes' && path[1] === 'env') return 'pattern'
   const endpointKey = part === 'doors' ? path[2] : undefined
   // A request may contain any character, including escapes.
   if (endpointKey === 'send' || endpointKey === 'body') return 'prose'

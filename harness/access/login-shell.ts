@@ -1,6 +1,7 @@
 // Makes commands for `sh` work if the login shell is fish, tcsh or zsh, or prints something when it starts.
 import { quote, type Shell } from '../access.ts'
 import { afterLoginNoise, endOfLoginNoise, linesAfterLoginNoise } from './login-output.ts'
+import { withEnvAsInput } from './user-environment.ts'
 
 /**
  * A command line that every common shell reads alike, and that runs `script` in `sh`. Between single quotes, tcsh
@@ -28,7 +29,8 @@ export function withAnyLoginShell(shell: Shell): Shell {
     return known.posix ? marked : forAnyShell(marked)
   }
   return {
-    async run(command, options = {}) {
+    async run(asked, given = {}) {
+      const [command, options] = withEnvAsInput(asked, given)
       const { stdin: _stdin, answer, ...limits } = options
       const changed = answer ? undefined : await adapted(command, limits)
       return changed === undefined ? shell.run(command, options) : afterLoginNoise(await shell.run(changed, options))

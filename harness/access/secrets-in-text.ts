@@ -5,6 +5,25 @@ const name = String.raw`[\w-]*${word}`
 const quoted = String.raw`\\"[^"\\\n]*\\"|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`
 const value = String.raw`(?:${quoted}|[^\s"'<>,;&|]+)`
 
+/** The name of a variable that holds a secret: PGPASSWORD, MYSQL_PWD, REDISCLI_AUTH. */
+const variable = String.raw`\w*(?:passw(?:or)?d|passphrase|secret|token|_pass|_pwd|cli_auth|api_?key|erlang_cookie)`
+export const secretVariable = new RegExp(`^${variable}$`, 'i')
+
+const optionOf = (programs: string, option: string): string =>
+  String.raw`\b(?:${programs})\b[^\n|;&]{0,200}?[ \t]${option}`
+
+/** What precedes a password in the commands and settings of common cluster software. */
+const beforePassword = [
+  optionOf('(?:redis|valkey|keydb)-cli', '(?:-a|--pass) +'),
+  optionOf(String.raw`mysql(?:admin|dump|sh)?|mariadb`, '-p'),
+  optionOf('sshpass|mongo(?:sh)?|cqlsh|rabbitmqadmin|fence_[a-z]+', '-p +'),
+  optionOf('ipmitool', '-P +'),
+  optionOf('curl|etcdctl', String.raw`(?:-[a-zA-Z]*u|--user)[ =]*["']?[\w.@-]+:`),
+  String.raw`\b(?:requirepass|masterauth|auth_pass|sentinel-pass|auth-pass[ \t]+\S+)[ \t]+`,
+  String.raw`\b(?:wsrep_sst_auth|default_pass|MYSQL_PWD|REDISCLI_AUTH|\w{0,20}ERLANG_COOKIE)[ \t]*=[ \t]*`,
+  String.raw`\b[Aa]uthorization: (?:Bearer|Basic) `,
+].join('|')
+
 /** Secrets that are recognized by the text before them. */
 const named: [RegExp, string][] = [
   [/(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^-]*/g, '$1…'],
@@ -17,8 +36,11 @@ const named: [RegExp, string][] = [
   // --password …, idtoken …, install -p '…'
   [new RegExp(String.raw`((?:${word}(?<=-[\w-]*)|token)[ \t]+)${value}`, 'gi'), '$1…'],
   [new RegExp(String.raw`( -p[ \t]*)(?:${quoted})`, 'g'), '$1…'],
+  [new RegExp(`(${beforePassword})${value}`, 'g'), '$1…'],
+  // redis-cli config get requirepass
+  [/^((?:requirepass|masterauth)\r?\n).+/gm, '$1…'],
   // https://user:…@host
-  [/(:\/\/[^\s/:@]+:)[^\s/@]+(?=@)/g, '$1…'],
+  [/(:\/\/[^\s/:@]*:)[^\s/@]+(?=@)/g, '$1…'],
 ]
 
 export function withoutSecrets(text: string): string {
@@ -26,6 +48,31 @@ export function withoutSecrets(text: string): string {
   return known.replace(/[\w+/=-]{24,}/g, word =>
     isSecret(word) && /[A-Z]/.test(word) && /[a-z]/.test(word) ? '…' : word,
   )
+}
+
+const inCommands = [
+  new RegExp(`(?:${beforePassword})(${value})`, 'g'),
+  new RegExp(String.raw`(?:\b${variable}=|--(?!no-)[\w-]*(?:password|passphrase|secret|token) +)(${value})`, 'gi'),
+  /:\/\/[^\s/:@]*:([^\s/@]+)@/g,
+]
+
+/**
+ * The texts to redact for the passwords that are written in a command. A password such as `postgres` comes with the
+ * text before it, because the same word elsewhere is a name.
+ */
+export function passwordsIn(command: string): string[] {
+  return inCommands
+    .flatMap(pattern => [...command.matchAll(pattern)])
+    .flatMap(([phrase, written = '']) => {
+      const password = written.replace(/^\\?["']|\\?["']$|\)+$/g, '')
+      const isLiteral = written.startsWith("'") || !/[$`]|^[-/~]/.test(password)
+      return password === '' || !isLiteral ? [] : isDistinctive(password) ? password : phrase
+    })
+}
+
+/** Whether a password is unlikely to occur by chance, as a word, a number or a path. */
+export function isDistinctive(password: string): boolean {
+  return password.length >= 7 && !/^(?:[a-z]{1,12}|\d+|\/.*)$/i.test(password)
 }
 
 /** Whether a word looks generated: long, with a random mix of letters and digits. */

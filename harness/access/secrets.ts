@@ -1,16 +1,18 @@
 // Reads secrets from the references in a target: `env:NAME` or `file:/path`. A target never contains a secret itself.
 import { readFileSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { z } from 'zod'
 import { AccessError } from '../access.ts'
 import { decoded } from '../text/saved-text.ts'
 import type { SecretRef, Target } from '../target.ts'
+import { isDistinctive, passwordsIn, secretVariable } from './secrets-in-text.ts'
 
 /** The schema of a reference in a target file. */
 export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string().min(1)], {
   error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
 })
 
-/** The secret's value, without the trailing newline that editors add to a file. */
+/** The secret's value, without the trailing line breaks that editors add to a file. */
 export function readSecret(ref: SecretRef): string {
   const [, kind, place = ''] = /^(env|file):(.+)$/.exec(ref) ?? []
   if (kind === 'env') {
@@ -25,10 +27,15 @@ export function readSecret(ref: SecretRef): string {
   if (kind !== 'file')
     throw new AccessError('missing', `${JSON.stringify(ref)} does not refer to a secret; write env:NAME or file:/path`)
   try {
-    return decoded(readFileSync(place))[0].replace(/\r?\n$/, '')
+    return decoded(readFileSync(fileOf(ref)))[0].replace(/[\r\n]+$/, '')
   } catch (cause) {
     throw new AccessError('missing', `the secret file ${place} cannot be read: ${(cause as Error).message}`, { cause })
   }
+}
+
+/** The path in a `file:` reference. `~/` is the home folder. */
+export function fileOf(ref: string): string {
+  return ref.replace(/^file:/, '').replace(/^~(?=\/)/, homedir)
 }
 
 /** The keys that hold secrets, at any depth of a target. */
@@ -51,4 +58,23 @@ function refsIn(part: unknown): SecretRef[] {
   return Object.entries(part).flatMap(([key, value]) =>
     secretKeys.has(key) && typeof value === 'string' ? [value as SecretRef] : refsIn(value),
   )
+}
+
+/** The secrets that no reference names: those written in commands, and those that commands inherit from this process. */
+function undeclaredSecretsIn(settings: unknown): string[] {
+  const inherited = Object.entries(process.env).flatMap(([name, value = '']) =>
+    secretVariable.test(name) && isDistinctive(value) ? value : [],
+  )
+  return [...textsIn(settings).flatMap(passwordsIn), ...inherited]
+}
+
+/** Every string in a value, at any depth. */
+export function textsIn(part: unknown): string[] {
+  if (typeof part === 'string') return [part]
+  return typeof part === 'object' && part !== null ? Object.values(part).flatMap(textsIn) : []
+}
+
+/** All that must be redacted from what is shared about a target. */
+export function allSecretsOf(target: Target): string[] {
+  return [...secretsOf(target), ...undeclaredSecretsIn(target)]
 }

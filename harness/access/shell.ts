@@ -17,6 +17,7 @@ import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise
 import { forAnyShell } from './login-shell.ts'
 import { answeringSudo, askingSudo } from './sudo-password.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
+import { exporting, withEnvAsInput } from './user-environment.ts'
 
 /** The default timeout of a command, so that nothing waits forever for a node that hangs. */
 const defaultLimitMs = 60_000
@@ -28,7 +29,7 @@ export function plainShell(connection: Transport): Shell {
       inTime(connection, command, options, signal =>
         options.answer
           ? runAnswering(connection, command, options.answer, signal)
-          : runOnce(connection, command, options.stdin, signal),
+          : runOnce(connection, ...withEnvAsInput(command, options), signal),
       ),
     stream: (command, options) => stream(connection, command, options),
   }
@@ -83,11 +84,10 @@ export function rootShell(
     run: (command, options = {}) =>
       inTime(connection, command, options, async signal => {
         await ready(signal)
-        return afterLoginNoise(
-          options.stdin === undefined && !kept.busy
-            ? await kept.run(command, signal)
-            : await runOnce(connection, asRoot(command), options.stdin, signal),
-        )
+        const { stdin, userEnv } = options
+        if (stdin === undefined && !kept.busy) return afterLoginNoise(await kept.run({ command, userEnv }, signal))
+        const [script, input] = withEnvAsInput(command, options)
+        return afterLoginNoise(await runOnce(connection, asRoot(script), input, signal))
       }),
     async stream(command, options) {
       await ready(options.signal)
@@ -104,7 +104,7 @@ function bySudo(script: string, { options, firstLine } = { options: '-n', firstL
 
 /** Checks sudo once, so that a refusal gives one clear error instead of a different one for each command. */
 async function requireSudo(connection: Transport, signal: AbortSignal): Promise<void> {
-  const { code, stderr } = await runOnce(connection, forAnyShell(bySudo(':')), undefined, signal)
+  const { code, stderr } = await runOnce(connection, forAnyShell(bySudo(':')), {}, signal)
   if (code === 0) return
   const said = stderr.trim()
   throw new AccessError(
@@ -135,8 +135,9 @@ export function promptShell(connection: Transport, { entry, prompt }: { entry: s
   }
 }
 
-// A login without a profile lacks the sbin folders. LC_ALL keeps messages in English.
-const rootEnvironment = 'PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"; LC_ALL=C; export PATH LC_ALL'
+// A login without a profile lacks the sbin folders, and RHEL's sudo drops /usr/local/bin.
+// LC_ALL keeps messages in English.
+const rootEnvironment = 'PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin"; LC_ALL=C; export PATH LC_ALL'
 
 export async function inTime<T>(
   connection: Transport,
@@ -159,7 +160,7 @@ export async function inTime<T>(
 async function runOnce(
   connection: Transport,
   command: string,
-  stdin: string | undefined,
+  { stdin }: CommandOptions,
   signal: AbortSignal,
 ): Promise<CommandResult> {
   const started = performance.now()
@@ -230,6 +231,11 @@ async function stream(
   }
 }
 
+interface KeptCommand {
+  command: string
+  userEnv: CommandOptions['userEnv']
+}
+
 class KeptShell {
   readonly #connection: Transport
   readonly #become: (script: string) => string
@@ -241,7 +247,7 @@ class KeptShell {
     this.#become = become
   }
 
-  async run(command: string, signal: AbortSignal): Promise<CommandResult> {
+  async run(command: KeptCommand, signal: AbortSignal): Promise<CommandResult> {
     this.busy = true
     try {
       const started = performance.now()
@@ -270,7 +276,11 @@ class KeptShell {
     return channel
   }
 
-  #ask(channel: Channel, command: string, signal: AbortSignal): Promise<Omit<CommandResult, 'tookMs'>> {
+  #ask(
+    channel: Channel,
+    { command, userEnv }: KeptCommand,
+    signal: AbortSignal,
+  ): Promise<Omit<CommandResult, 'tookMs'>> {
     const mark = `haywire-${randomBytes(8).toString('hex')}`
     return new Promise((resolve, reject) => {
       let stdout = ''
@@ -322,7 +332,8 @@ class KeptShell {
       channel.stderr.on('data', onStderr)
       channel.once('close', broken)
       signal.addEventListener('abort', stop, { once: true })
-      channel.write(`(eval ${quote(command)}) </dev/null; printf '\\n${mark} %d\\n' $?; printf '\\n${mark}\\n' >&2\n`)
+      const script = userEnv ? `${exporting(userEnv)}\n${command}` : command
+      channel.write(`(eval ${quote(script)}) </dev/null; printf '\\n${mark} %d\\n' $?; printf '\\n${mark}\\n' >&2\n`)
     })
   }
 }

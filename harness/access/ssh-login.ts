@@ -4,7 +4,8 @@ import type { AnyAuthMethod } from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
 import { privateKeyOf } from './private-key.ts'
-import { readSecret } from './secrets.ts'
+import { fileOf, readSecret } from './secrets.ts'
+import { passwordTrial } from './password-trial.ts'
 
 /** PAM prompts for a password change or a second factor, which must not be answered with the password. */
 const notOurs =
@@ -18,9 +19,9 @@ export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) 
   const username = to.user
   const ways: AnyAuthMethod[] = [{ type: 'none', username }]
   const password = to.password === undefined ? undefined : readSecret(to.password)
-  if (password !== undefined) ways.push({ type: 'password', username, password })
   const key = privateKeyOf(name, to)
   if (key) ways.push({ type: 'publickey', username, key })
+  if (password !== undefined) ways.push({ type: 'password', username, password })
   if (to.agent) ways.push({ type: 'agent', username, agent: agentHere(name) })
   if (password !== undefined) {
     let first = true
@@ -39,6 +40,45 @@ export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) 
     })
   }
   return ways
+}
+
+/** Takes the next method that the node offers. A password that it has rejected is not sent by another method. */
+export function nextWayOf(
+  ways: AnyAuthMethod[],
+): (offered: string[] | null, partly: boolean | null) => AnyAuthMethod | false {
+  let left = ways
+  let last: AnyAuthMethod | undefined
+  return (offered, partly) => {
+    if (last?.type === 'password' && !partly) left = left.filter(({ type }) => type !== 'keyboard-interactive')
+    last = left.find(({ type }) => offered?.includes(type === 'agent' ? 'publickey' : type) ?? true)
+    left = left.filter(way => way !== last)
+    return last ?? false
+  }
+}
+
+/** What pam_nologin says while it rejects even the right password. */
+export const notReady = /System is (?:booting up|going down)/
+
+/** Logs in, unless the login's password has been rejected before. */
+export async function withPasswordTrial<T>(
+  { user, host, port, password }: SshAccess,
+  logIn: () => Promise<T>,
+  signal: AbortSignal,
+): Promise<T> {
+  if (password === undefined) return logIn()
+  using trial = await passwordTrial(
+    { account: `ssh ${user}`, place: `${host}:${port}`, password: readSecret(password) },
+    signal,
+  )
+  if (trial.refusal !== undefined) throw new AccessError('refused-login', trial.refusal)
+  try {
+    const login = await logIn()
+    trial.accepted()
+    return login
+  } catch (error) {
+    if (error instanceof AccessError && error.kind === 'refused-login') trial.rejected(error.message)
+    throw error
+  }
 }
 
 function agentHere(name: string): string {
@@ -67,7 +107,7 @@ export function whyRefused({ user, privateKey, agent, password }: SshAccess, tak
   if (keys.length === 0 && !takes('password', 'keyboard-interactive'))
     return `it takes no password, only ${taken.join(' or ')}: log in with a key`
   if (!password && !takes('publickey')) return `it takes no key, only ${taken.join(' or ')}: log in with a password`
-  if (privateKey?.startsWith('file:') && existsSync(`${privateKey.slice('file:'.length)}-cert.pub`))
+  if (privateKey?.startsWith('file:') && existsSync(`${fileOf(privateKey)}-cert.pub`))
     return `this login does not use the certificate beside the key. ${byOpenSsh}`
   const wrong = `wrong ${[...keys, password && 'password'].filter(Boolean).join(' and ')}`
   // This is OpenSSH's default, and its refusal looks the same as for a wrong password.

@@ -6,7 +6,7 @@ import type { SshAccess } from '../target.ts'
 import { openSshLogin } from './openssh/sessions.ts'
 import { unexpected } from './questions.ts'
 import { readSecret } from './secrets.ts'
-import { adviceOnName, tooManyKeys, waysIn, whyRefused } from './ssh-login.ts'
+import { adviceOnName, nextWayOf, notReady, tooManyKeys, waysIn, whyRefused, withPasswordTrial } from './ssh-login.ts'
 import { terminal, type Login, type Opened } from './ssh-session.ts'
 import type { Channel } from './transport.ts'
 
@@ -100,7 +100,9 @@ export class SshConnection {
   }
 
   #connect(): Promise<Login> {
-    const dialling = (this.#to.openSsh ? openSshLogin : builtInLogin)(this.name, this.#to, this.#closed.signal)
+    const { signal } = this.#closed
+    const logIn = this.#to.openSsh ? openSshLogin : builtInLogin
+    const dialling = withPasswordTrial(this.#to, () => logIn(this.name, this.#to, signal), signal)
     this.#client = dialling
     dialling.then(
       client => client.closed.then(() => this.#forget(dialling)),
@@ -137,11 +139,13 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     client.emit('error', unexpected(`${name}: the login`, question))
   }
   // Read the secrets before connecting, so that an unusable one gives its own error.
-  const attempts = waysIn(name, to, asks)
+  const nextWay = nextWayOf(waysIn(name, to, asks))
   const socket = await tcp(name, to, closed)
   let shown: string | undefined
   /** the authentication methods that the node offered */
   let taken: string[] = []
+  let banner = ''
+  client.on('banner', text => (banner += text))
   return new Promise((resolve, reject) => {
     const stop = () => failed(closed.reason as Error)
     closed.addEventListener('abort', stop, { once: true })
@@ -160,9 +164,9 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     client.connect({
       sock: socket,
       username: to.user,
-      authHandler: ((methods: string[] | null) => {
+      authHandler: ((methods: string[] | null, partly: boolean | null) => {
         taken = methods ?? taken
-        return attempts.shift() ?? false
+        return nextWay(methods, partly)
       }) as AuthHandlerMiddleware,
       algorithms: { serverHostKey: hostKeyAlgorithms(type) },
       hostVerifier: (offered: Buffer) => {
@@ -195,6 +199,7 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
       return new AccessError('changed-host-key', `${where} has no host key of the expected type ${type}`, {
         cause,
       })
+    if (notReady.test(banner)) return new AccessError('unreachable', `${where} is starting or shutting down`, { cause })
     if (cause.level === 'client-authentication')
       return new AccessError('refused-login', `${where} refuses the login: ${whyRefused(to, taken)}`, { cause })
     if (to.agent && /too many authentication failures/i.test(cause.message))

@@ -1,51 +1,79 @@
 // Answers sudo's password prompt before a command starts, so that the password is on no command line and never
 // reaches the command's own input.
 import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { AccessError } from '../access.ts'
 import type { SecretRef } from '../target.ts'
 import { readSecret } from './secrets.ts'
 import type { Channel, Transport } from './transport.ts'
+import { passwordTrial } from './password-trial.ts'
 
 const mark = randomBytes(4).toString('hex')
 const prompt = `haywire-password-${mark}`
 const ready = `haywire-is-root-${mark}`
 
-/** The options of sudo, and the line that the script which it runs must begin with. */
-export const askingSudo = { options: `-S -p ${prompt}`, firstLine: `echo ${ready} >&2; read -r _` }
+/** The options of sudo, whose prompt has its process id, and the line that the script which it runs must begin with. */
+export const askingSudo = { options: `-S -p $$-${prompt}`, firstLine: `echo ${ready} >&2; read -r _` }
 
 /** For commands that use `askingSudo`. A rejected password is not tried again, as that may lock the account. */
 export function answeringSudo(connection: Transport, password: SecretRef): Transport {
-  let rejected: AccessError | undefined
+  // A connection is named USER@NODE.
+  const account = `sudo ${connection.name.replace(/@[^@]*$/, '')}`
+  let isKnown = false
   return {
     name: connection.name,
     close: () => connection.close(),
     async channel(command, options) {
-      if (rejected) throw rejected
       const text = readSecret(password)
+      // Connect first, so that a node that is down does not keep the others waiting for their turn.
+      if (!isKnown) await run(connection, 'exit', options.signal)
+      using trial = await passwordTrial({ account, place: connection.name, password: text }, options.signal)
+      if (trial.refusal !== undefined) throw new AccessError('refused-login', trial.refusal)
       const channel = await connection.channel(command, options)
-      const outcome = await untilRoot(channel, text, options.signal)
-      if (outcome === 'root') return channel
+      const { outcome, waiting } = await untilRoot(channel, text, options.signal)
+      if (outcome === 'root') {
+        isKnown = true
+        trial.accepted()
+        return channel
+      }
+      const cannot = `${connection.name} cannot become root with sudo`
+      const rejection = `${cannot}: it rejects the password at ${password}`
+      if (outcome === 'rejected') trial.rejected(rejection)
+      // PAM counts the end of the input at a prompt as another failure.
+      if (waiting) await run(connection, `kill -9 ${waiting}`, options.signal).catch(() => undefined)
       channel.close()
       options.signal.throwIfAborted()
       if (outcome === 'broken') throw new AccessError('broken', `${connection.name}: the connection broke during sudo`)
-      const why = outcome === 'rejected' ? `it rejects the password at ${password}` : outcome.said
-      const refusal = new AccessError('refused-login', `${connection.name} cannot become root with sudo: ${why}`)
-      if (outcome === 'rejected') rejected = refusal
-      throw refusal
+      throw new AccessError('refused-login', outcome === 'rejected' ? rejection : `${cannot}: ${outcome.said}`)
     },
   }
 }
 
+async function run(connection: Transport, command: string, signal: AbortSignal): Promise<void> {
+  const channel = await connection.channel(command, { signal })
+  channel
+    .on('error', () => undefined)
+    .resume()
+    .end()
+    .stderr.resume()
+  await once(channel, 'close', { signal }).catch(() => channel.close())
+}
+
 type Outcome = 'root' | 'rejected' | 'broken' | { said: string }
 
-function untilRoot(channel: Channel, password: string, signal: AbortSignal): Promise<Outcome> {
+/** `waiting` is the process id of a sudo that asks again. */
+function untilRoot(
+  channel: Channel,
+  password: string,
+  signal: AbortSignal,
+): Promise<{ outcome: Outcome; waiting: string | undefined }> {
   return new Promise(resolve => {
     let said = ''
     let answered = false
-    const settle = (outcome: Outcome): void => {
+    const settle = (outcome: Outcome, waiting?: string): void => {
       channel.off('close', closed).stderr.off('data', read)
       signal.removeEventListener('abort', stop)
-      resolve(outcome)
+      resolve({ outcome, waiting })
     }
     const read = (more: Buffer): void => {
       said += String(more)
@@ -55,7 +83,7 @@ function untilRoot(channel: Channel, password: string, signal: AbortSignal): Pro
         return settle('root')
       }
       if (!said.includes(prompt)) return
-      if (answered) return settle('rejected')
+      if (answered) return settle('rejected', new RegExp(`(\\d+)-${prompt}`).exec(said)?.[1])
       said = ''
       answered = true
       channel.write(`${password}\n`)

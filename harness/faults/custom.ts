@@ -8,6 +8,8 @@ import type { Effect } from '../history/history.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { proofOf } from './on-node.ts'
+import { exporting, nodeLocale } from '../access/user-environment.ts'
+import { nodeEnvOf } from '../own-commands.ts'
 
 /** Each command runs as root on the node, in `sh -e`. */
 export interface FaultCommands {
@@ -65,11 +67,12 @@ export const customKind: FaultKind<CustomFault> = {
   },
 
   async inject(fault, node, context) {
+    const environment = await savedEnvironment(node, context)
     await applyWithRollback(
       node,
       {
-        apply: injectScript(fault, context.lease),
-        undo: undoScript(fault, context.lease),
+        apply: `${environment}\n${injectScript(fault, context.lease)}`,
+        undo: `${environment}\n${undoScript(fault, context.lease)}`,
         describeUndo: 'the node runs the undo command',
         applyMs: fault.timeoutMs,
       },
@@ -89,8 +92,9 @@ export const customKind: FaultKind<CustomFault> = {
     const on = { fault, node, context }
     // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
     const provable = fault.commands.proveUndone !== undefined
-    if (provable && !(await isArmed(on)) && (await observe('proveUndone', on)).satisfied) return
-    await succeed('undo', `${undoScript(fault, context.lease)} || exit\n${disarm(context.lease)}`, on)
+    if (provable && !(await isArmed(on)) && (await observe('proveUndone', on)).satisfied)
+      await succeed('undo', `rm -f ${environmentFile(context.lease)}`, on)
+    else await succeed('undo', `${undoScript(fault, context.lease)} || exit\n${disarm(context.lease)}`, on)
   },
 
   async proveHealed(fault, node, context) {
@@ -141,6 +145,18 @@ type ProofField = 'prove' | 'proveUndone'
 /** Holds the process group of an `inject` that is still running. */
 const injectingFile = (lease: string): string => `/run/haywire-${lease}.injecting`
 
+const environmentFile = (lease: string): string => `/run/haywire-${lease}.env`
+
+/** Returns the line that loads `onNodes.env`. The undo timer outlives the session, so it reads a file in memory. */
+async function savedEnvironment(node: string, { access, lease, signal }: FaultContext): Promise<string> {
+  const env = nodeEnvOf(access.target)
+  if (Object.keys(env).length === 0) return nodeLocale
+  const file = environmentFile(lease)
+  const { code, stderr } = await access.root(node).run(`umask 077; cat > ${file}`, { stdin: exporting(env), signal })
+  if (code !== 0) throw new Error(`${node}: \`onNodes.env\` cannot be saved for the undo: ${stderr.trim()}`)
+  return `. ${file} || exit`
+}
+
 /** As the user wrote it, if it needs no variables and another command can follow it on the same line. */
 const forPeople = (command: string, env: CustomFault['env']): string =>
   /[\n#]|[;&]\s*$|HAYWIRE_/.test(command) ? inShell(command, env) : command
@@ -188,7 +204,9 @@ async function succeed(field: string, script: string, on: OnNode): Promise<strin
 
 async function run(field: string, script: string, { fault, node, context }: OnNode): Promise<PollResult<string>> {
   const { access, signal } = context
-  const { code, stdout, stderr } = await access.root(node).run(script, { signal, timeoutMs: fault.timeoutMs })
+  const { code, stdout, stderr } = await access
+    .root(node)
+    .run(script, { signal, timeoutMs: fault.timeoutMs, userEnv: nodeEnvOf(access.target) })
   const printed = (stderr.trim() || stdout.trim()).slice(-500)
   const ended = code === null ? 'was killed' : `exited ${code}`
   return {

@@ -11,8 +11,9 @@ import type { RunContext } from '../run-context.ts'
 import type { Target } from '../target.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
 import { NodeClock } from './node-clock.ts'
-import { runFromStdin, scriptOnNode } from './on-node.ts'
+import { runFromStdin, scriptOnNode, withOptions } from './on-node.ts'
 import { rounded } from './samples.ts'
+import { nodeEnvOf } from '../own-commands.ts'
 
 /** A recorder that is never stopped exits after this time. No scenario lasts an hour. */
 const lifeS = 3600
@@ -107,13 +108,14 @@ export class FlightRecorders {
 
   async #startOn(node: string): Promise<Recorder> {
     const { script: path, options: own } = this.#record
-    const script = recorderScript(path)
-    const options = { ...own(this.#context.target), folder: this.#folder, lifeS }
+    const { target } = this.#context
+    const script = withOptions(recorderScript(path), { ...own(target), folder: this.#folder, lifeS })
     const { code, stdout, stderr } = await this.#access
       .root(node)
-      .run(runFromStdin(script, 'flight-recorder.py', options), {
+      .run(runFromStdin(script, 'flight-recorder.py', { folder: this.#folder }), {
+        ...(Object.hasOwn(target, 'onNodes') && { userEnv: nodeEnvOf(target) }),
         stdin: script,
-        timeoutMs: startLimitMs[this.#context.target.twin ? 'twin' : 'real'],
+        timeoutMs: startLimitMs[target.twin ? 'twin' : 'real'],
       })
     if (code !== 0)
       throw new Error(`the flight recorder could not be started on ${node}: ${stderr.trim() || `exit code ${code}`}`)

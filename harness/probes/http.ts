@@ -8,9 +8,13 @@ import { now } from '../time/clock.ts'
 import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
 import { routed, type Place } from './connect.ts'
 import { send, type Request, type Response } from './http-request.ts'
+import { passwordTrial } from '../access/password-trial.ts'
+import { limited } from '../time/deadline.ts'
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
+/** How long a request waits for another one, or for a page, that is trying the same password. */
+const turnLimitMs = 20_000
 
 /** Sends one request per tick, each on a new connection. */
 export function http(
@@ -72,7 +76,7 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
     const [path = http.path] = paths
     let request: Request = { host, port, http, path, method: methodOf(http), body: http.post }
     for (let redirects = 0; ; redirects += 1) {
-      const response = await sendOne(request)
+      const response = await unlessRejected(request, sendOne)
       if ('error' in response) return { error: response.error }
       const { status, body } = response
       if (paths.length > 1 && isElsewhere(http, status)) {
@@ -88,6 +92,24 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       request = next
     }
   }
+}
+
+/** Probes send many requests a second, so a wrong password would lock its account at once. */
+async function unlessRejected(request: Request, sendOne: (request: Request) => Promise<Response>): Promise<Response> {
+  const { host, port, path, http } = request
+  const basic = /^Basic (.+)/.exec(http.headers?.authorization ?? '')?.[1]
+  if (basic === undefined || http.serves?.includes(401)) return sendOne(request)
+  const [user, password = ''] = Buffer.from(basic, 'base64').toString().split(/:(.*)/s)
+  using limit = limited(turnLimitMs)
+  const credentials = { account: `web ${user}`, place: `${host}:${port}${path}`, password }
+  using trial = await passwordTrial(credentials, limit.signal).catch(() => undefined)
+  if (!trial) return { error: 'timeout' }
+  if (trial.refusal !== undefined) return { error: 'refused login' }
+  const response = await sendOne(request)
+  if ('error' in response) return response
+  if (response.status === 401) trial.rejected('http 401')
+  else trial.accepted()
+  return response
 }
 
 function methodOf({ method, post }: EndpointHttp): string {

@@ -22,3 +22,10 @@ while left:
 exec(compile(code, '${name}', 'exec'))`
   return `exec ${python} -c ${quote(reader)} ${quote(JSON.stringify(options))}`
 }
+
+/** The script with its options built in, for options that the node's process list must not show. */
+export function withOptions(script: string, options: object): string {
+  const encoded = Buffer.from(JSON.stringify(options)).toString('base64')
+  // Decoded as an argument would be, on Python 2 and 3.
+  return `import base64, os, sys; sys.argv[1] = getattr(os, 'fsdecode', str)(base64.b64decode('${encoded}'))\n${script}`
+}

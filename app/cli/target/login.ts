@@ -1,12 +1,12 @@
 // Turns a login method from a flag or a prompt into the SSH keys of a target file.
 import { existsSync, statSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { AccessError } from '../../../harness/access.ts'
 import { hasAnotherPassphrase, needsPassphrase, privateKeyOf } from '../../../harness/access/private-key.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { SecretRef, SshAccess } from '../../../harness/target.ts'
 import type { Answers } from './answers.ts'
+import { fileOf } from '../../../harness/access/secrets.ts'
 
 export type SshCredentials = Pick<SshAccess, 'password' | 'privateKey' | 'passphrase' | 'agent'>
 
@@ -47,7 +47,7 @@ export async function loginOf(
 function whyNoLogin(how: string): string | undefined {
   if (how === 'agent' || how === 'password' || /^(?:env|file):/.test(how)) return undefined
   const privateKey = placeOf(how)
-  const path = privateKey.slice('file:'.length)
+  const path = fileOf(privateKey)
   if (!existsSync(path) || statSync(path).isDirectory())
     return 'no such file. To use a password, answer "password"; you then type it at a hidden prompt'
   try {
@@ -60,5 +60,5 @@ function whyNoLogin(how: string): string | undefined {
 }
 
 function placeOf(path: string): `file:${string}` {
-  return `file:${resolve(path.replace(/^~(?=\/)/, homedir()))}`
+  return `file:${resolve(fileOf(path))}`
 }

@@ -6,7 +6,7 @@ import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { AccessError } from '../../access.ts'
 import type { OpenSshHost, SshAccess } from '../../target.ts'
-import { readSecret } from '../secrets.ts'
+import { fileOf, readSecret } from '../secrets.ts'
 import { hostArguments } from './host.ts'
 
 export type OpenSshLogin = OpenSshHost &
@@ -45,18 +45,8 @@ const supervisor = `folder=$1; shift; exec 3<&0
 { read -r _ <&3; rm -rf -- "$folder"; kill 0; } >/dev/null 2>&1 &
 exec ssh "$@" </dev/null 3<&-`
 
-/**
- * Gives the password only to a prompt that names the node, so never to a proxy, and never as a new password or a second
- * factor. Before OpenSSH 8.5 a keyboard-interactive prompt names no host, and is refused.
- */
-const askpass = `#!/bin/sh
-case $1 in
-  'Enter passphrase for key'*) printf '%s\\n' "$HAYWIRE_SSH_PASSPHRASE" ;;
-  "$HAYWIRE_SSH_LOGIN's password: " | "($HAYWIRE_SSH_LOGIN) "[Pp]assword*)
-    printf '%s\\n' "$HAYWIRE_SSH_PASSWORD" ;;
-  *) printf 'It asks: %s\\n' "$1" >&2; exit 1 ;;
-esac
-`
+/** A file of the package, because the temporary folder may be mounted `noexec`. */
+const askpass = join(import.meta.dirname, 'askpass.sh')
 
 const keptCharacters = 8192
 
@@ -65,7 +55,7 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
   const [destination, config, secrets] = [hostArguments(to), configOf(to), secretsOf(to)]
   const folder = mkdtempSync(join(tmpdir(), 'haywire-ssh-'))
   const file = (name: string, text: string): string => {
-    writeFileSync(join(folder, name), text, { mode: 0o700 })
+    writeFileSync(join(folder, name), text, { mode: 0o600 })
     return join(folder, name)
   }
   const options = [
@@ -84,14 +74,14 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
     '-F',
     file('config', config),
     ...options.flatMap(option => ['-o', option]),
-    ...(to.privateKey === undefined ? [] : ['-i', to.privateKey.replace(/^file:/, ''), '-o', 'IdentitiesOnly=yes']),
+    ...(to.privateKey === undefined ? [] : ['-i', fileOf(to.privateKey), '-o', 'IdentitiesOnly=yes']),
     ...optionsIn(folder),
     ...destination,
   ]
   // Its own session has no terminal to prompt at, and no Ctrl-C reaches it while Haywire heals.
   const child = spawn('sh', ['-c', supervisor, 'haywire-ssh', folder, ...words], {
     detached: true,
-    env: { ...process.env, ...secrets, SSH_ASKPASS: file('askpass', askpass), SSH_ASKPASS_REQUIRE: 'force' },
+    env: { ...process.env, ...secrets, HAYWIRE_SSH_FOLDER: folder, SSH_ASKPASS: askpass, SSH_ASKPASS_REQUIRE: 'force' },
   })
   let said = ''
   child.on('error', ({ message }) => (said = message))

@@ -2,6 +2,7 @@
 import { AccessError } from '../../access.ts'
 import { pinnedName, type OpenSshLogin } from './client.ts'
 import { sshIsMissing } from './host.ts'
+import { notReady } from '../ssh-login.ts'
 
 /** Lines that follow from any failure, or that only decorate one. */
 const noise = /^@|^kex_exchange_identification|UNKNOWN port 65535|^stdio forwarding failed|^Disconnected from/
@@ -37,7 +38,7 @@ export function loginFailure(name: string, to: OpenSshLogin, said: string): Acce
       `${where} allows fewer login attempts than the SSH agent has keys: ` +
         'set IdentityFile and `IdentitiesOnly yes` for it in your SSH configuration',
     )
-  if (/Permission denied \(/.test(said))
+  if (/Permission denied \(/.test(said) && !notReady.test(said))
     return new AccessError('refused-login', `${where}: ${words}${(to.password ?? to.passphrase) ? '' : cannotPrompt}`)
   return new AccessError('unreachable', `${where}: ${words || 'the connection was closed before the login'}`)
 }

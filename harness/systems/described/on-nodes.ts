@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../access.ts'
-import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { nodeOf, userShellOn } from '../../own-commands.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
@@ -108,9 +108,8 @@ async function explainedWord(
   const mark = randomUUID()
   const partsOf = (output: string): string[] => output.split(new RegExp(`${mark} (\\d+)`))
   const evidence = { name: 'status', text: (output: string) => sayWord(asked, partsOf(output)) }
-  const { code: exitCode, stdout } = await shellOn(access, name).run(
+  const { code: exitCode, stdout } = await userShellOn(access, name).run(
     [
-      introduced(node),
       // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
       `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS} || :)`,
       // A pipe, because the disk may be full. sed stops at the mark even if a background process keeps the pipe open.

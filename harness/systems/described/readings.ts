@@ -1,6 +1,6 @@
 // The user's own commands as readings: they must also answer on the surviving nodes while another node is lost.
 import { quote } from '../../access.ts'
-import { introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
 import type { ReadingResult, Reader, Reading } from '../reading.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
@@ -32,16 +32,12 @@ const noAnswer: Record<number, string> = {
 }
 
 /** Any other exit code is an answer. */
-async function run(
-  command: string,
-  node: string,
-  { target, access, signal }: Reader<DescribedTarget>,
-): Promise<ReadingResult> {
+async function run(command: string, node: string, { access, signal }: Reader<DescribedTarget>): Promise<ReadingResult> {
   const limited = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
-  const { code } = await shellOn(access, node).run(
-    `${introduced(nodeOf(target, node))}\n${limited} </dev/null >/dev/null 2>&1`,
-    { signal, timeoutMs: (limitS + 2) * 1000 },
-  )
+  const { code } = await userShellOn(access, node).run(`${limited} </dev/null >/dev/null 2>&1`, {
+    signal,
+    timeoutMs: (limitS + 2) * 1000,
+  })
   const why = noAnswer[code ?? 0]
   if (why !== undefined) throw new Error(why)
   return { told: `exit code ${code}` }

@@ -11,7 +11,7 @@ import {
   type Writer,
 } from '../../workload/workload.ts'
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
-import { clientVariables, introduced, nodeOf, shellOn } from '../../own-commands.ts'
+import { clientVariables, userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
@@ -204,9 +204,8 @@ export async function recordsOn(
   command: string,
   { access, prefix, signal }: { access: Access; prefix: string; signal: AbortSignal },
 ): Promise<StoredRecord[]> {
-  const script = `${introduced(nodeOf(access.target, node))}
-HAYWIRE_PREFIX=${quote(prefix)} sh -c ${quote(command)} </dev/null`
-  const { code, stdout, stderr } = await shellOn(access, node).run(script, {
+  const script = `HAYWIRE_PREFIX=${quote(prefix)} sh -c ${quote(command)} </dev/null`
+  const { code, stdout, stderr } = await userShellOn(access, node).run(script, {
     signal,
     evidence: { name: 'records' },
     timeoutMs: readMs,

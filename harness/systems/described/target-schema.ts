@@ -4,11 +4,12 @@ import { folder } from '../../access/power/own-command.ts'
 import { absolutePath, name, nodes, targetSchema } from '../target-schema.ts'
 import { containerKeys, requireComposeForServices } from './container-schema.ts'
 import { jumpHostOf } from './endpoint-route.ts'
-import { endpointsSchema } from './endpoint-schema.ts'
+import { endpointsSchema, maybeSecret } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
 import { command, listed, pattern } from './field-schemas.ts'
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
+import { secretVariable } from '../../access/secrets-in-text.ts'
 
 const services = z
   .array(
@@ -32,6 +33,15 @@ const nodeKeys = {
   role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
   site: name.optional(),
 }
+
+const env = z.record(z.string(), maybeSecret).superRefine((variables, context) => {
+  for (const [name, value] of Object.entries(variables)) {
+    const wrong = (message: string): void => context.addIssue({ code: 'custom', path: [name], message })
+    if (!/^(?!HAYWIRE_)[a-z_]\w*$/i.test(name)) wrong('must be the name of a variable, and not begin with HAYWIRE_')
+    else if (typeof value === 'string' && secretVariable.test(name))
+      wrong('is a secret: refer to it as env:NAME or file:/path')
+  }
+})
 
 const logs = z.strictObject({
   units: z.array(z.string().min(1)).default([]),
@@ -69,6 +79,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     doors: endpointsSchema,
     onNodes: z
       .strictObject({
+        env: env.optional(),
         holds: command.optional(),
         whole: command.optional(),
         stop: command.optional(),

@@ -1,4 +1,5 @@
 // The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
+import type { NodeEnv } from '../../own-commands.ts'
 import type { Target } from '../../target.ts'
 import type { DescribedEndpoint, NetworkEndpoint } from './endpoint.ts'
 import type { InspectionKeys } from './inspections/keys.ts'
@@ -21,6 +22,8 @@ interface BasicKeys extends Target {
   doors: Record<string, DescribedEndpoint>
   /** commands that run on each node, as root if possible, with the node's HAYWIRE_NODE and HAYWIRE_ADDRESS */
   onNodes: {
+    /** variables for every command of the user's that runs on a node */
+    env?: NodeEnv
     /** `isPrimary`: exits 0 on the primary */
     holds?: string
     /** `healthCheck`: exits 0 if the node and the cluster are healthy */

@@ -17,6 +17,7 @@ import { bracketed } from '../../text/ip-address.ts'
 import { webAddress, type ExpresswayTarget } from './target.ts'
 import { clusterDigest } from './wire.ts'
 import { anyOf, labelled, peerLabels, wordingFor, type ExpresswayWording } from './words.ts'
+import { productTrial } from '../../access/password-trial.ts'
 
 interface Clustering {
   /** each peer's state by address: `This system`, `Active as expc01 (Resolved …)`, `Failed` */
@@ -400,6 +401,8 @@ export class PeerPages {
 
   /** Has a longer timeout than other pages, because an abandoned login uses up one of the peer's few sessions. */
   async #logIn(page: Page, signal: AbortSignal): Promise<void> {
+    using trial = await productTrial(this.#target, { ...this.#target.web, at: 'GUI', place: this.url }, signal)
+    if (trial.refusal !== undefined) throw new Error(trial.refusal)
     const reader = new PageReader(page, { within: loginWithin })
     const { username, password, login } = this.#words
     const wordsOf = (seen: Seen): string[] =>
@@ -419,7 +422,11 @@ export class PeerPages {
       signal,
     )
     this.#entering = false
-    if (refusal !== '') throw new Error(`the web UI refused the login of ${this.#target.web.username}: ${refusal}`)
+    if (refusal === '') return trial.accepted()
+    const failure = `the web UI refused the login of ${this.#target.web.username}: ${refusal}`
+    // A peer whose sessions are all in use refuses the right password too.
+    if (!/session/i.test(refusal)) trial.rejected(failure)
+    throw new Error(failure)
   }
 
   #isIn(seen: Seen): boolean {

@@ -9,6 +9,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { note } from '../../steps/notes.ts'
 import { limited } from '../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from './target.ts'
+import { productTrial } from '../../access/password-trial.ts'
 
 /** A response takes about 10 ms, and up to a second just after another peer has failed. In ms. */
 const answerLimitMs = 5000
@@ -53,14 +54,21 @@ async function getAsAdministrator(
   signal: AbortSignal,
 ): Promise<string> {
   const { username, password, ca } = target.web
+  using trial = await productTrial(target, { at: 'API', place: nameOf(node), username, password }, signal)
+  if (trial.refusal !== undefined) throw new Error(trial.refusal)
   const { status, text } = await ask(path, node, target, signal, {
     auth: `${username}:${readSecret(password)}`,
     secureContext: tlsContext({ ca: ca && readSecret(ca) }),
   })
   const title = `${decodeURIComponent(path)} of ${nameOf(node)}`
   note(title, { title, text: () => asEvidence(text) })
-  if (status === 200) return text
-  throw new Error(`${nameOf(node)} answered ${status} to ${path}: ${text.slice(0, 200)}`)
+  if (status === 200) {
+    trial.accepted()
+    return text
+  }
+  const failure = `${nameOf(node)} answered ${status} to ${path}: ${text.slice(0, 200)}`
+  if (status === 401) trial.rejected(failure)
+  throw new Error(failure)
 }
 
 /**

@@ -13,6 +13,7 @@ import { highAvailability, readHaPage, type HaPage } from './pages/high-availabi
 import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
 import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from './words.ts'
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
+import { productTrial, type PasswordTrial } from '../../access/password-trial.ts'
 
 /** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
@@ -275,8 +276,10 @@ export class SsmGui {
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
     if (this.#refused !== undefined) throw new NoPage(this.#refused)
-    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
     const { gui } = this.#target
+    using trial = await productTrial(this.#target, { ...gui, at: 'GUI', place: gui.url }, signal)
+    if (trial.refusal !== undefined) throw new NoPage(trial.refusal)
+    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
     await reader.fill(this.#label('username'), gui.username, limit.signal)
     await reader.fill(this.#label('password'), readSecret(gui.password), limit.signal)
     await reader.send(this.#label('logIn'), limit.signal, { answeredWithin: logInWithin })
@@ -289,7 +292,7 @@ export class SsmGui {
         seen => (isWorkspace(seen, this.#words) ? '' : complaintIn(seen) || undefined),
         limit.signal,
       )
-      if (complaint !== '') this.#refuse(complaint)
+      if (complaint !== '') this.#refuse(complaint, trial)
     } catch (error) {
       // On a busy host, either timeout may fire first.
       const isLate = error instanceof NotObserved || limit.expired
@@ -298,9 +301,10 @@ export class SsmGui {
       if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
       // A server that failed at that moment leaves the same page, so blame the password only the second time.
       this.#unexplained += 1
-      if (this.#unexplained > 1) this.#refuse('it asks for the password again')
+      if (this.#unexplained > 1) this.#refuse('it asks for the password again', trial)
       throw error
     }
+    trial.accepted()
     this.#unexplained = 0
     this.#isIn = true
     this.#browser.farewells.add(this.#farewell)
@@ -319,8 +323,9 @@ export class SsmGui {
     return anyOf(this.#words[word])
   }
 
-  #refuse(why: string): never {
+  #refuse(why: string, trial: PasswordTrial): never {
     this.#refused = `the product refuses the login of ${this.#target.gui.username}: ${why}`
+    trial.rejected(this.#refused)
     throw new NoPage(this.#refused)
   }
 }

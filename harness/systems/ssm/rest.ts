@@ -15,6 +15,7 @@ import {
   type WebAnswer,
   type WebRequest,
 } from './web.ts'
+import { productTrial } from '../../access/password-trial.ts'
 
 /** Credentials created on the API Toolkit page. */
 export interface ApiClient {
@@ -116,9 +117,11 @@ export class SsmRest {
     return exchange(this.#place, { ...wanted, path: `${this.#prefix}${wanted.path}` }, timeouts, signal)
   }
 
-  #tokenOfUser(signal: AbortSignal | undefined): Promise<Token> {
+  async #tokenOfUser(signal: AbortSignal | undefined): Promise<Token> {
     const { gui, api } = this.#target
-    return this.#token(
+    using trial = await productTrial(this.#target, { ...gui, at: 'API', place: gui.url }, signal)
+    if (trial.refusal !== undefined) throw new LogInRefused(trial.refusal)
+    const token = await this.#token(
       {
         grant_type: 'password',
         username: gui.username,
@@ -126,7 +129,12 @@ export class SsmRest {
         ...(api?.client ? { client_id: readSecret(api.client.id), client_secret: readSecret(api.client.secret) } : {}),
       },
       signal,
-    )
+    ).catch((error: unknown) => {
+      if (error instanceof LogInRefused) trial.rejected(error.message)
+      throw error
+    })
+    trial.accepted()
+    return token
   }
 
   async #token(form: Record<string, string>, signal: AbortSignal | undefined): Promise<Token> {

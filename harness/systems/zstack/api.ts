@@ -16,6 +16,7 @@ import type { LoginState } from '../../workload/held-login.ts'
 import { placeOf } from './endpoints.ts'
 import type { ZstackTarget } from './target.ts'
 import { words } from './words.ts'
+import { passwordTrial } from '../../access/password-trial.ts'
 
 const prefix = words.apiPrefix.is
 const logInPath = '/accounts/login'
@@ -247,12 +248,19 @@ export class ZstackApi implements AsyncDisposable {
     const login = JSON.stringify([api, username, password])
     const refused = refusals.get(login)
     if (refused) throw refused
+    using trial = await passwordTrial({ account: `API ${username}`, place: api, password }, signal)
+    if (trial.refusal !== undefined) throw new ApiError(trial.refusal, loginRefused)
     const outcome = await exchangeHttp(this.#place, logInWith(username, password), timeouts, signal)
     try {
-      return (answerOf(logInPath, outcome) as { inventory: { uuid: string } }).inventory.uuid
+      const { uuid } = (answerOf(logInPath, outcome) as { inventory: { uuid: string } }).inventory
+      trial.accepted()
+      return uuid
     } catch (error) {
       // Never resend a wrong password: the platform would demand a verification code and lock users out.
-      if (isWrongLogIn(error)) refusals.set(login, error)
+      if (isWrongLogIn(error)) {
+        refusals.set(login, error)
+        trial.rejected(error.message)
+      }
       throw error
     }
   }

@@ -11,6 +11,7 @@ import { hostsPage, leadsTo, open } from './menu.ts'
 import { statesIn, statusesIn, wordIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from './target.ts'
 import { anyOf, wordingFor, type ZstackWording } from './words.ts'
+import { productTrial } from '../../access/password-trial.ts'
 
 /**
  * Logins are rate-limited, because each uses one of the account's 500 sessions for two hours, and a web UI may demand
@@ -107,6 +108,7 @@ export class ZstackGui {
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
     if (this.#refused !== undefined) throw new NoPage(this.#refused)
+    await this.#requireRightPassword(signal)
     if (!mayLogIn())
       throw new NoPage("the web UI demands a login on every visit, which would use up the account's sessions")
     const { managementVm } = this.#target
@@ -133,6 +135,17 @@ export class ZstackGui {
     await api.close()
     if (isWrong) this.#refused = refused
     throw new NoPage(refused)
+  }
+
+  /** Only the API says whether the password is the reason for a refusal, so it gets an unproven one first. */
+  async #requireRightPassword(signal: AbortSignal): Promise<void> {
+    const { managementVm } = this.#target
+    using trial = await productTrial(this.#target, { ...managementVm, at: 'GUI', place: managementVm.ui }, signal)
+    if (!trial.isFirst) return
+    await using api = new ZstackApi(this.#target)
+    await api.logIn(brisk, signal).then(trial.accepted, (error: unknown) => {
+      if (isWrongLogIn(error)) throw new NoPage(`the platform refuses the login: ${error.message}`)
+    })
   }
 
   #inside(reader: PageReader, signal: AbortSignal): Promise<'hosts' | 'menu'> {

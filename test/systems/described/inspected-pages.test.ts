@@ -17,13 +17,17 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   const browser = new KeptBrowser()
   const json = JSON.stringify({ id: 'n1', seats: 50 }, undefined, 2)
   let logins = 0
-  const server = createServer(({ url = '', headers }, response) => {
+  let rejections = 0
+  const server = createServer(({ url = '', method, headers }, response) => {
     const html = (body: string): void => void response.setHeader('content-type', 'text/html').end(body)
     if (url === '/basic')
       return headers.authorization === `Basic ${btoa('admin:sesame')}`
         ? html('<p>Welcome')
         : void response.writeHead(401, { 'www-authenticate': 'Basic' }).end('no')
     if (url.startsWith('/show/')) return html(`<table width=300><td>${decodeURIComponent(url.slice(6))}</table>`)
+    if (method === 'POST') return html(`<h1>Login failed (${(rejections += 1)})`)
+    if (url.startsWith('/rejects/'))
+      return html('<form method=post><label>Password <input type=password></label><button>Go</button></form>')
     if (url === '/json') return void response.setHeader('content-type', 'application/json').end(json)
     if (url === '/down') return void response.writeHead(503, { 'content-type': 'text/html' }).end('<p>No quorum')
     if (url === '/login?word=sesame') {
@@ -97,13 +101,35 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     expect((await session.read({}, untilEnd())).text).toBe('WELCOME')
   })
 
-  test('a login is given up after two rejections', async () => {
+  test('a login is given up after one rejection', async () => {
     const session = sessionAt('/basic', { login: { user: 'nobody', password } })
     const read = async (): Promise<string | undefined> => (await session.read({}, untilEnd())).failure
-    expect([await read(), await read(), await read()]).toEqual([
+    expect([await read(), await read()]).toEqual([
       'did not load (http 401)',
-      'did not load (http 401)',
-      'rejected the login 2 times, so it is not tried again',
+      'is not read, because its login was rejected (http 401)',
     ])
+  })
+
+  test.each([{ expect: ['Nodes'] }, {}])(
+    'all sessions share one try, also if the error page has no form: %j',
+    async keys => {
+      rejections = 0
+      const source = { ...keys, loginSteps: [{ fill: 'Password', with: { secret: password } }, { click: 'Go' }] }
+      const outputs = await Promise.all(
+        [1, 2, 3].map(node => sessionAt(`/rejects/${node}`, source).read({}, untilEnd())),
+      )
+      expect(outputs.map(({ failure }) => failure?.replace(/ \(.*/, ''))).toEqual([
+        'rejected the login',
+        'is not read, because its login was rejected',
+        'is not read, because its login was rejected',
+      ])
+      expect(rejections).toBe(1)
+    },
+  )
+
+  test('a page that lacks the expected text has not rejected the login', async () => {
+    const loginSteps = [{ fill: 'Password', with: { secret: password }, enter: true }]
+    const { text, failure } = await sessionAt('/', { loginSteps, expect: ['Healthy'] }).read({}, untilEnd())
+    expect({ text, failure }).toEqual({ text: 'Nodes', failure: undefined })
   })
 })

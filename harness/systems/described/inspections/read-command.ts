@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { quote, type Access } from '../../../access.ts'
 import { runHere } from '../../../host/commands.ts'
-import { shellOn } from '../../../own-commands.ts'
+import { userShellOn } from '../../../own-commands.ts'
 import type { DescribedTarget } from '../target.ts'
 import type { Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
@@ -18,7 +18,7 @@ export async function readOnNode(
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
-  const { stdout, stderr } = await shellOn(access, place.node?.name ?? '').run(
+  const { stdout, stderr } = await userShellOn(access, place.node?.name ?? '').run(
     `export ${variables.join(' ')}
 limit=$(command -v timeout >/dev/null && echo timeout ${readLimitS})
 { { $limit sh -c ${quote(command)} </dev/null 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |

@@ -16,6 +16,7 @@ import type { PageStep, Source } from './keys.ts'
 import { readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
+import { noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
@@ -23,8 +24,10 @@ type PageFunction = (page: Page, about: { node?: string; primary?: string }) => 
 const stepLimitS = 8
 /** A page that keeps a request open is read after this time. */
 const idleLimitMs = 3000
-/** A product may lock an account after a few wrong passwords. */
-const mostRejectedLogins = 2
+/** A login that was cut short may have been rejected, and a product may lock an account after a few of those. */
+const mostUnansweredLogins = 2
+/** For a source without `expect`: the words of a page that rejects a login. */
+const complaint = /\b(?:failed|invalid|incorrect|wrong|denied|unauthori[sz]ed)\b/i
 
 /** One tab that keeps its login from one read to the next. */
 export class PageSession {
@@ -32,8 +35,7 @@ export class PageSession {
   readonly #source: Source
   readonly #url: string
   readonly #folder: string
-  #hasLoggedIn = false
-  #rejectedLogins = 0
+  #sentLogins = 0
 
   /** `folder` is where a relative `module` is. */
   constructor(source: Source, browser: KeptBrowser, { url, folder }: { url: string; folder: string }) {
@@ -50,13 +52,24 @@ export class PageSession {
   }
 
   async read(place: Place, signal: AbortSignal): Promise<Output> {
-    if (!this.#hasLoggedIn && this.#rejectedLogins >= mostRejectedLogins)
-      return { text: '', failure: `rejected the login ${mostRejectedLogins} times, so it is not tried again` }
+    using trial = await this.#trial(signal)
+    if (trial.refusal !== undefined)
+      return { text: '', failure: `is not read, because its login was rejected (${trial.refusal})` }
+    if (trial.isFirst && this.#sentLogins >= mostUnansweredLogins)
+      return { text: '', failure: `gave no answer to ${mostUnansweredLogins} logins, so it is not tried again` }
     try {
-      return await this.#tab.attempt(() => this.#read(place, signal), signal)
+      const sentBefore = this.#sentLogins
+      const output = await this.#tab.attempt(() => this.#read(place, signal), signal)
+      const hasSent = this.#sentLogins > sentBefore
+      if (trial.isFirst && hasSent && (await this.#wasRejected(output, place, signal))) {
+        trial.rejected(`at ${this.#url}`)
+        return { ...output, failure: 'rejected the login', timedOut: false }
+      }
+      if (hasSent || !this.#source.loginSteps) trial.accepted()
+      return output
     } catch (error) {
       if (!(error instanceof NoPage)) throw error
-      if (/^http 401$|AUTH_CREDENTIALS/.test(error.message)) this.#rejectedLogins += 1
+      if (/^http 401$|AUTH_CREDENTIALS/.test(error.message)) trial.rejected(error.message)
       return { text: '', failure: `did not load (${error.message})`, timedOut: error.message === 'timeout' }
     }
   }
@@ -64,6 +77,33 @@ export class PageSession {
   /** Closes the tab, which may refresh itself. Its cookies are kept for the next read. */
   close(): Promise<void> {
     return this.#tab.close()
+  }
+
+  async #trial(signal: AbortSignal): Promise<PasswordTrial> {
+    const { login, loginSteps = [] } = this.#source
+    const typed = [
+      ...(login ? [login.user, { secret: login.password }] : []),
+      ...loginSteps.flatMap(step => ('fill' in step ? step.with : [])),
+    ]
+    if (typed.length === 0) return noTrial
+    const user = typed.filter(value => typeof value === 'string').join(' ')
+    const password = typed.flatMap(value => (typeof value === 'string' ? [] : readSecret(value.secret))).join(' ')
+    return passwordTrial({ account: `web ${user}`, place: this.#url, password }, signal)
+  }
+
+  /** An error page may have no form. So if the page is not as expected, a new tab shows whether there is a session. */
+  async #wasRejected({ text, failure }: Output, place: Place, signal: AbortSignal): Promise<boolean> {
+    const isExpected =
+      this.#source.expect?.every(words => hasWords(text, filledIn(words, place))) ?? !complaint.test(text)
+    if (failure === undefined && isExpected) return false
+    const isOut = await this.#tab.attempt(async () => {
+      await using page = await (await this.#tab.page()).context().newPage()
+      await page.goto(this.#url, { signal, timeout: readLimitS * 1000 })
+      await idle(page)
+      return await this.#asksForLogin(new PageReader(page, { within: `${stepLimitS}s` }), signal)
+    }, signal)
+    if (!isOut) await this.#tab.keepCookies()
+    return isOut
   }
 
   async #read(place: Place, signal: AbortSignal): Promise<Output> {
@@ -83,7 +123,6 @@ export class PageSession {
       const isDenied = error instanceof NoPage && /^http 40[13]$/.test(error.message)
       if (!isDenied || !(await this.#asksForLogin(reader, signal))) throw error
     })
-    if (this.#source.login && !this.#source.loginSteps) this.#hasLoggedIn = true
     const { returned, failure, timedOut } = await (async () => {
       if (await this.#logIn(reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
       for (const step of this.#source.steps ?? []) await take(step, reader, place, signal)
@@ -111,23 +150,16 @@ export class PageSession {
   async #logIn(reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
     const { loginSteps = [] } = this.#source
     const lastField = loginSteps.findLast(step => 'fill' in step)
-    if (!lastField) return false
-    if (!(await this.#asksForLogin(reader, signal))) {
-      // A login that seemed rejected was only slow.
-      if (this.#rejectedLogins > 0 && !this.#hasLoggedIn) await this.#keepLogin()
-      return false
+    const sending = sendingStepOf(loginSteps)
+    if (!lastField || !(await this.#asksForLogin(reader, signal))) return false
+    for (const step of loginSteps) {
+      await take(step, reader, place, signal)
+      // Counted at once, because a later step, such as a `waitFor`, fails after a rejection.
+      if (step === sending) this.#sentLogins += 1
     }
-    for (const step of loginSteps) await take(step, reader, place, signal)
-    // Counted first, because the wait may be aborted.
-    this.#rejectedLogins += 1
     await reader.until('the login form is gone', seen => (isPossible(lastField, seen) ? undefined : true), signal)
-    await this.#keepLogin()
-    return true
-  }
-
-  async #keepLogin(): Promise<void> {
-    this.#hasLoggedIn = true
     await this.#tab.keepCookies()
+    return true
   }
 
   async #asksForLogin(reader: PageReader, signal: AbortSignal): Promise<boolean> {
@@ -157,6 +189,12 @@ async function take(step: PageStep, reader: PageReader, place: Place, signal: Ab
     const words = at(step.waitFor)
     await reader.until(`the text ${words}`, seen => hasWords(textOf(seen), words) || undefined, signal)
   }
+}
+
+/** The step that sends the login form: the last field, or the first click after it. */
+function sendingStepOf(steps: PageStep[]): PageStep | undefined {
+  const rest = steps.slice(steps.findLastIndex(step => 'fill' in step))
+  return rest.find(step => 'click' in step || ('fill' in step && step.enter)) ?? rest[0]
 }
 
 function isPossible(step: PageStep, seen: Seen): boolean {

@@ -72,8 +72,10 @@ export function shownPrimaryProbes(target: DescribedTarget): SlowProbe<Described
               .read(`checks.${name}`, check, place, limit.signal)
               .catch((error: unknown) => ({ text: '', errors: '', failure: shortly(error) }))
             if (failure !== undefined) return { check: name, failure: sources.redacted(failure) }
-            const named = primaryIn(sources.redacted(`${text}\n${errors ?? ''}`), check.primary ?? '', target.nodes)
-            return { check: name, primary: named ?? null }
+            const named = primaryIn(`${text}\n${errors ?? ''}`, check.primary ?? '', target.nodes)
+            // A password may be a part of a node's name.
+            if (target.nodes.some(node => node.name === named)) return { check: name, primary: named ?? null }
+            return { check: name, primary: named === undefined ? null : sources.redacted(named) }
           }
           sampleEvery(check.page === undefined ? periodMs.other : periodMs.page, who, sample, sampling)
         },

@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
-import { introduced, nodeOf, shellOn } from '../../../own-commands.ts'
+import { userShellOn } from '../../../own-commands.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import type { DescribedTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
@@ -20,9 +20,8 @@ export async function upstreamOf(
 ): Promise<Upstream> {
   const { target } = access
   const run = (name: string, command: string) =>
-    shellOn(access, node).run(
-      `${introduced(nodeOf(target, node))}
-$(command -v timeout >/dev/null && echo timeout ${answerWithinS}) sh -c ${quote(command)} </dev/null`,
+    userShellOn(access, node).run(
+      `$(command -v timeout >/dev/null && echo timeout ${answerWithinS}) sh -c ${quote(command)} </dev/null`,
       { signal, evidence: { name }, timeoutMs: (answerWithinS + 2) * 1000 },
     )
   const { code, stdout, stderr } = await run('replicatesFrom', target.onNodes.replicatesFrom ?? '')

@@ -1,0 +1,36 @@
+// Keeps the secrets of every target that a command has read out of all that it prints.
+import { homedir } from 'node:os'
+import { passwordsIn } from '../harness/access/secrets-in-text.ts'
+import { allSecretsOf, textsIn } from '../harness/access/secrets.ts'
+import type { Target } from '../harness/target.ts'
+import { redactJson, redactor } from '../reports/redact.ts'
+
+/** Anything shorter is a part of ordinary words and numbers. */
+const shortestSecret = 6
+
+const hidden = new Set<string>()
+let redact = redactor([])
+
+/** A password that is also a name stays, because people and scripts need the printed paths and undo commands. */
+export function hideSecretsOf(target: Target): void {
+  const texts = textsIn(target)
+  const written = texts.flatMap(passwordsIn)
+  const names = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv].join(
+    '\n',
+  )
+  for (const secret of allSecretsOf(target))
+    if (secret.length >= shortestSecret && !names.includes(secret)) hidden.add(secret)
+  redact = redactor([...hidden])
+}
+
+/** From now on, the stream redacts each text that is written to it. */
+export function redactWrites(stream: NodeJS.WriteStream): void {
+  const write = stream.write.bind(stream) as (...given: unknown[]) => boolean
+  stream.write = (text: unknown, ...rest: unknown[]): boolean =>
+    write(typeof text === 'string' ? withoutHidden(text) : text, ...rest)
+}
+
+function withoutHidden(text: string): string {
+  const replaced = redact(text)
+  return replaced !== text && /^[[{]\s*["{]/.test(text) ? redactJson(text, redact) : replaced
+}
