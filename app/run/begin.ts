@@ -42,6 +42,7 @@ export function beginRun(
       name,
       system,
       twin,
+      ...(target.simulator && { simulator: true }),
       ...systemOf(target).noted(target),
       client: client !== undefined,
       lacks: lackedBy(target),

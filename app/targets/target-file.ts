@@ -72,7 +72,14 @@ export function readTargetContent(content: unknown): ParseResult<Target> {
 }
 
 /** Omits what each run detects on the nodes: the file has no keys for that. */
-export function targetFileText({ python: _p, quotas: _q, ownMemory: _o, netem: _n, ...target }: Target): string {
+export function targetFileText({
+  python: _p,
+  quotas: _q,
+  ownMemory: _o,
+  netem: _n,
+  basicNft: _b,
+  ...target
+}: Target): string {
   const yaml = stringify(withCurrentNames(target, targetAliases), { lineWidth: 0 })
   return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
 }

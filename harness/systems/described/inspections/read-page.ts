@@ -26,8 +26,9 @@ const stepLimitS = 8
 const idleLimitMs = 3000
 /** A login that was cut short may have been rejected, and a product may lock an account after a few of those. */
 const mostUnansweredLogins = 2
-/** For a source without `expect`: the words of a page that rejects a login. */
-const complaint = /\b(?:failed|invalid|incorrect|wrong|denied|unauthori[sz]ed)\b/i
+/** The usual words of a page that rejects a login. */
+const complaint =
+  /(?:log ?[io]n|sign.?in|authentication) failed|(?:invalid|incorrect|wrong) (?:user|password|credential|login)|access denied/i
 
 /** One tab that keeps its login from one read to the next. */
 export class PageSession {
@@ -93,9 +94,8 @@ export class PageSession {
 
   /** An error page may have no form. So if the page is not as expected, a new tab shows whether there is a session. */
   async #wasRejected({ text, failure }: Output, place: Place, signal: AbortSignal): Promise<boolean> {
-    const isExpected =
-      this.#source.expect?.every(words => hasWords(text, filledIn(words, place))) ?? !complaint.test(text)
-    if (failure === undefined && isExpected) return false
+    const isExpected = this.#source.expect?.every(words => hasWords(text, filledIn(words, place))) ?? true
+    if (failure === undefined && isExpected && !complaint.test(text)) return false
     const isOut = await this.#tab.attempt(async () => {
       await using page = await (await this.#tab.page()).context().newPage()
       await page.goto(this.#url, { signal, timeout: readLimitS * 1000 })
