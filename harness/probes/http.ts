@@ -56,10 +56,14 @@ export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number)
 export async function responseAt(place: Place, request: EndpointHttp, limitMs: number): Promise<Response> {
   if (place.via) await jumpHostAt(place.via).ready()
   const way = { agent: agentFor(place, request, { keepAlive: false }), limitMs, keep: false }
-  let last: Response = { error: 'no response' }
+  let last: Response | undefined
   // With an expected text and a pattern, the body is read to its end.
-  await asking(place, { ...request, expect: '', server: { pattern: '' } }, async one => (last = await send(one, way)))()
-  return last
+  const answer = await asking(
+    place,
+    { ...request, expect: '', server: { pattern: '' } },
+    async one => (last = await send(one, way)),
+  )()
+  return answer && 'error' in answer ? answer : (last ?? { error: 'no response' })
 }
 
 /** No TLS session is resumed, so every new connection verifies the certificate. */

@@ -1,6 +1,6 @@
 // Evidence hides secrets, which are recognized by their form or by the text before them.
 import { expect, test } from 'vitest'
-import { asEvidence, isSecret, withoutSecrets } from '../../harness/access/secrets-in-text.ts'
+import { asEvidence, isSecret, passwordsIn, withoutSecrets } from '../../harness/access/secrets-in-text.ts'
 
 test.each([
   'q3J0bGVzLXdlYi1hcHAtdG9rZW4tMTIzNDU2Nzg5MA',
@@ -31,6 +31,14 @@ test.each([
   ['<nvpair name="passwd" value="hunter2"/>', '<nvpair name="passwd" value=…/>'],
   ["/suite install -p 'hunter 2' -c /tmp/x", '/suite install -p … -c /tmp/x'],
   ['license smart register idtoken NmQ3', 'license smart register idtoken …'],
+  ['requirepass hunter2\nmasterauth "hunter 2"', 'requirepass …\nmasterauth …'],
+  ['requirepass\nhunter2', 'requirepass\n…'],
+  ['sentinel auth-pass main hunter2', 'sentinel auth-pass main …'],
+  ['  auth_pass hunter2', '  auth_pass …'],
+  ['wsrep_sst_auth = sst:hunter2', 'wsrep_sst_auth = …'],
+  ['default_pass = hunter2', 'default_pass = …'],
+  ['shared-secret "hunter2";', 'shared-secret …;'],
+  ['redis://:hunter2@host', 'redis://:…@host'],
   ['PGPASSWORD=hunter2 psql', 'PGPASSWORD=… psql'],
   ['curl https://admin:hunter2@host/', 'curl https://admin:…@host/'],
   ['it made X2fKq9_vT-4mZp1LrB7sNc0dYw8uHjE5aGiO6tRk', 'it made …'],
@@ -57,4 +65,16 @@ test('a long answer is kept without its middle, and hides a secret that is cut i
   expect(kept.length).toBeLessThan(40_000)
   expect(kept).not.toContain('hunter')
   expect(kept).toMatch(/\n… 88,\d{3} characters left out …\n/)
+})
+
+test.each([
+  ['redis-cli -h db -a hunter2 ping', ['hunter2']],
+  ["mysql -uroot -p'hunter 2' -e 'select 1'", ['hunter 2']],
+  ['test $(curl -su admin:hunter2) = ok', ['hunter2']],
+  ['psql "host=db password=hunter2"', ['hunter2']],
+  ['PGPASSWORD=postgres psql', ['PGPASSWORD=postgres']],
+  ['PGPASSWORD="$PW" psql --no-password db-host; redis-cli -a $PW | grep -a role:master', []],
+  ['mysql --port=3306; mkdir -p data-dir; etcdctl --key=client.key', []],
+])('the passwords in %s are %j', (command, passwords) => {
+  expect(passwordsIn(command)).toEqual(passwords)
 })

@@ -38,6 +38,18 @@ export function transportContract(open: () => Promise<TestMachine>): void {
     ])
   })
 
+  test("a user's command gets its variables as they are, on no command line, and not Haywire's locale", async () => {
+    await using machine = await open()
+    const userEnv = { GIVEN: ` it's "$(planted)" \\n é\n\n` }
+    const command = `printf '%s|%s|' "$GIVEN" "$LC_ALL"; cat; grep -c 'pl[a]nted' /proc/$$/cmdline`
+    const root = rootShell(machine.transport)
+    for (const shell of [root, plainShell(machine.transport)]) {
+      expect((await shell.run(command, { userEnv })).stdout).toBe(`${userEnv.GIVEN}||0\n`)
+      expect((await shell.run(command, { userEnv, stdin: 'input' })).stdout).toBe(`${userEnv.GIVEN}||input0\n`)
+    }
+    expect((await root.run(command)).stdout).toBe('|C|0\n')
+  })
+
   test('commands at the same time do not wait for each other', async () => {
     await using machine = await open()
     const shell = rootShell(machine.transport)

@@ -14,7 +14,9 @@ const password = 'env:HARDENED_SUDO_PASSWORD'
 const [node = ''] = nodes
 /** An sshd that takes the password by both methods, as many do. */
 const port = 2222
-const startSshd = `/usr/sbin/sshd -p ${port} -o PidFile=/run/passwords.pid -o UsePAM=yes -o PasswordAuthentication=yes \\
+// pam_loginuid fails in a container.
+const startSshd = `sed -i /pam_loginuid/d /etc/pam.d/sshd
+/usr/sbin/sshd -p ${port} -o PidFile=/run/passwords.pid -o UsePAM=yes -o PasswordAuthentication=yes \\
   -o KbdInteractiveAuthentication=yes && iptables -w -I INPUT -p tcp --dport ${port} -j ACCEPT`
 const stopSshd = `kill $(cat /run/passwords.pid); iptables -w -D INPUT -p tcp --dport ${port} -j ACCEPT`
 

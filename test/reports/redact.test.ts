@@ -72,6 +72,14 @@ test('a folder is redacted in place, JSON stays JSON, and binary files keep thei
   })
 })
 
+test('a password that is one of the words of a run leaves its keys and verdicts', () => {
+  const json = (word: string): string => `{\n "password": "a ${word}",\n "verdict": "pass"\n}\n{"cut":"${word}`
+  const path = join(temporaryFolder(), 'run.json')
+  writeFileSync(path, json('pass'))
+  redactFolder(dirname(path), ['pass'])
+  expect(readFileSync(path, 'utf8')).toBe(json('[redacted]'))
+})
+
 test('a secret is found across two pieces of a large file, and the other lines stay as they are', () => {
   const path = join(temporaryFolder(), 'history.jsonl')
   const lines = (secret: string): string =>

@@ -79,3 +79,8 @@ test.skipIf(missing)(`the file has the discovered addresses${missing ? ` (skippe
     { name: 'db-1', ssh: { host: 'node', user: 'admin' }, addresses: { public: '192.0.2.11' } },
   ])
 })
+
+test("a plugin's texts are read", async () => {
+  const [host] = await readInventory(inventoryOf({ 'db-1': { ansible_host: { __ansible_unsafe: '192.0.2.11' } } }))
+  expect(host?.ssh).toEqual({ host: '192.0.2.11' })
+})
