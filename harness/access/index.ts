@@ -1,22 +1,14 @@
 // Builds the `Access` to a target's cluster. Connections are opened on first use.
 import { createSocket } from 'node:dgram'
-import { connect, isIPv6 } from 'node:net'
-import {
-  AccessError,
-  type Access,
-  type Knock,
-  type Peripheral,
-  type NetworkCard,
-  type Power,
-  type Shell,
-} from '../access.ts'
+import { isIPv6 } from 'node:net'
+import { AccessError, type Access, type Peripheral, type NetworkCard, type Power, type Shell } from '../access.ts'
 import { note } from '../steps/notes.ts'
 import type { SshAccess, SshNode, Target } from '../target.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './login-shell.ts'
 import { notedShell } from './noted-shell.ts'
 import { isIndirect } from './openssh/host.ts'
-import { knockByProxy, knockFrom } from './openssh/knock.ts'
+import { knockAt } from './knock.ts'
 import { openPower } from './power/index.ts'
 import { completionsAtPrompt, plainShell, promptShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh.ts'
@@ -137,7 +129,7 @@ export function openAccess<T extends Target>(
       if (!isIndirect(owner?.ssh?.openSsh)) await sendPacket(address)
     },
     knock(name, { withinMs, signal, address }) {
-      return knockAt(node(name).ssh, address, { withinMs, signal })
+      return knockAt(node(name), address, { withinMs, signal })
     },
     close() {
       for (const kept of connections.values()) kept.close()
@@ -184,39 +176,5 @@ function sendPacket(address: string): Promise<void> {
     function failed(error: Error): void {
       socket.close(() => reject(error))
     }
-  })
-}
-
-/** Knocks by the way that the login takes. */
-function knockAt(
-  ssh: SshAccess,
-  address: string | undefined,
-  options: { withinMs: number; signal: AbortSignal },
-): Promise<Knock> {
-  const { hostName = ssh.host, jumpHost, proxied } = ssh.openSsh ?? {}
-  const host = address ?? hostName
-  if (jumpHost) return knockFrom(jumpHost, { host, port: ssh.port }, options)
-  // A ProxyCommand leads to one address only.
-  if (proxied) return address === undefined ? knockByProxy(ssh, options) : Promise.resolve('silent')
-  return knock(host, ssh.port, options.withinMs, options.signal)
-}
-
-function knock(host: string, port: number, withinMs: number, signal: AbortSignal): Promise<Knock> {
-  signal.throwIfAborted()
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host, port })
-    const settle = (done: () => void) => {
-      clearTimeout(limit)
-      signal.removeEventListener('abort', stop)
-      socket.destroy()
-      done()
-    }
-    const stop = () => settle(() => reject(signal.reason as Error))
-    const limit = setTimeout(() => settle(() => resolve('silent')), withinMs)
-    signal.addEventListener('abort', stop, { once: true })
-    socket.once('connect', () => settle(() => resolve('accepts')))
-    socket.once('error', (error: NodeJS.ErrnoException) =>
-      settle(() => resolve(['ECONNREFUSED', 'ECONNRESET'].includes(error.code ?? '') ? 'refuses' : 'silent')),
-    )
   })
 }

@@ -27,8 +27,9 @@ function run(to: SshAccess, command = 'echo in'): Promise<CommandResult> {
   return plainShell(connectionTo(to)).run(command)
 }
 
-function knockAt(ssh: SshAccess, withinMs = 20_000): Promise<string> {
-  const access = openAccess({ nodes: [{ name: 'node', ssh }] } as Target)
+function knockAt(ssh: SshAccess, withinMs = 20_000, address = ssh.openSsh?.hostName ?? ssh.host): Promise<string> {
+  const addresses: Record<string, string> = { public: address }
+  const access = openAccess({ nodes: [{ name: 'node', ssh, addresses }] } as Target)
   return access.knock('node', { withinMs, signal: untilEnd() })
 }
 

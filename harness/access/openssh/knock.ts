@@ -1,4 +1,5 @@
 // Finds out whether a node's SSH port answers, if this host cannot reach the node directly.
+import type { Duplex } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, type Knock } from '../../access.ts'
 import type { OpenSshHost, SshAccess } from '../../target.ts'
@@ -22,6 +23,8 @@ export async function knockFrom(
   via: OpenSshHost,
   place: { host: string; port: number },
   { withinMs, signal }: KnockOptions,
+  /** set if only a greeting shows that the node itself has answered */
+  greets?: (socket: Duplex) => Promise<boolean>,
 ): Promise<Knock> {
   const jumpHost = jumpHostAt(via)
   await jumpHost.ready()
@@ -35,9 +38,10 @@ export async function knockFrom(
   })
   try {
     const knock = await Promise.race([answer, pause<Knock>(withinMs, 'silent', { signal })])
-    if (knock === 'accepts') return knock
+    if (knock === 'accepts' && (!greets || (await greets(socket)))) return knock
     if (!(await jumpHost.isUpSince(began, detourMs)))
       throw new AccessError('unreachable', `${jumpHost.name} does not answer, so the state of ${place.host} is unknown`)
+    if (greets) return 'silent'
     // An answer that was on its way has arrived before the jump host's own.
     return await Promise.race([answer, Promise.resolve(knock)])
   } finally {
