@@ -22,6 +22,8 @@ export type RunEvent = {
     name: string
     system: string
     twin: boolean
+    /** whether the target file says that the product is only simulated */
+    simulator?: boolean
     vip?: string
     /** the endpoints, if the target file defines them */
     doors?: NotedEndpoint[]

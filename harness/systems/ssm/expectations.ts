@@ -24,7 +24,7 @@ import type { NetworkPage } from './pages/network.ts'
 import type { ExpectOptions } from '../expectations.ts'
 import { masterOf, normalPage, pcsdOf, slaveOf } from './shown.ts'
 import { query } from './sql.ts'
-import { mayMakeAccounts } from './target.ts'
+import { mayMakeAccounts, readsGui } from './target.ts'
 import { readSystemHealth, type SystemHealth } from './pages/system-health.ts'
 import { whoServes } from './who-serves.ts'
 import { anyOf, type SsmWord } from './words.ts'
@@ -411,7 +411,8 @@ export class Ssm {
       message('step.pages-in-row-at-vip', '{number} pages in a row load at the VIP', { number: wanted.length }),
       {
         check: 'gui-as-documented',
-        expected: `${windows.map(nameOf).join(', ')}: each time`,
+        needs: ['ha-page'],
+expected: `${windows.map(nameOf).join(', ')}: each time`,
         look: async signal => {
           const missing: string[] = []
           const read = ({ way, shows }: (typeof windows)[number]): Promise<true> =>
@@ -442,6 +443,7 @@ export class Ssm {
 
   /** Logs in with a separate session and out again. Returns the ended session's cookies. */
   async logInAndOut(): Promise<Cookies> {
+    if (!readsGui(this.cluster.target)) return []
     return this.story.step(message('step.person-logs-in-and-out', 'a user logs in and out'), () =>
       this.gui.logInAndOut(this.story.signal),
     )
@@ -451,7 +453,8 @@ export class Ssm {
   async expectLoggedOut(cookies: Cookies): Promise<void> {
     await this.story.expect(message('step.session-that-was-ended', 'a logged-out session is rejected'), {
       check: 'gui-as-documented',
-      expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only to the login page'),
+      needs: ['ha-page'],
+expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only to the login page'),
       look: async signal => {
         const asked = await this.gui.asksToLogIn(cookies, signal)
         return { value: asked, satisfied: asked, observed: asked ? 'the login page' : 'the workspace' }
@@ -462,7 +465,8 @@ export class Ssm {
   async expectNoStrangers(): Promise<void> {
     await this.story.expect(message('step.log-in-by-name-that-nobody', 'an unknown user cannot log in'), {
       check: 'gui-as-documented',
-      expected: 'the login page again',
+      needs: ['ha-page'],
+expected: 'the login page again',
       within: this.timeouts.view,
       look: async signal => {
         const isIn = await this.gui.letsStrangersIn(signal)
@@ -600,7 +604,8 @@ export class Ssm {
   async expectLogIn(wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(message('step.person-logs-in-at-vip', 'a user logs in at the VIP'), {
       check: 'gui-as-documented',
-      expected: message(
+      needs: ['ha-page'],
+expected: message(
         'reason.admin-workspace-with-its-tile-high',
         'the login page, then the admin workspace with the High Availability Status tile',
       ),

@@ -7,6 +7,7 @@ import { unsettledIn } from './parse/cluster-top.ts'
 import type { SsmConsole } from './console.ts'
 import type { SsmGui } from './gui.ts'
 import type { HaStatus } from './parse/ha-status.ts'
+import { readsGui } from './target.ts'
 import { serverAt } from './wire.ts'
 
 export async function health(
@@ -53,6 +54,8 @@ export async function health(
   // If this host cannot tell which server answered, the page below identifies it.
   if (!answer.serves || (answer.server ?? master.node.name) !== master.node.name)
     return unlike(undefined, `the VIP is not served by the master ${master.node}: ${answer.observed}`)
+  const roles = `${master.node} is active, ${standby} streams`
+  if (!readsGui(cluster.target)) return { value: master.node.name, satisfied: true, observed: roles }
   const page = await gui.haPage(signal)
   if (page.cluster !== 'Normal' || page.heartbeat !== 'Connected')
     return unlike(undefined, `the page shows ${page.cluster}, heartbeat ${page.heartbeat}: ${page.message}`)
@@ -61,7 +64,7 @@ export async function health(
   return {
     value: master.node.name,
     satisfied: true,
-    observed: `${master.node} is active, ${standby} streams, the page shows Normal`,
+    observed: `${roles}, the page shows Normal`,
   }
 }
 

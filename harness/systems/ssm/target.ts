@@ -72,6 +72,11 @@ export function simulatesLicensing(target: SsmTarget): boolean {
   return target.surroundings !== undefined && mayMakeAccounts(target)
 }
 
+/** False if the High Availability Status window is under `notChecked`, for example because this host has no browser. */
+export function readsGui({ unwatched }: Pick<SsmTarget, 'unwatched'>): boolean {
+  return unwatched?.['ha-page'] === undefined
+}
+
 /** The port of the GUI. */
 export function portOf({ gui }: Pick<SsmTarget, 'gui'>): number {
   return Number(new URL(gui.url).port || 443)

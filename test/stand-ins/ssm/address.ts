@@ -1,13 +1,15 @@
 // The virtual address: whoever is active has it on the public card, and tells the network so.
+// On loopback every address exists already, and belongs to the server that listens on it.
 import { networkInterfaces } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import { run } from './run.ts'
 import { settings } from './settings.ts'
 
 /** A card whose port is dead is up, but not running: Node leaves it out. */
-export const linkIsUp = (): boolean => 'public' in networkInterfaces()
+export const linkIsUp = (): boolean => settings.loopback !== undefined || 'public' in networkInterfaces()
 
 export async function takeAddress(): Promise<void> {
+  if (settings.loopback) return
   if (!hasAddress()) await run('ip', 'address', 'add', `${settings.vip}/24`, 'dev', 'public')
   if (settings.broken !== 'vip-stays') void announce()
 }

@@ -6,11 +6,12 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { dropAddress, linkIsUp, takeAddress } from './address.ts'
 import { choice } from './choices.ts'
 import type { Change, Database } from './database.ts'
+import { onDisk } from './disk.ts'
 import { lostAtTakeover } from './licensing.ts'
 import { log } from './log.ts'
 import { Receiver, Sender } from './replication.ts'
 import { certificate, firstRows } from './rows.ts'
-import { settings } from './settings.ts'
+import { ports, settings } from './settings.ts'
 
 // `alone` has no cluster, and `provisioned` waits for the first server to deploy one.
 export type State = 'alone' | 'provisioned' | 'stopped' | 'pending' | 'standby' | 'starting' | 'active' | 'stopping'
@@ -30,8 +31,8 @@ export interface Application {
   close(): Promise<void>
 }
 
-const deployed = '/var/lib/ssm/ha' // there while this server is part of a cluster
-const wasMaster = '/var/lib/pgsql/master.lock' // there as long as this server is the master, so after a loss of power, too
+const deployed = onDisk('/var/lib/ssm/ha') // there while this server is part of a cluster
+const wasMaster = onDisk('/var/lib/pgsql/master.lock') // there as long as this server is the master, so after a loss of power, too
 const rings = ['heartbeat', 'public'] as const
 
 export class Cluster {
@@ -58,7 +59,7 @@ export class Cluster {
         this.peer = JSON.parse(text.toString()) as Beat
         this.heard[ring] = Date.now()
       })
-      return socket.bind(5405, settings.me[ring])
+      return socket.bind(ports.cluster, settings.me[ring])
     }
     this.sockets = { heartbeat: listen('heartbeat'), public: listen('public') }
     setInterval(() => this.tick(), choice.beatMs)
@@ -118,7 +119,7 @@ export class Cluster {
   async deploy(): Promise<boolean> {
     if (!this.peerAnswers || this.peer?.state !== 'provisioned') return false
     await this.application.close()
-    this.database.write([await certificate(settings.vip)])
+    this.database.write([certificate(settings.vip)])
     this.state = 'stopped'
     writeFileSync(deployed, '')
     await this.start()
@@ -140,8 +141,8 @@ export class Cluster {
 
   private async serveAlone(): Promise<void> {
     this.state = 'alone'
-    if (this.database.rows('accounts').length === 0) this.database.write(await firstRows())
-    this.database.write([await certificate(settings.me.public)])
+    if (this.database.rows('accounts').length === 0) this.database.write(firstRows())
+    this.database.write([certificate(settings.me.public)])
     this.application.open()
     await delay(choice.applicationStartMs)
     this.application.start()
@@ -151,7 +152,7 @@ export class Cluster {
     const { timeline, lsn } = this.database
     const link = linkIsUp()
     const beat: Beat = { state: this.state, timeline, lsn, synced: this.sender?.synced ?? false, link }
-    for (const ring of rings) this.sockets[ring].send(JSON.stringify(beat), 5405, settings.peer[ring], () => {})
+    for (const ring of rings) this.sockets[ring].send(JSON.stringify(beat), ports.cluster, settings.peer[ring], () => {})
     if (this.state === 'provisioned' && this.peerIsMember) {
       writeFileSync(deployed, '')
       this.state = 'pending'
@@ -231,7 +232,7 @@ export class Cluster {
     writeFileSync(wasMaster, '')
     this.database.promote()
     const isFresh = this.database.rows('accounts').length === 0
-    this.database.write(isFresh ? await firstRows() : lostAtTakeover(this.database))
+    this.database.write(isFresh ? firstRows() : lostAtTakeover(this.database))
     this.sender = new Sender(this.database)
     await takeAddress()
     this.application.open()

@@ -4,11 +4,12 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { choice } from './choices.ts'
 import type { Cluster } from './cluster.ts'
 import { type Database, position } from './database.ts'
+import { onDisk } from './disk.ts'
 import { settings } from './settings.ts'
 import type { Terminal } from './terminal.ts'
 
-const keys = '/var/lib/ssm/ha-keys'
-const destroyed = '/var/lib/ssm/ha-destroyed'
+const keys = onDisk('/var/lib/ssm/ha-keys')
+const destroyed = onDisk('/var/lib/ssm/ha-destroyed')
 
 type Command = (terminal: Terminal) => Promise<void>
 

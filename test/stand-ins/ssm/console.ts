@@ -1,5 +1,4 @@
 // The SSH login of `admin`: a Linux shell that can do little, and the product's console behind `onprem-console`.
-import { hostname } from 'node:os'
 import ssh2 from 'ssh2'
 import { choice } from './choices.ts'
 import type { Cluster } from './cluster.ts'
@@ -7,7 +6,7 @@ import { haCommands, lastLogin } from './commands.ts'
 import type { Database } from './database.ts'
 import { hostKey } from './host-key.ts'
 import { log } from './log.ts'
-import { settings } from './settings.ts'
+import { ports, settings } from './settings.ts'
 import { Terminal } from './terminal.ts'
 
 export function openConsole(cluster: Cluster, database: Database): void {
@@ -38,13 +37,14 @@ export function openConsole(cluster: Cluster, database: Database): void {
       })
     })
   })
-  server.listen(22, '0.0.0.0', () => log('sshd', 'Server listening on 0.0.0.0 port 22.'))
+  const host = settings.loopback ? settings.me.public : '0.0.0.0'
+  server.listen(ports.ssh, host, () => log('sshd', `Server listening on ${host} port ${ports.ssh}.`))
 
   async function shell(terminal: Terminal): Promise<number> {
-    const titled = terminal.kind.startsWith('xterm') ? `\x1b]0;admin@${hostname()}:~\x07` : ''
+    const titled = terminal.kind.startsWith('xterm') ? `\x1b]0;admin@${settings.me.name}:~\x07` : ''
     let code = 0
     for (;;) {
-      const line = await terminal.ask(terminal.kind ? `${titled}[admin@${hostname()} ~]$ ` : '')
+      const line = await terminal.ask(terminal.kind ? `${titled}[admin@${settings.me.name} ~]$ ` : '')
       if (line === undefined || /^\s*(exit|logout)\b/.test(line)) return code
       code = await run(line, terminal)
     }
@@ -56,7 +56,7 @@ export function openConsole(cluster: Cluster, database: Database): void {
       '': () => '',
       date: () => `${new Date().toUTCString()}\n`,
       echo: () => `${words.join(' ').replace(/^(['"])(.*)\1$/, '$2')}\n`,
-      hostname: () => `${hostname()}\n`,
+      hostname: () => `${settings.me.name}\n`,
       id: () => 'uid=1000(admin) gid=1000(admin) groups=1000(admin),10(wheel)\n',
       ls: () => '',
       pwd: () => '/home/admin\n',
@@ -65,7 +65,7 @@ export function openConsole(cluster: Cluster, database: Database): void {
     if (command === 'onprem-console') return console(terminal)
     if (command === 'sudo') {
       if (!(await terminal.sudo())) return 1
-      terminal.print(`Sorry, user admin is not allowed to execute '${words.join(' ')}' as root on ${hostname()}.\n`)
+      terminal.print(`Sorry, user admin is not allowed to execute '${words.join(' ')}' as root on ${settings.me.name}.\n`)
       return 1
     }
     const answer = Object.hasOwn(answers, command) ? answers[command] : undefined

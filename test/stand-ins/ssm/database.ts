@@ -1,6 +1,7 @@
 // The database: each change is in a log on this server's disk before anything else happens to it.
 import { randomUUID } from 'node:crypto'
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs'
+import { onDisk } from './disk.ts'
 
 export type Row = Record<string, unknown>
 export interface Change {
@@ -21,7 +22,7 @@ export interface Base {
   rows: [string, [string, Row][]][]
 }
 
-const folder = '/var/lib/pgsql/data'
+const folder = onDisk('/var/lib/pgsql/data')
 const file = `${folder}/log`
 
 export class Database {

@@ -1,8 +1,9 @@
 // The SSH host key of a machine, made at its first start.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import ssh2 from 'ssh2'
+import { onDisk } from './disk.ts'
 
-const keyFile = '/etc/ssm/host_key'
+const keyFile = onDisk('/etc/ssm/host_key')
 
 export function hostKey(): string {
   if (!existsSync(keyFile)) {

@@ -4,9 +4,9 @@ import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
 import { choice } from './choices.ts'
 import type { Base, Change, Database, Entry } from './database.ts'
-import { settings } from './settings.ts'
+import { ports, settings } from './settings.ts'
 
-const port = 5432
+const port = ports.database
 
 type ToStandby = { base: Base } | { entry: Entry } | { alive: number } | { streaming: true }
 type ToMaster = { lsn: number; branch: string }

@@ -1,6 +1,6 @@
 // What is in the database of a fresh cluster: one registered account with its products and licences.
 import type { Change, Row } from './database.ts'
-import { run } from './run.ts'
+import { selfSigned } from './self-signed.ts'
 import { settings } from './settings.ts'
 
 const account = 'Northwind Lab'
@@ -21,12 +21,12 @@ const licenses: [string, number][] = [
   ['UC Manager Telepresence Room License (12.x)', 1],
 ]
 
-export async function firstRows(): Promise<Change[]> {
+export function firstRows(): Change[] {
   const now = Date.now()
   const change = (table: string, key: string, row: Row): Change => ({ table, key, row })
   return [
     change('cluster', 'failed action', { time: stamp(now) }),
-    await certificate(settings.vip),
+    certificate(settings.vip),
     change('users', 'admin', { name: 'admin', role: 'System Administrator', email: 'licensing@northwind.example' }),
     change('accounts', 'Northwind Archive', {
       name: 'Northwind Archive',
@@ -61,10 +61,6 @@ export async function firstRows(): Promise<Change[]> {
 }
 
 /** The browsers' certificate, self-signed. Its name is the Host Common Name. */
-export async function certificate(name: string): Promise<Change> {
-  const subject = ['-subj', `/O=Cisco Systems, Inc./CN=${name}`]
-  const alternative = ['-addext', `subjectAltName=${/^[\d.]+$/.test(name) ? 'IP' : 'DNS'}:${name}`]
-  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-keyout', '-']
-  const pem = await run('openssl', 'req', '-x509', '-days', '730', ...key, ...subject, ...alternative)
-  return { table: 'cluster', key: 'certificate', row: { name, pem } }
+export function certificate(name: string): Change {
+  return { table: 'cluster', key: 'certificate', row: { name, pem: selfSigned(name) } }
 }

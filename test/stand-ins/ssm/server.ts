@@ -6,13 +6,18 @@ import { choice } from './choices.ts'
 import { Cluster } from './cluster.ts'
 import { openConsole } from './console.ts'
 import { Database } from './database.ts'
+import { onDisk } from './disk.ts'
 import { log } from './log.ts'
 import { settings } from './settings.ts'
 import { Web } from './web.ts'
 
+// On loopback no namespace ends this process, so it exits with its parent.
+process.on('disconnect', () => process.exit())
+if (settings.loopback && !process.connected) process.exit()
+
 log('kernel', 'Linux version 3.10.0-1160.25.1.el7.x86_64')
-execFileSync('ip', ['route', 'add', 'default', 'via', settings.gateway])
-mkdirSync('/var/lib/ssm', { recursive: true })
+if (settings.gateway) execFileSync('ip', ['route', 'add', 'default', 'via', settings.gateway])
+mkdirSync(onDisk('/var/lib/ssm'), { recursive: true })
 await delay(choice.bootMs)
 
 const database = new Database()

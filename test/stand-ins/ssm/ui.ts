@@ -1,10 +1,11 @@
 // What the pages ask the application. Who is logged in is known to this server alone: after a takeover, log in again.
 import { randomBytes } from 'node:crypto'
 import { readFileSync, statfsSync } from 'node:fs'
-import { freemem, hostname, loadavg, totalmem } from 'node:os'
+import { freemem, loadavg, totalmem } from 'node:os'
 import { choice } from './choices.ts'
 import type { Cluster } from './cluster.ts'
 import type { Change, Database, Row } from './database.ts'
+import { onDisk } from './disk.ts'
 import { newVirtualAccount } from './rest.ts'
 import { certificate } from './rows.ts'
 import { settings } from './settings.ts'
@@ -45,7 +46,7 @@ export class Ui {
     if (method === 'GET' && what === 'ha') return ok(this.ha)
     if (method === 'GET' && what === 'health') return ok(this.health())
     if (method === 'GET' && what === 'log')
-      return ok({ text: readFileSync('/var/log/messages', 'utf8').slice(-20_000) })
+      return ok({ text: readFileSync(onDisk('/var/log/messages'), 'utf8').slice(-20_000) })
     if (method === 'GET' && what === 'client') return ok(settings.client)
     if (method === 'GET' && what === 'list') return ok(this.list(name, query))
     if (method !== 'POST') return { status: 404 }
@@ -53,7 +54,7 @@ export class Ui {
     if (what === 'requests') return this.decide(name, action)
     if (what === 'accounts') return this.change(name, action, body)
     if (what === 'virtual-accounts') return newVirtualAccount(name, body, this.cluster, this.database)
-    if (what === 'certificate') return this.save([await certificate(String(body.name))])
+    if (what === 'certificate') return this.save([certificate(String(body.name))])
     return { status: 404 }
   }
 
@@ -156,7 +157,7 @@ export class Ui {
     }))
     const [load = 0] = loadavg()
     return {
-      name: hostname(),
+      name: settings.me.name,
       version: choice.version,
       uptime: process.uptime(),
       load,

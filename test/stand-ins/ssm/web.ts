@@ -9,6 +9,7 @@ import type { Database } from './database.ts'
 import { fromProduct } from './licensing.ts'
 import { log } from './log.ts'
 import { rest } from './rest.ts'
+import { ports, settings } from './settings.ts'
 import { Ui } from './ui.ts'
 
 export interface Request {
@@ -43,21 +44,29 @@ export class Web implements Application {
     this.database = database
   }
 
+  private get pem(): string {
+    return String(this.database.row('cluster', 'certificate')?.pem)
+  }
+
   open(): void {
-    const pem = String(this.database.row('cluster', 'certificate')?.pem)
-    this.servers = [8443, 443].map(port =>
+    const { pem } = this
+    const sockets = settings.loopback
+      ? [settings.me.public, ...(this.cluster.enabled ? [settings.vip] : [])].map(host => ({ host, port: ports.web }))
+      : [ports.web, 443].map(port => ({ host: '0.0.0.0', port }))
+    this.servers = sockets.map(socket =>
       createServer({ key: pem, cert: pem }, (request, response) => {
         this.answer(request, response).catch((error: unknown) => {
           log('satellite', `Internal error: ${String(error)}`)
           response.writeHead(500).end()
         })
-      }).listen(port, '0.0.0.0'),
+      }).listen(socket),
     )
   }
 
   start(): void {
     this.ui = new Ui(this.cluster, this.database)
     log('satellite', 'Application started')
+    process.send?.(this.pem) // loopback.ts waits for this
   }
 
   async close(): Promise<void> {

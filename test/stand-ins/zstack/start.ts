@@ -133,6 +133,7 @@ function targetFile(address: string) {
   const tool = resolve(here, '../lab')
   return `name: zstack-lab
 system: zstack
+simulator: true
 nodes:
 ${nodes
   .map(

@@ -10,6 +10,7 @@ import {
   receiving,
   streaming,
   vipAnswersOf,
+  whyNoHaPages,
   type ConsoleClaim,
   type Sql,
 } from './readings.ts'
@@ -70,18 +71,19 @@ function samplesOf<T>(
 ): ReturnType<ConvergenceFacts<T>['looks']> {
   const gui = haPagesOf(view)
   const wire = vipAnswersOf(view)
-  return {
-    nodes: new Map(nodes.map(({ node, readings }) => [node, readings])),
-    odd: [gui, ...nodes, ...wire].flatMap(({ odd }) => odd),
-    others: [
-      {
+const page = {
         absent: 'there is no sample of the GUI',
         places: [gui.readings],
         limitMs: gapMs.gui,
         objections: gui.readings.flatMap(({ t, end, value }) =>
           value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI showed Degraded' }] : [],
         ),
-      },
+      }
+  return {
+    nodes: new Map(nodes.map(({ node, readings }) => [node, readings])),
+    odd: [gui, ...nodes, ...wire].flatMap(({ odd }) => odd),
+    others: [
+...(whyNoHaPages(view) === undefined ? [page] : []),
       {
         absent: 'there is no HTTPS response',
         places: wire.map(({ readings }) => readings),

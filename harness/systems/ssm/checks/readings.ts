@@ -45,6 +45,11 @@ export const consolesOf = memoized((view): (Readings<ConsoleClaim> & { node: str
 /** The samples of the High Availability Status page. */
 export const haPagesOf = memoized((view): Readings<HaPageClaim> => readingsOf(view, { probe: 'gui' }, readHaPage))
 
+/** Why that page has no samples, if the target ruled it out before the first fault. */
+export function whyNoHaPages(view: ScenarioView): string | undefined {
+  return haPagesOf(view).readings.length === 0 ? view.begin?.unwatched?.['ha-page'] : undefined
+}
+
 /** The HTTPS responses at the VIP, per probe location. */
 export const vipAnswersOf = memoized((view): (Readings<EndpointAnswer> & { from: string })[] =>
   sourcesOf(view, 'vip-https', 'from').map(from => ({

@@ -1,19 +1,20 @@
 // The low-frequency probes of an SSM cluster: the page at the VIP, and each server's console and database.
 import type { SlowProbe } from '../../system.ts'
 import { SsmGui } from '../gui.ts'
-import type { SsmTarget } from '../target.ts'
+import { readsGui, type SsmTarget } from '../target.ts'
 import { watchConsole } from './console.ts'
 import { watchGui } from './gui.ts'
 import { factOfDatabase, watchDatabase } from './sql.ts'
 
 export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
   const { nodes, capabilities } = target
-  return [
-    {
+  const gui: SlowProbe<SsmTarget> = {
       probe: 'gui',
       awaited: true,
       start: ({ browser, looking: sampling }) => watchGui(new SsmGui(target, browser), sampling),
-    },
+    }
+  return [
+...(readsGui(target) ? [gui] : []),
     ...nodes.map(({ name }) => ({
       probe: 'console',
       node: name,
