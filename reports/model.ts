@@ -43,6 +43,7 @@ export interface Report {
     name: string
     system: string
     twin: boolean
+    simulator?: boolean
     /** the endpoints that clients connect to */
     doors: { name: string; address: string }[]
     nodes: { name: string; addresses: Record<string, string> }[]
@@ -208,6 +209,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
       name: run.target,
       system,
       twin: begin?.target.twin ?? false,
+      ...(begin?.target.simulator && { simulator: true }),
       doors: (begin && presentation?.addresses(begin.target)) ?? [],
       nodes,
     },

@@ -74,6 +74,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
   const summary = {
     verdict: report.verdict.decision,
     twin: report.verdict.twin,
+    ...(report.runs.some(run => run.report.target.simulator) && { simulator: true }),
     reasons,
     document: report.document,
     seal,

@@ -3,8 +3,11 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
 import { powerOffKind } from '../../harness/faults/power-off.ts'
 
+const onSimulator = 'this run was on a simulator; the real product was not tested'
+
 export function caveatsOf(view: ScenarioView): string[] {
   return [
+    ...(view.run?.target?.simulator ? [onSimulator] : []),
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...durability(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),

@@ -1,7 +1,7 @@
 // The first page: what was tested, the decision with its reasons, and the main figures.
 import { sayMs } from '../../harness/time/duration.ts'
 import { stableTarget } from '../ci/stable-names.ts'
-import { clusterKindOf } from '../cluster-kind.ts'
+import { clusterKindOf, type ClusterKind } from '../cluster-kind.ts'
 import { sayDate, type Tone } from '../html/words.ts'
 import { precise } from '../say.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
@@ -103,14 +103,16 @@ export function decisionWords(report: AcceptanceReport): string {
   const { decision, twin } = report.verdict
   const { word, onTwin } = decisions[decision]
   if (twin === 'none') return t(word)
-  if (!hasTwin(report))
+  const kinds = kindsIn(report)
+  if (kinds.has('simulator'))
+    return t(kinds.size === 1 ? 'decision-on-simulator' : 'in-part-on-simulator', { decision: t(word) })
+  if (!kinds.has('twin'))
     return t(twin === 'all' ? 'decision-in-containers' : 'in-part-in-containers', { decision: t(word) })
   return twin === 'all' ? t(onTwin, { product: productOf(report) }) : t('in-part-on-twins', { decision: t(word) })
 }
 
-/** Whether any run used a simulated product, as opposed to real software in containers. */
-function hasTwin({ runs }: AcceptanceReport): boolean {
-  return runs.some(({ report }) => clusterKindOf(report.target) === 'twin')
+function kindsIn({ runs }: AcceptanceReport): Set<ClusterKind> {
+  return new Set(runs.map(({ report }) => clusterKindOf(report.target)))
 }
 
 /** The product's name from details.yaml, or else from the runs. */
@@ -119,32 +121,34 @@ function productOf({ details, runs }: AcceptanceReport): string {
   return details.product ?? [...new Set(names)].join(', ')
 }
 
-/** `ssm-twin (R1, R3)`: the clusters that Haywire started in containers, or the others. */
-function ranOn({ runs }: AcceptanceReport, twin: boolean): string {
-  const those = runs.filter(({ report }) => report.target.twin === twin)
+/** `ssm-twin (R1, R3)`: the clusters of one kind. */
+function ranOn({ runs }: AcceptanceReport, kind: ClusterKind): string {
+  const those = runs.filter(({ report }) => clusterKindOf(report.target) === kind)
   return [...Map.groupBy(those, ({ report }) => stableTarget(report.target))]
     .map(([name, runs]) => `${name} (${runs.map(({ label }) => label).join(', ')})`)
     .join(', ')
 }
 
+/** What the cover says if some of the runs, or all of them, were on a kind of cluster. */
+const notices: { kind: ClusterKind; some: AcceptancePhrase; all?: AcceptancePhrase }[] = [
+  { kind: 'real', some: 'real-clusters' },
+  { kind: 'containers', some: 'runs-in-containers', all: 'tests-ran-in-containers' },
+  { kind: 'twin', some: 'twins-which-same-kind-of-software', all: 'tests-ran-on-twin-same-kind' },
+  { kind: 'simulator', some: 'runs-on-simulator' },
+]
+
 function notice(report: AcceptanceReport): Block[] {
   const { t } = report.words
   const { twin } = report.verdict
   if (twin === 'none') return []
-  const simulated = hasTwin(report)
-  const line =
-    twin === 'all'
-      ? {
-          label: t('this-no-acceptance-of-customer-cluster'),
-          text: t(simulated ? 'tests-ran-on-twin-same-kind' : 'tests-ran-in-containers'),
-        }
-      : {
-          label: t('only-part-of-tests-ran'),
-          text: [
-            t('real-clusters', { runs: ranOn(report, false) }),
-            t(simulated ? 'twins-which-same-kind-of-software' : 'runs-in-containers', { runs: ranOn(report, true) }),
-          ].join(' '),
-        }
+  const kinds = kindsIn(report)
+  const line = {
+    label: t(twin === 'all' ? 'this-no-acceptance-of-customer-cluster' : 'only-part-of-tests-ran'),
+    text: notices
+      .filter(({ kind }) => kinds.has(kind))
+      .map(({ kind, some, all = some }) => t(kinds.size === 1 ? all : some, { runs: ranOn(report, kind) }))
+      .join(' '),
+  }
   return [{ kind: 'text', lines: [line], framed: true }]
 }
 

@@ -1,5 +1,6 @@
 // Decides whether the runs justify accepting the cluster. docs/acceptance-report.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
 import { oneLine } from '../redact.ts'
 import type { CheckReport, ScenarioReport } from '../model.ts'
 import { inShort } from '../say.ts'
@@ -21,7 +22,7 @@ export type Decision = 'accepted' | 'accepted with reservations' | 'refused'
 
 export interface AcceptanceDecision {
   decision: Decision
-  /** how many of the attempts that count ran on a cluster that Haywire started in containers */
+  /** how many of the attempts that count ran on a simulator, or on a cluster that Haywire started in containers */
   twin: 'all' | 'some' | 'none'
   findings: DecisionReason[]
   /** of the attempts that count */
@@ -105,7 +106,7 @@ export function acceptanceDecisionOf(
   ]
   const passed = tested.some(({ decisive }) => decisive.scenario.ending === 'pass')
   const refused = !passed || findings.some(({ kind, severity }) => refusing.has(kind) || severity === 'blocking')
-  const counting = tested.map(({ decisive }) => decisive.run.report.target.twin)
+  const counting = tested.map(({ decisive }) => clusterKindOf(decisive.run.report.target) !== 'real')
   return {
     decision: refused
       ? 'refused'

@@ -55,6 +55,8 @@ const english = {
   classification: 'Classification',
   'this-no-acceptance-of-customer-cluster': 'This is not an acceptance of the customer’s cluster.',
   'in-part-on-twins': '{decision}, partly on twins',
+  'decision-on-simulator': '{decision} (tested on a simulator)',
+  'in-part-on-simulator': '{decision}, partly on a simulator',
   'decision-in-containers': '{decision} (tested in containers)',
   'in-part-in-containers': '{decision}, partly in containers',
   'only-part-of-tests-ran': 'Only some of the tests ran on the customer’s cluster.',
@@ -64,6 +66,7 @@ const english = {
   'tests-ran-on-twin-same-kind':
     'The tests ran on a twin: a cluster simulated in containers. The results must be confirmed on the delivered machines.',
   'tests-ran-in-containers': 'The tests ran in containers. The results must be confirmed on the delivered machines.',
+  'runs-on-simulator': 'On a simulator: {runs}. These results say nothing about the real product.',
   'runs-in-containers': 'In containers: {runs}. These results must be confirmed on the delivered machines.',
   'scenarios-passed': '{passed} of {all, plural, one {# scenario} other {# scenarios}} passed.',
   'checks-passed-failed-undecided-not-checked':
@@ -171,6 +174,7 @@ const english = {
   scope: 'Scope',
   'not-in-scope': 'Not in scope',
   references: 'References',
+  simulator: 'a simulator',
   'twin-in-containers': 'a twin, simulated in containers',
   'in-containers': 'in containers',
   'real-cluster': 'a real cluster',

@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import type { HistoryReader } from '../../harness/history/reader.ts'
+import { clusterKindOf } from '../cluster-kind.ts'
 import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
 import type { Ending } from '../run-file.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
@@ -127,8 +128,10 @@ function replacedBy({ run, scenario }: Attempt, all: Attempt[], retests: Retest[
   return {}
 }
 
-/** A retest must have run the scenario again, and containers prove nothing about a real cluster. */
+const realism = { simulator: 0, twin: 1, containers: 1, real: 2 }
+
+/** A retest must have run the scenario again, and simulators and containers prove nothing about a real cluster. */
 function canReplace({ run: { report }, scenario }: Attempt, { report: earlier }: AcceptanceRun): boolean {
-  const isWeaker = report.target.twin && !earlier.target.twin
+  const isWeaker = realism[clusterKindOf(report.target)] < realism[clusterKindOf(earlier.target)]
   return report.startedAt > earlier.startedAt && scenario.ending !== 'skipped' && !isWeaker
 }

@@ -52,7 +52,12 @@ function facts(given: [string, string | string[] | undefined][]): Block {
   return { kind: 'facts', columns: 1, facts: given.map(([name, value]) => [name, orBlank(value)]) }
 }
 
-const clusterKinds = { twin: 'twin-in-containers', containers: 'in-containers', real: 'real-cluster' } as const
+const clusterKinds = {
+  simulator: 'simulator',
+  twin: 'twin-in-containers',
+  containers: 'in-containers',
+  real: 'real-cluster',
+} as const
 
 /** Twins of one kind differ only in their suffixes and addresses, so the last one stands for all. */
 function clusters({ runs, details, words: { t } }: AcceptanceReport): Block[] {

@@ -4,6 +4,7 @@ import type { Phrases, Translate } from '../language/translator.ts'
 const english = {
   lost: 'lost',
   'no-connection': 'no connection',
+  simulator: 'simulator (not the real product)',
   'twin-in-containers': 'twin (simulated in containers)',
   'in-containers': 'in containers',
   'real-cluster': 'real cluster',
@@ -122,6 +123,7 @@ const english = {
   'review-them-before-going-live': 'review them before going live',
   'no-write-acknowledged': 'no write acknowledged for',
   'writes-stall': 'writes stalled',
+  'simulator-real-cluster-untested': 'on a simulator; the real cluster has not been tested',
   'twin-real-cluster-has-yet': 'on a twin; the real cluster has not been tested',
   'nothing-shown-here-speaks-against-going': 'these tests found no obstacle to going live',
   'scenarios-passed': '{count} of {all} scenarios passed',

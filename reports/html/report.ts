@@ -96,7 +96,7 @@ function verdictFirst(report: Report, shown: Shown): Markup {
 <p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
 <p class="lead">${leadOf(report, concluded?.takes !== undefined)}</p>
 ${concluded?.takes && rerunNotice(report, concluded.takes)}
-${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
+${report.target.simulator && html`<p class="lead"><b>This run was on a simulator.</b> The real product was not tested.</p>`}${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
 ${knownNotice(listed, known)}
 ${reasonsFirst(report, shown)}
@@ -201,7 +201,12 @@ function sayPrimaries(nodes: string[]): string {
   return nodes.length <= most ? nodes.join(' → ') : `${nodes[0]} → … → ${nodes.at(-1)}, ${nodes.length - 1} changes`
 }
 
-const clusterKinds = { twin: 'a twin, simulated in containers', containers: 'in containers', real: 'a real cluster' }
+const clusterKinds = {
+  simulator: 'a simulator',
+  twin: 'a twin, simulated in containers',
+  containers: 'in containers',
+  real: 'a real cluster',
+}
 
 function aboutTheRun(report: Report): Markup {
   const { target } = report

@@ -18,6 +18,7 @@ import { say, sayClock, sayDate, speak } from './words.js'
 const drawEveryMs = 80
 
 const clusterKinds = /** @type {const} */ ({
+  simulator: 'simulator',
   twin: 'twin-in-containers',
   containers: 'in-containers',
   real: 'real-cluster',

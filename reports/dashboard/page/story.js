@@ -163,15 +163,16 @@ const decisions = /** @type {const} */ ({
 export function sayGoLive(end, { run }) {
   return say('label-and-value', {
     what: say(decisions[end.decision].word),
-    more: say(meaningOf(end, run?.cluster === 'twin')),
+    more: say(meaningOf(end, run?.cluster)),
   })
 }
 
-/** @param {import('../change.ts').EndChange} end @param {boolean} twin */
-function meaningOf({ ending, decision, vetoed }, twin) {
+/** @param {import('../change.ts').EndChange} end @param {string | undefined} cluster */
+function meaningOf({ ending, decision, vetoed }, cluster) {
   if (ending === 'fail' || ending === 'unhealed' || vetoed) return 'not-ready-to-go-live'
   if (decision === 'refused') return 'whether-it-may-go-live-still'
-  if (twin) return 'twin-real-cluster-has-yet'
+  if (cluster === 'simulator') return 'simulator-real-cluster-untested'
+  if (cluster === 'twin') return 'twin-real-cluster-has-yet'
   return decision === 'accepted' ? 'nothing-shown-here-speaks-against-going' : 'review-them-before-going-live'
 }
 
