@@ -1,14 +1,61 @@
 // `npm run demo`: sets everything up, runs an SSM failover and failback, writes the reports, and offers the replay.
-import { script, shown } from './stages.ts'
+// A machine that cannot run the twin gets the simulator, and one that cannot run that either gets a recording.
+import { exitCodes } from '../app/exit.ts'
+import { whyNoBrowser, whyNoContainers } from './container-engine.ts'
+import { startSimulator } from './demo/simulator.ts'
+import { unpackRecording } from './pictures/recording.ts'
+import { runArguments } from './run-arguments.ts'
+import { quiet, say, script, shown } from './stages.ts'
 import { codeOf, haywire, run, setUp } from './steps.ts'
 
+type Ending = { code: number; next?: string }
+
+const scenario = 'ssm/failover-and-failback'
+const typed = process.argv.slice(2)
+
 await script(async () => {
+  if (typed.some(word => /^--target\b/.test(word))) return asAsked()
+  const noContainers = await whyNoContainers()
+  const noBrowser = await whyNoBrowser()
+  if (noContainers === undefined && noBrowser === undefined) return asAsked()
+  say('\nThe SSM twin needs containers and a browser, and cannot run on this machine:')
+  for (const why of [noContainers, noBrowser]) if (why !== undefined) say(`  ${why}`)
+  say('The demo uses the SSM simulator instead: two Node processes that imitate the product.')
+  if (noBrowser !== undefined) say('Without a browser, its web UI is not checked.')
+  return onSimulator({ browser: noBrowser === undefined })
+})
+
+async function asAsked(): Promise<Ending> {
   const unfit = await setUp('ssm-twin')
-  if (unfit) return { code: unfit }
-  const verdict = codeOf(await run('failover and failback', ['ssm/failover-and-failback']))
+  return unfit ? { code: unfit } : withReport(codeOf(await run('failover and failback', [scenario])))
+}
+
+async function onSimulator(options: { browser: boolean }): Promise<Ending> {
+  await using simulator = await startSimulator(options)
+  if ('interrupted' in simulator) return { code: exitCodes.interrupted }
+  if ('error' in simulator) return await offerRecording(simulator.error)
+  const ran = await shown('failover and failback on the simulator')`${simulator.run} ${runArguments([scenario], typed)}`
+  return await withReport(codeOf(ran))
+}
+
+async function withReport(verdict: number): Promise<Ending> {
   const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report latest`)
   // Without an acceptance report there is no run to replay. The demo must end by itself, so it starts no server.
   const next =
     report === 0 ? 'To watch this failover again in your browser, run:\n\n  npx haywire dashboard' : undefined
   return { code: verdict || report, next }
-})
+}
+
+/** Nothing was tested, so the demo does not exit 0. */
+async function offerRecording(why: string): Promise<Ending> {
+  say(`The simulator cannot run either: ${why}`)
+  // Outside runs/, so that no summary or acceptance report of that folder counts it.
+  const folder = unpackRecording('failover', 'recordings')
+  const { ok } = await quiet('report of a recorded run')`${haywire} report ${folder}`
+  const next = [
+    'Nothing was tested on this machine. You can look at a recording: a Patroni failover that ran on another one.\n',
+    ...(ok ? [`  report  ${folder}/report.html`] : []),
+    `  replay  npx haywire dashboard ${folder}`,
+  ]
+  return { code: exitCodes.unfit, next: next.join('\n') }
+}

@@ -1,8 +1,11 @@
 // `npm run simulators`: runs Haywire against independent simulators built only from the vendors' public documentation.
 // A healthy simulator must pass, and a broken one must fail the expected check.
+// `npm run simulators -- ssm-loopback` tests the demo's simulator, without root or a browser.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { script, shown } from './stages.ts'
+import { startSimulator } from './demo/simulator.ts'
+import { runArguments } from './run-arguments.ts'
+import { say, script, shown } from './stages.ts'
 import { haywire } from './steps.ts'
 import { checksFailedIn, countScenarios, sum, type Counts } from './summary.ts'
 
@@ -19,10 +22,10 @@ async function tryAll(systems: string[]): Promise<Counts> {
   let counts: Counts = { passed: 0, failed: 0, skipped: 0 }
   for (const [system, { healthy, broken }] of Object.entries(tries)) {
     if (systems.length > 0 && !systems.includes(system)) continue
-    const ran = await runOn(system, [], healthy)
+    const ran = await runOn(system, healthy)
     counts = sum(counts, countScenarios(ran.stdout, ran.exitCode))
     for (const [name, { scenario, check }] of Object.entries(broken)) {
-      const { stdout } = await runOn(system, ['--broken', name], [scenario])
+      const { stdout } = await runOn(system, [scenario], name)
       const caught = checksFailedIn(stdout).includes(check)
       if (!caught) process.stderr.write(`${system} --broken ${name}: expected ${check} to fail in ${scenario}\n`)
       counts = sum(counts, { passed: caught ? 1 : 0, failed: caught ? 0 : 1, skipped: 0 })
@@ -31,11 +34,25 @@ async function tryAll(systems: string[]): Promise<Counts> {
   return counts
 }
 
-function runOn(system: string, how: string[], scenarios: string[]) {
+type Ran = { stdout: string; exitCode: number | null }
+
+function runOn(system: string, scenarios: string[], broken?: string): Promise<Ran> {
+  const how = broken === undefined ? [] : ['--broken', broken]
+  const stage = [`${system} simulator`, ...how].join(' ')
+  if (system === 'ssm-loopback') return runOnLoopback(stage, scenarios, broken)
   const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
   const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
-  const stage = [`${system} simulator`, ...how].join(' ')
   return shown(stage, { stdout: 'pipe' })`${folder}/lab run ${folder}/${system}/start ${how} sh -c ${own}`
+}
+
+async function runOnLoopback(stage: string, scenarios: string[], broken: string | undefined): Promise<Ran> {
+  await using simulator = await startSimulator({ browser: false, broken })
+  if ('run' in simulator)
+    return await shown(stage, {
+      stdout: 'pipe',
+    })`env CHROMIUM=/dev/null ${simulator.run} ${runArguments(scenarios, [])} --json`
+  if ('error' in simulator) say(`${stage} did not start: ${simulator.error}`)
+  return { stdout: '', exitCode: null }
 }
 
 await script(async () => {

@@ -412,7 +412,7 @@ export class Ssm {
       {
         check: 'gui-as-documented',
         needs: ['ha-page'],
-expected: `${windows.map(nameOf).join(', ')}: each time`,
+        expected: `${windows.map(nameOf).join(', ')}: each time`,
         look: async signal => {
           const missing: string[] = []
           const read = ({ way, shows }: (typeof windows)[number]): Promise<true> =>
@@ -454,7 +454,7 @@ expected: `${windows.map(nameOf).join(', ')}: each time`,
     await this.story.expect(message('step.session-that-was-ended', 'a logged-out session is rejected'), {
       check: 'gui-as-documented',
       needs: ['ha-page'],
-expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only to the login page'),
+      expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only to the login page'),
       look: async signal => {
         const asked = await this.gui.asksToLogIn(cookies, signal)
         return { value: asked, satisfied: asked, observed: asked ? 'the login page' : 'the workspace' }
@@ -466,7 +466,7 @@ expected: message('reason.no-page-with-its-cookies-but', 'its cookies lead only 
     await this.story.expect(message('step.log-in-by-name-that-nobody', 'an unknown user cannot log in'), {
       check: 'gui-as-documented',
       needs: ['ha-page'],
-expected: 'the login page again',
+      expected: 'the login page again',
       within: this.timeouts.view,
       look: async signal => {
         const isIn = await this.gui.letsStrangersIn(signal)
@@ -605,7 +605,7 @@ expected: 'the login page again',
     await this.story.expect(message('step.person-logs-in-at-vip', 'a user logs in at the VIP'), {
       check: 'gui-as-documented',
       needs: ['ha-page'],
-expected: message(
+      expected: message(
         'reason.admin-workspace-with-its-tile-high',
         'the login page, then the admin workspace with the High Availability Status tile',
       ),

@@ -154,6 +154,7 @@ const secret = 'env:EXPRESSWAY_PASSWORD'
 const target = {
   name: 'milan',
   system: 'expressway',
+  simulator: true,
   nodes: nodes.map(({ name, address }, i) => ({
     name,
     addresses: { public: address },

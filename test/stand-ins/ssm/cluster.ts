@@ -152,7 +152,8 @@ export class Cluster {
     const { timeline, lsn } = this.database
     const link = linkIsUp()
     const beat: Beat = { state: this.state, timeline, lsn, synced: this.sender?.synced ?? false, link }
-    for (const ring of rings) this.sockets[ring].send(JSON.stringify(beat), ports.cluster, settings.peer[ring], () => {})
+    for (const ring of rings)
+      this.sockets[ring].send(JSON.stringify(beat), ports.cluster, settings.peer[ring], () => {})
     if (this.state === 'provisioned' && this.peerIsMember) {
       writeFileSync(deployed, '')
       this.state = 'pending'

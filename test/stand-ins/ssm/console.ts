@@ -65,7 +65,9 @@ export function openConsole(cluster: Cluster, database: Database): void {
     if (command === 'onprem-console') return console(terminal)
     if (command === 'sudo') {
       if (!(await terminal.sudo())) return 1
-      terminal.print(`Sorry, user admin is not allowed to execute '${words.join(' ')}' as root on ${settings.me.name}.\n`)
+      terminal.print(
+        `Sorry, user admin is not allowed to execute '${words.join(' ')}' as root on ${settings.me.name}.\n`,
+      )
       return 1
     }
     const answer = Object.hasOwn(answers, command) ? answers[command] : undefined

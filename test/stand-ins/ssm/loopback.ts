@@ -15,7 +15,10 @@ interface Options {
 }
 
 /** Starts the servers, with their disks in `folder`. Once the VIP serves, returns the content of their target file. */
-export async function startOnLoopback(folder: string, { broken, signal }: Options): Promise<AsyncDisposable & { target: object }> {
+export async function startOnLoopback(
+  folder: string,
+  { broken, signal }: Options,
+): Promise<AsyncDisposable & { target: object }> {
   // Linux answers for all of 127.0.0.0/8. A random subnet lets several simulators run at once.
   const subnet = `127.${randomInt(1, 255)}.${randomInt(256)}`
   const primary = { name: 'primary-node', public: `${subnet}.5`, heartbeat: `${subnet}.105` }
@@ -48,7 +51,12 @@ export async function startOnLoopback(folder: string, { broken, signal }: Option
     simulator: true,
     nodes: [primary, secondary].map(node),
     vip,
-    gui: { url: `https://${vip}:${ports.web}/admin/#/mainview`, username: 'admin', ...login, ca: stored('ssm.pem', certificate) },
+    gui: {
+      url: `https://${vip}:${ports.web}/admin/#/mainview`,
+      username: 'admin',
+      ...login,
+      ca: stored('ssm.pem', certificate),
+    },
     api: { account: 'Northwind Lab', client: { id: stored('id', client.id), secret: stored('secret', client.secret) } },
     workload: { prefix: 'hw', perSecond: 2, cleanUp: 'remove' },
     // The servers share this host's CPUs with Haywire.

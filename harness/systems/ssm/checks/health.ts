@@ -71,19 +71,19 @@ function samplesOf<T>(
 ): ReturnType<ConvergenceFacts<T>['looks']> {
   const gui = haPagesOf(view)
   const wire = vipAnswersOf(view)
-const page = {
-        absent: 'there is no sample of the GUI',
-        places: [gui.readings],
-        limitMs: gapMs.gui,
-        objections: gui.readings.flatMap(({ t, end, value }) =>
-          value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI showed Degraded' }] : [],
-        ),
-      }
+  const page = {
+    absent: 'there is no sample of the GUI',
+    places: [gui.readings],
+    limitMs: gapMs.gui,
+    objections: gui.readings.flatMap(({ t, end, value }) =>
+      value ? [{ t, end, why: value.cluster === 'Normal' ? undefined : 'the GUI showed Degraded' }] : [],
+    ),
+  }
   return {
     nodes: new Map(nodes.map(({ node, readings }) => [node, readings])),
     odd: [gui, ...nodes, ...wire].flatMap(({ odd }) => odd),
     others: [
-...(whyNoHaPages(view) === undefined ? [page] : []),
+      ...(whyNoHaPages(view) === undefined ? [page] : []),
       {
         absent: 'there is no HTTPS response',
         places: wire.map(({ readings }) => readings),

@@ -9,12 +9,12 @@ import { factOfDatabase, watchDatabase } from './sql.ts'
 export function slowProbes(target: SsmTarget): SlowProbe<SsmTarget>[] {
   const { nodes, capabilities } = target
   const gui: SlowProbe<SsmTarget> = {
-      probe: 'gui',
-      awaited: true,
-      start: ({ browser, looking: sampling }) => watchGui(new SsmGui(target, browser), sampling),
-    }
+    probe: 'gui',
+    awaited: true,
+    start: ({ browser, looking: sampling }) => watchGui(new SsmGui(target, browser), sampling),
+  }
   return [
-...(readsGui(target) ? [gui] : []),
+    ...(readsGui(target) ? [gui] : []),
     ...nodes.map(({ name }) => ({
       probe: 'console',
       node: name,
