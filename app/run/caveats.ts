@@ -10,6 +10,7 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...(view.run?.target?.simulator ? [onSimulator] : []),
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...durability(view),
+    ...startedByHaywire(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),
   ]
 }
@@ -22,4 +23,10 @@ function durability({ run, events }: ScenarioView): string[] {
   return [
     `durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive${remedy}`,
   ]
+}
+
+function startedByHaywire({ events }: ScenarioView): string[] {
+  return events.some(event => event.type === 'power' && event.action === 'after-boot')
+    ? ['Haywire ran `afterBoot` on each node that booted, so it was not tested that a node rejoins by itself']
+    : []
 }

@@ -215,12 +215,13 @@ export type FaultEvent = WithMessages & {
  * - `on`: it has power again
  * - `reboot`: it is in another boot, and was never seen off
  * - `back`: it answers again; `after` is the time of the `on` or `reboot`
+ * - `after-boot`: Haywire ran the target's `afterBoot` on it, from `after` to `t`
  */
 export type PowerEvent = WithMessages & {
   t: number
   type: 'power'
   node: string
-  action: 'off' | 'on' | 'reboot' | 'back'
+  action: 'off' | 'on' | 'reboot' | 'back' | 'after-boot'
   after: number
   detail: string
   /** with `on`: Haywire did it, at the heal */
