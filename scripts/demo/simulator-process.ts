@@ -46,7 +46,7 @@ async function guardiansEnd(): Promise<void> {
   await eventually(
     'the guardian has exited',
     async () => ({ value: undefined, satisfied: alive().length === 0, observed: `${alive().length} running` }),
-    { within: '60s' },
+    { within: '60s', signal: new AbortController().signal },
   ).catch(() => {
     for (const { pid } of alive()) process.kill(pid, 'SIGKILL')
   })
