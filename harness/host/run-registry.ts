@@ -1,7 +1,9 @@
 // Lists the runs that may need healing. Each has a small file in the user's state directory until it ends cleanly.
+import { hash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ProcessIdentity } from './process-identity.ts'
+import { readIfThere } from './read-file.ts'
 import { stateDir } from './state.ts'
 
 export interface RegisteredRun {
@@ -47,5 +49,8 @@ function directory(): string {
 
 /** Two run folders may have the same name in different places. */
 function pathOf({ run, contextPath }: Pick<RegisteredRun, 'run' | 'contextPath'>): string {
-  return join(directory(), `${run}-${Buffer.from(contextPath).toString('base64url').slice(-24)}.json`)
+  // Earlier releases used only the end of the path, which such folders share.
+  const earlier = join(directory(), `${run}-${Buffer.from(contextPath).toString('base64url').slice(-24)}.json`)
+  if (readIfThere(earlier)?.includes(JSON.stringify(contextPath))) return earlier
+  return join(directory(), `${run}-${hash('sha256', contextPath).slice(0, 24)}.json`)
 }
