@@ -1,7 +1,8 @@
 // Tells the npm scripts whether containers and a browser can run here, after installing what they lack if allowed.
 import { examineAndFix } from '../app/cli/doctor/fix.ts'
-import type { Prerequisite } from '../app/cli/doctor/need.ts'
-import { browserNeed, engineNeeds } from '../app/cli/doctor/needs.ts'
+import { fixCommand, type Prerequisite } from '../app/cli/doctor/need.ts'
+import { browserNeed, engineNeeds, inMessage } from '../app/cli/doctor/needs.ts'
+import { thisHost } from '../app/cli/doctor/packages.ts'
 import { say } from './stages.ts'
 
 /** Undefined if a trial container has run and the base image can be had. Starts Haywire's own engine if necessary. */
@@ -16,7 +17,8 @@ export function whyNoBrowser(): Promise<string | undefined> {
 async function firstMissing(needs: Prerequisite[]): Promise<string | undefined> {
   for (const need of needs) {
     const { name, finding } = await examineAndFix(need, say)
-    if (finding.state === 'missing') return `${name}: ${finding.what}`
+    if (finding.state !== 'missing') continue
+    return `${name}: ${finding.what}${finding.fix === inMessage ? '' : ` (fix: ${fixCommand(finding.fix, thisHost())})`}`
   }
   return undefined
 }

@@ -5,8 +5,9 @@ import { createReadStream, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram, searchPath } from '../host/programs.ts'
+import { searchPath } from '../host/programs.ts'
 import type { Engine } from './engine.ts'
+import { mmdebstrapObstacle } from './mmdebstrap.ts'
 import { saying } from './progress.ts'
 import { EngineUnfit } from './unfit.ts'
 
@@ -20,6 +21,11 @@ const built = `haywire/base:${suite}`
 const pulled = `debian:${suite}-slim`
 /** A reachable registry answers quickly. Without one, the DNS lookup may take a long time to fail. */
 const registryLimitMs = 5_000
+
+/** How to get the base image with neither a registry nor mmdebstrap. */
+export const loadBaseAdvice =
+  `on a machine with a registry: docker pull ${pulled} && docker save -o base.tar ${pulled}; ` +
+  'then here: docker load -i base.tar'
 
 export async function ensureBase(engine: Engine, say: (line: string) => void): Promise<BaseImage> {
   const there = await findBase(engine)
@@ -49,25 +55,25 @@ export async function baseSource(
   engine: Engine | undefined,
 ): Promise<'there' | 'registry' | 'packages' | 'pull' | undefined> {
   if (engine && (await findBase(engine))) return 'there'
-  if (findProgram('mmdebstrap')) return 'packages'
+  if (!mmdebstrapObstacle()) return 'packages'
   if (!engine) return undefined
   const offered = await engine.registryOffers(pulled, registryLimitMs)
   return offered === undefined ? 'pull' : offered ? 'registry' : undefined
 }
 
 async function buildBase(engine: Engine, why: string, say: (line: string) => void): Promise<void> {
-  const program = findProgram('mmdebstrap')
-  if (!program)
+  const obstacle = mmdebstrapObstacle()
+  if (obstacle)
     throw new EngineUnfit(
-      `${why}, and mmdebstrap, which builds it from Debian's packages, is not installed. ` +
-        'Run `npx haywire doctor --fix` to install it',
+      `${why}, and mmdebstrap, which builds it from Debian's packages, ${obstacle.reason}. ` +
+        'Run `npx haywire doctor --fix`',
     )
   say(`building the base image ${built} from Debian's packages: ${why}`)
   const folder = mkdtempSync(join(tmpdir(), 'haywire-base-'))
   const tar = join(folder, 'base.tar')
   try {
     const child = spawn(
-      program,
+      'mmdebstrap',
       ['--variant=minbase', '--include=ca-certificates', suite, tar, ...(await packageSources())],
       { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, PATH: searchPath() } },
     )

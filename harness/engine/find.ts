@@ -92,10 +92,8 @@ export function infoFrom(answer: InfoAnswer): EngineInfo {
   }
 }
 
-/** Why the engine cannot run a twin on this host, or undefined if it can. */
+/** What rules the engine out by its own report. Only a trial container (trial.ts) shows that it works. */
 export function unfitReason(engine: EngineInfo, host: { kernel: string }): string | undefined {
-  if (/docker desktop/i.test(engine.operatingSystem))
-    return 'it is Docker Desktop, whose containers run in a virtual machine where this host cannot reach them'
   if (engine.osType !== 'linux') return `it runs ${engine.osType} containers, not Linux ones`
   if (engine.kernel !== host.kernel)
     return `its kernel (${engine.kernel}) differs from this host's (${host.kernel}): it is a remote or virtual machine`
@@ -104,8 +102,5 @@ export function unfitReason(engine: EngineInfo, host: { kernel: string }): strin
   // PostgreSQL refuse (docs.docker.com/engine/security/userns-remap).
   if (engine.mapsUsers)
     return "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root"
-  // Podman 3 ignores the requested address when a container is connected to an additional network.
-  if (engine.podman !== undefined && Number.parseInt(engine.podman) < 4)
-    return `it is Podman ${engine.podman}, which cannot set a fixed address on a second network: use Podman 4 or newer`
   return undefined
 }

@@ -111,8 +111,9 @@ async function observe(
 /** Nothing listens in the container, so a refused connection is its answer. */
 async function answers(host: string): Promise<boolean> {
   const socket = connect({ host, port: 22 })
+  socket.setTimeout(answerLimitMs, () => socket.destroy(new Error('no answer')))
   try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(answerLimitMs) })
+    await once(socket, 'connect')
     return true
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ECONNREFUSED'

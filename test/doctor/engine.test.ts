@@ -34,11 +34,6 @@ test.each([
     { ...docker, SecurityOptions: ['name=userns'] },
     "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root",
   ],
-  [
-    'too old',
-    { ...podman, ServerVersion: '3.4.4' },
-    'it is Podman 3.4.4, which cannot set a fixed address on a second network: use Podman 4 or newer',
-  ],
 ])('an engine that is %s is told apart, with what to do', async (_, info, reason) => {
   const { finding, host } = await check('container engine', info)
   expect(finding).toEqual({

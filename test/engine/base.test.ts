@@ -39,7 +39,7 @@ test('an engine that cannot query a registry tries a pull', async () => {
 test('a pull that failed is the reason that is given', async () => {
   const engine = await podmanThatPulls({ error: 'pinging container registry: no such host' })
   await expect(ensureBase(engine, () => undefined)).rejects.toThrow(
-    "debian:bookworm-slim could not be pulled (pulling debian:bookworm-slim failed: pinging container registry: no such host), and mmdebstrap, which builds it from Debian's packages, is not installed. Run `npx haywire doctor --fix` to install it",
+    "debian:bookworm-slim could not be pulled (pulling debian:bookworm-slim failed: pinging container registry: no such host), and mmdebstrap, which builds it from Debian's packages, is not installed. Run `npx haywire doctor --fix`",
   )
 })
 

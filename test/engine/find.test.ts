@@ -73,6 +73,7 @@ describe('an engine can run a twin', () => {
   test.each([
     ['Docker', docker],
     ['Podman', podman],
+    ['Docker Desktop', { ...docker, OperatingSystem: 'Docker Desktop' }],
   ])('when it is %s that runs Linux containers under this kernel', (_, answer) => {
     expect(reasonOf(answer)).toBeUndefined()
   })
@@ -80,11 +81,6 @@ describe('an engine can run a twin', () => {
   const unreachable = 'it is rootless: this host cannot reach the addresses of its containers'
 
   test.each([
-    [
-      'Docker Desktop',
-      { ...docker, OperatingSystem: 'Docker Desktop' },
-      'it is Docker Desktop, whose containers run in a virtual machine where this host cannot reach them',
-    ],
     ['Windows containers', { ...docker, OSType: 'windows' }, 'it runs windows containers, not Linux ones'],
     [
       'another machine',
@@ -97,11 +93,6 @@ describe('an engine can run a twin', () => {
       'a Docker with user namespaces',
       { ...docker, SecurityOptions: [...docker.SecurityOptions, 'name=userns'] },
       "it remaps the users of its containers (userns-remap), but a twin's nodes need an unrestricted root",
-    ],
-    [
-      'an old Podman',
-      { ...podman, ServerVersion: '3.4.4' },
-      'it is Podman 3.4.4, which cannot set a fixed address on a second network: use Podman 4 or newer',
     ],
   ])('not when it is %s', (_, answer, reason) => {
     expect(reasonOf(answer)).toBe(reason)

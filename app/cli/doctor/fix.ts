@@ -5,6 +5,7 @@ import { saying } from '../../../harness/engine/progress.ts'
 import { findProgram, searchPath } from '../../../harness/host/programs.ts'
 import { healRuns } from '../heal.ts'
 import { examine, type Examined, type Fix, type Prerequisite } from './need.ts'
+import { packagesFor, thisHost } from './packages.ts'
 
 type Say = (line: string) => void
 
@@ -16,7 +17,8 @@ const run = $({
   nothrow: true,
   quiet: true,
 })
-const apt = [...(process.getuid?.() === 0 ? [] : ['sudo']), 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get']
+const sudo = process.getuid?.() === 0 ? [] : ['sudo']
+const apt = [...sudo, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get']
 
 /** Examines a prerequisite, and again after fixing it if it is missing. A fix that fails is reported, not thrown. */
 export async function examineAndFix(need: Prerequisite, say: Say): Promise<Examined> {
@@ -33,9 +35,12 @@ export async function examineAndFix(need: Prerequisite, say: Say): Promise<Exami
 /** Applies the fix. Returns false if it needs a person, and throws if it fails. */
 export async function apply(fix: Fix, say: Say): Promise<boolean> {
   if ('packages' in fix) {
-    if (!findProgram('apt-get')) return false
-    await installPackages(fix.packages, say)
-    return true
+    const host = thisHost()
+    const install = host.family === 'redHat' ? installWithDnf : host.apt && installWithApt
+    if (!install || (!host.root && !findProgram('sudo'))) return false
+    const { names, advice } = packagesFor(fix.packages, host)
+    if (names.length > 0) await install(names, say)
+    return advice.length === 0
   }
   if ('verb' in fix) {
     await healRuns(undefined, say)
@@ -44,7 +49,14 @@ export async function apply(fix: Fix, say: Say): Promise<boolean> {
   return false
 }
 
-async function installPackages(packages: string[], say: Say): Promise<void> {
+async function installWithDnf(packages: string[], say: Say): Promise<void> {
+  say(`installing on this system, with their dependencies: ${packages.join(' ')}`)
+  const install = [...sudo, 'dnf', 'install', '--assumeyes', '--setopt=install_weak_deps=False', ...packages]
+  const done = await saying('installing packages', say, () => run`${install}`)
+  if (!done.ok) throw new Error(`dnf install ${packages.join(' ')} failed:\n${endOf(done)}`)
+}
+
+async function installWithApt(packages: string[], say: Say): Promise<void> {
   const install = ['install', '--yes', '--no-install-recommends', ...packages]
   const plan = (): Promise<ProcessOutput> => run`${apt} --simulate ${install}`
   let planned = await plan()

@@ -59,14 +59,17 @@ async function feature(option: string, program: string, command: string[]): Prom
   if (configured === 'm') return { state: 'found', what: asModule }
   if (configured === 'n')
     return { state: 'missing', what: `this kernel (${release()}) was built without it`, fix: otherKernel }
-  if (!findProgram(program) || !findProgram('unshare'))
-    return configured === 'y'
-      ? { state: 'found', what: 'built in' }
-      : { state: 'unknown', what: `cannot be tested without ${program}` }
+  const untested = (why: string): PrerequisiteStatus =>
+    configured === 'y' ? { state: 'found', what: 'built in' } : { state: 'unknown', what: `cannot be tested ${why}` }
+  const lacking = [program, 'unshare'].find(name => !findProgram(name))
+  if (lacking) return untested(`without ${lacking}`)
   try {
     await inThrowAwayNamespace(command)
     return { state: 'found', what: 'tested, works' }
   } catch (error) {
+    // Ubuntu restricts user namespaces, and so do containers. That says nothing about the feature.
+    if (/^unshare:|Operation not permitted|Permission denied/.test(said(error)))
+      return untested(`by this process (${said(error)})`)
     return { state: 'missing', what: `the test failed: ${said(error)}`, fix: otherKernel }
   }
 }
@@ -79,7 +82,7 @@ async function inThrowAwayNamespace(command: string[]): Promise<void> {
   const isolation = process.getuid?.() === 0 ? ['--net'] : ['--user', '--map-root-user', '--net']
   await run('unshare', [...isolation, '--', ...command], {
     timeout: attemptLimitMs,
-    env: { ...process.env, PATH: searchPath() },
+    env: { ...process.env, PATH: searchPath(), LC_ALL: 'C' },
   })
 }
 

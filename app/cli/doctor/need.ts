@@ -1,4 +1,5 @@
 // A prerequisite of Haywire: how it is checked, and how the result and its fix are printed.
+import { howToInstall, type Host } from './packages.ts'
 
 export interface Prerequisite {
   name: string
@@ -14,7 +15,7 @@ export type PrerequisiteStatus =
   | { state: 'missing'; what: string; fix: Fix }
 
 export type Fix =
-  /** Debian packages to install */
+  /** packages to install, by their names in Debian */
   | { packages: string[] }
   /** a `haywire` command and its arguments */
   | { verb: string[] }
@@ -47,16 +48,14 @@ export function hostFitnessOf(examined: Examined[]): HostFitness {
 }
 
 /** Returns the command to type, or the advice. */
-export function fixCommand(fix: Fix, host: { root: boolean; apt: boolean }): string {
+export function fixCommand(fix: Fix, host: Host): string {
   if ('advice' in fix) return fix.advice
   if ('verb' in fix) return `npx haywire ${fix.verb.join(' ')}`
-  return host.apt
-    ? `${host.root ? '' : 'sudo '}apt-get install --no-install-recommends ${fix.packages.join(' ')}`
-    : `install your distribution's equivalent of: ${fix.packages.join(', ')}`
+  return howToInstall(fix.packages, host)
 }
 
 /** One line for the result; the fix goes below it. */
-export function describeExamined({ name, without, finding }: Examined, host: { root: boolean; apt: boolean }): string {
+export function describeExamined({ name, without, finding }: Examined, host: Host): string {
   const word = finding.state === 'missing' && without !== undefined ? 'absent' : finding.state
   const line = `${word.padEnd(8)} ${name}: ${finding.what}`
   if (finding.state !== 'missing') return line

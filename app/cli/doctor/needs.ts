@@ -4,21 +4,24 @@ import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { $ } from 'zx/core'
 import { findBrowser } from '../../../harness/access/browser.ts'
-import { baseSource } from '../../../harness/engine/base.ts'
-import { findEngine, openOwnEngine } from '../../../harness/engine/open.ts'
+import { baseSource, loadBaseAdvice } from '../../../harness/engine/base.ts'
+import { mmdebstrapObstacle } from '../../../harness/engine/mmdebstrap.ts'
+import { findEngine, openOwnEngine, requireWorking } from '../../../harness/engine/open.ts'
 import { privateDir } from '../../../harness/engine/private.ts'
 import { freeSubnets, hostSubnets } from '../../../harness/engine/subnets.ts'
-import { tryContainer } from '../../../harness/engine/trial.ts'
 import { EngineUnfit } from '../../../harness/engine/unfit.ts'
 import { isAlive } from '../../../harness/host/process-identity.ts'
 import { findProgram } from '../../../harness/host/programs.ts'
 import { registeredRuns } from '../../../harness/host/run-registry.ts'
 import { abandonedLabs } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
-import type { PrerequisiteStatus, Prerequisite } from './need.ts'
+import type { Fix, PrerequisiteStatus, Prerequisite } from './need.ts'
 
 /** Node images of three systems (2 GB), the base image (0.2 GB), cached nodes, older builds and a run's evidence. */
 const diskGiB = 6
+
+/** The fix of a finding that already says what to do. */
+export const inMessage: Fix = { advice: 'see the message above' }
 
 export const engineNeeds: Prerequisite[] = [
   { name: 'container engine', check: engine },
@@ -79,20 +82,22 @@ async function engine(): Promise<PrerequisiteStatus> {
     if (!running && process.getuid?.() === 0 && !findProgram('dockerd'))
       return { state: 'missing', what: 'none is running or installed', fix: { packages: ['docker.io', 'iptables'] } }
     const found = running ?? (await openOwnEngine(line => void process.stderr.write(`${line}\n`)))
-    const refusal = await tryContainer(found)
-    if (refusal) throw new EngineUnfit(refusal.reason)
+    await requireWorking(found)
     return { state: 'found', what: `running at ${found.socket}; a trial container started and answered` }
   } catch (error) {
     if (!(error instanceof EngineUnfit)) throw error
-    return { state: 'missing', what: error.message, fix: { advice: 'see the message above' } }
+    return { state: 'missing', what: error.message, fix: inMessage }
   }
 }
 
 async function base(): Promise<PrerequisiteStatus> {
-  const source = await baseSource(await engineOrNone())
+  const running = await engineOrNone()
+  if (!running) return { state: 'unknown', what: 'cannot be checked without a container engine' }
+  const source = await baseSource(running)
   if (source === 'there') return { state: 'found', what: 'available locally' }
   if (source === 'registry') return { state: 'found', what: 'available from a registry' }
-  if (source === 'packages') return { state: 'found', what: 'mmdebstrap builds it when needed' }
+  const obstacle = mmdebstrapObstacle()
+  if (!obstacle) return { state: 'found', what: 'mmdebstrap builds it when needed' }
   if (source === 'pull')
     return {
       state: 'unknown',
@@ -100,8 +105,11 @@ async function base(): Promise<PrerequisiteStatus> {
     }
   return {
     state: 'missing',
-    what: 'not available locally or from a registry, and mmdebstrap, which could build it, is not installed',
-    fix: { packages: ['mmdebstrap'] },
+    what: `not available locally or from a registry, and mmdebstrap, which could build it, ${obstacle.reason}`,
+    fix:
+      obstacle.packages.length > 0 && findProgram('apt-get')
+        ? { packages: obstacle.packages }
+        : { advice: loadBaseAdvice },
   }
 }
 
