@@ -29,6 +29,19 @@ const groups: Record<string, Record<string, Entry>> = {
             ),
           ),
     },
+    container: {
+      summary: 'run a command in a container: for remote engines, CI and macOS',
+      load: async () =>
+        (await import('./container.ts'))
+          .containerCommand()
+          .addHelpText(
+            'after',
+            examples(
+              'container run any/loss-of-the-holder --target keepalived',
+              'container --copy ~/.ssh target check my-cluster.yaml',
+            ),
+          ),
+    },
     list: {
       summary: 'list the scenarios, faults, checks and tolerances',
       load: async () => (await import('./list.ts')).listCommand(),
@@ -154,8 +167,9 @@ export async function buildProgram(args?: readonly string[]): Promise<Command> {
     .commandsGroup('Help:')
     .helpCommand(true)
     .configureHelp({ subcommandTerm: command => command.name() })
-    // Otherwise `explore` would take the --json that is meant for `explore report`.
-    .enablePositionalOptions(asked === 'explore')
+    // Otherwise `explore` would take the --json that is meant for `explore report`, and `container` the options of
+    // its command.
+    .enablePositionalOptions(asked === 'explore' || asked === 'container')
   for (const { heading, name, summary, load } of entries) {
     const command = args === undefined || name === asked ? await load() : new Command(name)
     program.addCommand(
@@ -164,6 +178,7 @@ export async function buildProgram(args?: readonly string[]): Promise<Command> {
         .description(command.description() || summary)
         .helpGroup(heading),
     )
+    if (name === asked && name === 'container') command.passThroughOptions()
   }
   for (const command of program.commands.filter(command => needLinux.includes(command.name())))
     command.hook('preAction', (_, action) => {

@@ -26,7 +26,11 @@ test('the help is shown on macOS', () => {
 })
 
 test.each([
-  ['darwin', ['doctor'], '`doctor` needs Linux, and this is darwin. Use a Linux machine or VM.'],
+  [
+    'darwin',
+    ['doctor'],
+    '`doctor` needs Linux, and this is darwin. Use a Linux machine, or put `container` before the command.',
+  ],
   ['linux', ['lab', 'status'], '`lab` needs Linux with /proc mounted, and /proc is missing here.'],
 ])('on %s without /proc, %j exits 3', (platform, words, message) => {
   expect(haywire(platform, ...words)).toMatchObject({ status: 3, stdout: '', stderr: `haywire: ${message}\n` })
