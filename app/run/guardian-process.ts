@@ -10,6 +10,7 @@ import { noted } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { plain } from '../../reports/redact.ts'
 import { healingOf } from './healing.ts'
+import { redactRun } from './redaction.ts'
 
 const [contextPath = '', pid = '', startTime = ''] = process.argv.slice(2)
 const context = readRunContext(contextPath)
@@ -32,6 +33,8 @@ const report = await guard({
   say,
 })
 await access.close()
+// A killed harness has not redacted its folder.
+if (!isAlive(harness)) noted(() => redactRun(context.runDir))
 if (process.env.HAYWIRE_WEBHOOK && !isAlive(harness))
   spawn(process.execPath, [join(import.meta.dirname, `webhook-process${codeEnding}`), contextPath], {
     // The kernel limits the size of one variable to 128 kB.
