@@ -9,6 +9,7 @@ const general = [
   'freezer', // a way to freeze a machine
   'full-load', // permission to put the cluster under maximum load
   'impaired-links', // a way to add latency and packet loss
+  'kernel-consent', // it crashes a kernel or steps a clock, so it runs only if named, or with `capabilities.kernel`
   'machine', // the nodes' host names, users and kernel settings can be read
   'network-cards', // a way to remove a network card
   'nft', // nftables on the nodes

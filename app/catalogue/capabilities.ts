@@ -46,6 +46,8 @@ const general: Record<string, Capability> = {
     has: target => !isInContainers(target),
     called: "separate kernel for each node (containers share their host's; use physical or virtual machines)",
   },
+  // Without it, the scenario is not chosen: see consent.ts.
+  'kernel-consent': { has: () => true, called: 'consent to kernel faults' },
   'own-memory': {
     has: ({ twin, ownMemory = !twin }) => ownMemory,
     called: target => (hasContainers(target) ? 'memory limit on each container' : 'separate memory for each node'),

@@ -91,7 +91,7 @@ async function handingBack(system: string): Promise<CatalogueEntry> {
 
 /** The system's scenarios that were not chosen, each with the reason. */
 export async function leftOut(
-  chosen: CatalogueEntry[],
+  chosen: Pick<CatalogueEntry, 'id'>[],
   system: string,
   { short = false }: Pick<ScenarioSelection, 'short'> = {},
 ): Promise<{ id: string; why: string }[]> {

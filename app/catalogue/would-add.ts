@@ -6,6 +6,7 @@ import type { Remedy } from '../../harness/systems/capability.ts'
 import { databaseDiskOf, hasContainers, type SshAccess, type Target } from '../../harness/target.ts'
 import { checksOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
+import { consentNeeded, lacksConsent } from './consent.ts'
 import { refusedBy } from './dry-run.ts'
 
 export interface RunnableScenarios {
@@ -27,7 +28,8 @@ export async function reachOf(target: Target, scenarios: CatalogueEntry[]): Prom
   const reach: RunnableScenarios = { runs: [], skipped: [], promises: [] }
   const checks = new Set<string>()
   for (const scenario of scenarios) {
-    const why = await refusedBy(target, scenario)
+    const why =
+      (await refusedBy(target, scenario)) ?? (lacksConsent(target, scenario) ? `it ${consentNeeded}` : undefined)
     if (why !== undefined) {
       reach.skipped.push({ id: scenario.id, why })
       continue
@@ -126,6 +128,11 @@ const general: Thing[] = [
     name: 'permission to query the databases (`capabilities.sql`)',
     lacks: target => hasRoot(target) && !target.capabilities.sql,
     apply: target => ({ ...target, capabilities: { ...target.capabilities, sql: true } }),
+  },
+  {
+    name: 'permission to crash kernels and step clocks (`capabilities.kernel`)',
+    lacks: target => hasRoot(target) && lacksConsent(target, { needs: ['kernel-consent'] }),
+    apply: target => ({ ...target, capabilities: { ...target.capabilities, kernel: true } }),
   },
   {
     name: 'commands that disable the switch ports of nodes (`network`)',

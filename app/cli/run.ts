@@ -4,6 +4,7 @@ import { openScreen } from '../../reports/terminal/screen.ts'
 import { requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
 import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.ts'
+import { byConsent } from '../catalogue/consent.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
 import { requireSound } from '../catalogue/own-scenario.ts'
 import { printPlan } from '../catalogue/plan.ts'
@@ -79,7 +80,7 @@ export function runCommand(): Command {
 }
 
 async function run(typed: string[], asked: Options): Promise<void> {
-  const { options, usual, names, defects, all } = await resolveArguments(typed, asked)
+  const { options, usual, names, defects, all, withheld } = await resolveArguments(typed, asked)
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
     throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
@@ -96,11 +97,9 @@ async function run(typed: string[], asked: Options): Promise<void> {
     defects,
     scenarios.map(({ id }) => id),
   )
-  const others = names.length === 0 ? await leftOut(all, target.system, options) : []
-  for (const [why, left] of Map.groupBy(others, ({ why }) => why))
-    process.stderr.write(
-      `left out: ${left.length > 5 ? `${left.length} scenarios` : left.map(({ id }) => id).join(', ')}, ${why}\n`,
-    )
+  const unchosen = names.length === 0 ? await leftOut([...all, ...withheld], target.system, options) : []
+  const others = [...unchosen, ...withheld]
+  printLeftOut(others)
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
@@ -137,6 +136,13 @@ async function run(typed: string[], asked: Options): Promise<void> {
   ])
 }
 
+export function printLeftOut(others: { id: string; why: string }[]): void {
+  for (const [why, left] of Map.groupBy(others, ({ why }) => why))
+    process.stderr.write(
+      `left out: ${left.length > 5 ? `${left.length} scenarios` : left.map(({ id }) => id).join(', ')}, ${why}\n`,
+    )
+}
+
 export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & ScenarioSelection
 
 /** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
@@ -150,6 +156,8 @@ export async function resolveArguments<T extends Choosing>(
   names: string[]
   defects: Defect[]
   all: CatalogueEntry[]
+  /** selected too, but left out for lack of consent */
+  withheld: { id: string; why: string }[]
 }> {
   const defects = asked.defect.map(readDefect)
   const options = { ...asked, target: asked.target ?? (await ownTwin(typed, defects)) }
@@ -163,12 +171,13 @@ export async function resolveArguments<T extends Choosing>(
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
-  const all = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
+  const chosen = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
+  const { allowed: all, withheld } = await byConsent(chosen, names, usual.real)
   requireChecks(
     options.without,
     all.flatMap(({ customChecks = [] }) => customChecks),
   )
-  return { options, usual, names, defects, all }
+  return { options, usual, names, defects, all, withheld }
 }
 
 /** Throws ExitError 2 unless the user confirmed a real cluster with --yes. */

@@ -34,7 +34,7 @@ clientCommands:
   remove: records remove
 databaseDisk: { path: /srv/data }
 guarantees: [always-fences, no-automatic-failback]
-capabilities: { nft: true, iptables: true, recorder: true }
+capabilities: { nft: true, iptables: true, recorder: true, kernel: true }
 # A write takes several disk requests in a row, so on a slow disk the pair cannot sustain more.
 workload: { prefix: hw, perSecond: 1, cleanUp: remove }
 # The outage has no limit, because it depends on whether the machines are emulated.

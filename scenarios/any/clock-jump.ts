@@ -5,7 +5,7 @@ import { clockJump } from 'haywire/faults'
 export default scenario(
   {
     title: "Primary's clock jumps ahead, then back: clients are served, no split brain, no data loss",
-    needs: ['root-shell', 'own-kernel'],
+    needs: ['root-shell', 'own-kernel', 'kernel-consent'],
     disruption: { failure: 'degraded' },
     systems: ['described'],
   },

@@ -5,7 +5,7 @@ import { crashKernel } from 'haywire/faults'
 export default scenario(
   {
     title: "Primary's kernel crashes: failover, and it rejoins",
-    needs: ['root-shell', 'own-kernel', 'second-node'],
+    needs: ['root-shell', 'own-kernel', 'kernel-consent', 'second-node'],
     disruption: { failure: 'node-loss' },
     systems: ['described'],
   },

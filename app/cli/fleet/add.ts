@@ -9,7 +9,7 @@ import { longestSeconds, type Job } from '../../fleet/jobs.ts'
 import type { OpenTarget } from '../../targets/open-target.ts'
 import { exploreCommand, resolveArguments as resolveExploration } from '../explore.ts'
 import { positiveInteger } from '../options.ts'
-import { resolveArguments, requireYes, runCommand, type Choosing } from '../run.ts'
+import { printLeftOut, resolveArguments, requireYes, runCommand, type Choosing } from '../run.ts'
 import { oldFlagName } from '../old-names.ts'
 import { withFleet } from './open.ts'
 
@@ -44,10 +44,11 @@ function addRuns(): Command {
     .description('queue scenarios, each as its own run; takes the arguments of `haywire run` (default)')
     .option('--seeds <n>', 'run each scenario n times, with different seeds', positiveInteger, 1)
     .action(async (typed: string[], options: Choosing & Seeds & { yes?: string }) => {
-      const { usual, all, defects } = await resolveArguments(typed, { ...options, queued: true })
+      const { usual, all, defects, withheld } = await resolveArguments(typed, { ...options, queued: true })
       checkDefects(defects, usual.described)
       const ids = all.map(({ id }) => id)
       await checkNames(defects, ids)
+      printLeftOut(withheld)
       requireYes(usual, options)
       const jobs = all.flatMap(scenario =>
         seedsOf(options).map(seed => ({
