@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
+import { afterBootOf } from '../../harness/leases/after-boot.ts'
 import { limitName, limitUnit } from '../../harness/limit-names.ts'
 import { limitsFor, nobodyStates } from '../../harness/scenario.ts'
 import { formatAmount } from '../../harness/units.ts'
@@ -45,6 +46,9 @@ function printTarget(target: Target, say: Say): void {
   const { described, allWrites } = systemOf(target)
   say(`target: ${name}, ${twin ? 'a test cluster in containers' : 'a real cluster'} (${described(target)})`)
   say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
+  for (const [command, booted] of Map.groupBy(nodes, node => afterBootOf(target, node.name)))
+    if (command !== undefined)
+      say(`after each boot of ${booted.map(node => node.name).join(', ')}, Haywire runs there: ${command.trim()}`)
   if (!workload) return say('workload: none')
   const things = count(workload.perSecond, allWrites[0]?.thing ?? 'record')
   const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'

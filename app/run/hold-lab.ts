@@ -4,7 +4,7 @@ import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sayMs } from '../../harness/time/duration.ts'
 import { healRun } from '../../harness/leases/heal.ts'
-import { openLeases } from '../../harness/leases/journal.ts'
+import { openLeases, owedAfterBoot } from '../../harness/leases/journal.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { time } from '../../reports/fleet.ts'
@@ -106,7 +106,8 @@ async function healFirst(
     const report = await healRun(healing, signal)
     for (const text of report.healed) say(`${hold.lab}: healed: ${text}`)
     for (const text of report.left) say(`${hold.lab}: NOT HEALED: ${text}`)
-    const open = openLeases(healing.journal.read()).length > 0
+    const state = healing.journal.read()
+    const open = openLeases(state).length + owedAfterBoot(state).length > 0
     // Store only the faults that are still active, so that the next run does not undo the others again.
     const behind = open ? { ...left, ...packed(context), run: left.run, host: left.host, context: left.context } : null
     await renewHold(database, hold, { behind })

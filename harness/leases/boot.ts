@@ -32,3 +32,10 @@ export async function readBoot(access: Access, node: string, signal: AbortSignal
   const [, id, ticks, uptimeS] = /^boot ([\da-f-]{36}) (\d+) (\d+\.\d+)\s*$/m.exec(stdout) ?? []
   return id === undefined ? undefined : { id: `${id} ${ticks}`, ageMs: Number(uptimeS) * 1000 - Number(ticks) * tickMs }
 }
+
+/** Also rejects if the node's boots cannot be told apart. */
+export async function requireBoot(access: Access, node: string, signal: AbortSignal): Promise<Boot> {
+  const boot = await readBoot(access, node, signal)
+  if (!boot) throw new Error(`the boot id of ${node} cannot be read from /proc`)
+  return boot
+}

@@ -4,10 +4,11 @@ import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
+import { AfterBoot } from './after-boot.ts'
 import { endOwners, healOpenLeases, healRun, type HealReport, type RunHealing } from './heal.ts'
 import { Journal, leftOpen, noted, openLeases, type JournalLease } from './journal.ts'
 import { guardianGraceMs } from './lease.ts'
-import { faultLimitMs } from './limits.ts'
+import { faultLimitMs, lateFencingMs } from './limits.ts'
 import { startHelper } from '../host/helper-process.ts'
 import { identityOf, isAlive, type ProcessIdentity } from '../host/process-identity.ts'
 import { readRunContext } from '../run-context.ts'
@@ -130,6 +131,14 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     else note(`${why}; left open: ${left.join('; ')}`)
     const report = await healRun(healing)
     noteReport(report)
+    // The cluster may yet reboot a node for a fault that has just been healed.
+    if (report.left.length === 0 && report.healed.length > 0 && journal.read().boots) {
+      await pause(lateFencingMs)
+      const late = await new AfterBoot(healing).onAll([])
+      noteReport(late)
+      report.healed.push(...late.healed)
+      report.left.push(...late.left)
+    }
     if (report.left.length === 0) unregisterRun({ run, contextPath })
     return report
   }

@@ -6,6 +6,7 @@ import { sayMs, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
 import type { FaultPhase, HistoryWriter } from '../history/history.ts'
+import { AfterBoot, afterBootOf, sayAfterBootByHand } from './after-boot.ts'
 import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
 import { putInForce } from './in-force.ts'
 import { noted, openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
@@ -30,6 +31,8 @@ export interface Healing {
   ownership?: Ownership
   /** set if the cluster may fence a node: powers it on again if that has happened */
   revive?(node: string, signal: AbortSignal): Promise<void>
+  /** set if something else in this process runs the target's `afterBoot` too */
+  afterBoot?: AfterBoot
 }
 
 /** Everything needed to clean up after an entire run. */
@@ -111,6 +114,7 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
   const fenced = await fencedNodesOf(healing, healing.kinds)
   const switched = await Promise.allSettled(fenced.map(node => powerOn(node, healing, signal)))
   const report = await healOpenLeases(healing, { signal })
+  const lost: string[] = []
   for (const [index, node] of fenced.entries())
     try {
       const outcome = switched[index]
@@ -120,8 +124,10 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
         report.healed.push(`${node} was powered off during a fault: it is on again`)
     } catch (error) {
       report.left.push(sayNotBack(node, error))
+      lost.push(node)
     }
-  return report
+  const { healed, left } = await new AfterBoot(healing).onAll(lost, signal)
+  return { healed: [...report.healed, ...healed], left: [...report.left, ...left] }
 }
 
 /** Runs the follow-up actions without leases, as the run is no longer being judged. */
@@ -234,11 +240,14 @@ export async function endProcesses(
 
 /** Undoes one fault, proves that it is gone, and records each phase. Rejects with `NotHealed`. */
 export async function healLease(
-  { journal, history, kinds, access, by, ownership, revive }: Healing,
+  healing: Healing,
   { id, fault }: { id: string; fault: Fault },
   signal?: AbortSignal,
 ): Promise<{ said: string; evidence: string }> {
+  const { journal, history, kinds, access, by, ownership, revive, afterBoot = new AfterBoot(healing) } = healing
   const kind = kinds[fault.kind]
+  const effect = kind?.effect(fault.parameters)
+  const mayBoot = effect === 'off' || effect === 'restarted' || effect === 'upgraded'
   const limitMs = faultLimitMs(access.target) + (kind?.lastsMs ?? 0)
   using limit = limited(limitMs, signal)
   const context: FaultContext = {
@@ -270,7 +279,7 @@ export async function healLease(
     if (!kind) throw new Error(`this version of Haywire does not know the fault ${fault.kind}`)
     const { said, proof } = await retryWhileUnreachable(
       // The connection to a node breaks if the node is fenced during the heal.
-      { signal: context.signal, alsoIfBroken: revive !== undefined && kind.effect(fault.parameters) !== 'off' },
+      { signal: context.signal, alsoIfBroken: revive !== undefined && effect !== 'off' },
       async (): Promise<{ said: string; proof: Proof }> => {
         // Check on every attempt: another test host may have taken over the cluster while the node was unreachable.
         const successor = await ownership?.successor()
@@ -281,18 +290,24 @@ export async function healLease(
         }
         for (const node of [fault.node, ...(kind.alsoHealsOn?.(fault.parameters) ?? [])])
           await revive?.(node, context.signal)
+        // Such a heal may need the cluster software, on a node that the cluster has rebooted.
+        if (effect === 'hurt' || effect === 'stopped') await afterBoot.tryOn(fault.node, context.signal)
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
         note('healed', `after ${sayMs(performance.now() - started)}`)
+        // Its proof needs a disk that the cluster software may have to mount.
+        if (effect === 'restarted') await afterBoot.require(fault.node, context.signal)
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
       },
     )
     if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
+    if (mayBoot) await afterBoot.require(fault.node, signal)
     note('proven-healed', proof.evidence)
     return { said, evidence: proof.evidence }
   } catch (cause) {
     const why = limit.expired ? `not within ${sayMs(limitMs)}: ${messageOf(cause)}` : messageOf(cause)
     const undo = kind?.undo(fault.parameters, fault.node, id) ?? 'use the version of Haywire that injected it'
-    throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}`, { cause })
+    const then = mayBoot && afterBootOf(access.target, fault.node) ? `; ${sayAfterBootByHand(fault.node)}` : ''
+    throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}${then}`, { cause })
   }
 }
 

@@ -24,6 +24,9 @@ export type ConfigurationPhase = 'noted' | 'changed' | 'as-before' | 'gone'
 /** `on`: the node has power. `fenced`: it went off during a fault, and must be powered on. `left`: it must not be. */
 export type PowerPhase = 'on' | 'fenced' | 'left'
 
+/** `ready`: this boot needs no `afterBoot` any more. `owed`: the node needs it. `left`: its boots are not watched. */
+export type BootPhase = 'ready' | 'owed' | 'left'
+
 /** The writer of an entry: the run itself, its guardian, or `haywire heal`. */
 export type Healer = 'harness' | 'guardian' | 'heal'
 
@@ -60,6 +63,7 @@ export type NewJournalEntry =
    */
   | { type: 'configuration'; phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   | { type: 'power'; node: string; phase: PowerPhase; by: Healer }
+  | { type: 'boot'; node: string; phase: BootPhase; by: Healer; boot?: string }
   /** any other action, as a message for the user */
   | { type: 'note'; by: Healer; text: string }
 
@@ -87,6 +91,15 @@ export interface JournalProcess extends ProcessIdentity {
   ended: boolean
 }
 
+export interface JournalBoot {
+  node: string
+  /** the last boot in which it was ready */
+  boot: string | undefined
+  isOwed: boolean
+  /** the latest deadline of the run's faults, in ms since 1970 */
+  faultsEndMs: number
+}
+
 export interface JournalState {
   leases: JournalLease[]
   processes: JournalProcess[]
@@ -95,6 +108,8 @@ export interface JournalState {
   /** the nodes that went off during a fault and are still off, and those that had power when they were last seen */
   fenced: string[]
   powered: string[]
+  /** the nodes that need `afterBoot` if they boot; absent if there are none */
+  boots?: JournalBoot[]
   /** the latest configuration entry, if any */
   configuration?: { phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   /** malformed lines, left by a writer that was killed or by a full disk */
@@ -149,11 +164,17 @@ export function openLeases({ leases }: JournalState): JournalLease[] {
   return leases.filter(({ phase }) => !['requested', 'cancelled', 'proven-healed'].includes(phase)).reverse()
 }
 
+/** The nodes on which `afterBoot` is still to run. */
+export function owedAfterBoot({ boots = [] }: JournalState): string[] {
+  return boots.filter(({ isOwed }) => isOwed).map(({ node }) => node)
+}
+
 /** Everything that still needs cleaning up, one line each. */
 export function leftOpen(state: JournalState): string[] {
   return [
     ...openLeases(state).map(({ fault }) => fault.title),
     ...state.fenced.map(node => `${node} is fenced`),
+    ...owedAfterBoot(state).map(node => `${node} needs \`afterBoot\``),
     ...state.processes.filter(({ ended }) => !ended).map(({ what }) => what),
     ...state.made.map(prefix => `test records named ${prefix}…`),
   ]
@@ -176,6 +197,8 @@ export function parseJournal(text: string): JournalState {
   const processes = new Map<string, JournalProcess>()
   const made = new Set<string>()
   const power = new Map<string, PowerPhase>()
+  const boots = new Map<string, Pick<JournalBoot, 'boot' | 'isOwed'>>()
+  let faultsEndMs = 0
   const unreadable: string[] = []
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
@@ -185,7 +208,8 @@ export function parseJournal(text: string): JournalState {
     else if (entry.type === 'process') takeProcess(entry)
     else if (entry.type === 'accounts') made[entry.phase === 'begun' ? 'add' : 'delete'](entry.prefix)
     else if (entry.type === 'configuration') configuration = entry
-    else if (entry.type === 'power') power.set(entry.node, entry.phase)
+    else if (entry.type === 'power') takePower(entry)
+    else if (entry.type === 'boot') takeBoot(entry)
   }
   const nodesThatAre = (wanted: PowerPhase): string[] => [...power.keys()].filter(node => power.get(node) === wanted)
   return {
@@ -194,12 +218,25 @@ export function parseJournal(text: string): JournalState {
     made: [...made],
     fenced: nodesThatAre('fenced'),
     powered: nodesThatAre('on'),
+    ...(boots.size > 0 && { boots: Array.from(boots, ([node, boot]) => ({ node, ...boot, faultsEndMs })) }),
     ...(configuration ? { configuration } : {}),
     unreadable,
   }
 
+  function takePower({ node, phase }: JournalEntry & { type: 'power' }): void {
+    power.set(node, phase)
+    // A node that was switched off outside a fault is left to whoever did that.
+    if (phase !== 'on' && boots.has(node)) takeBoot({ node, phase: phase === 'fenced' ? 'owed' : 'left' })
+  }
+
+  function takeBoot({ node, phase, boot }: { node: string; phase: BootPhase; boot?: string }): void {
+    if (phase === 'left') boots.delete(node)
+    else boots.set(node, { boot: boot ?? boots.get(node)?.boot, isOwed: phase === 'owed' })
+  }
+
   function takeLease(entry: JournalEntry & { type: 'lease' }): void {
     if (entry.phase === 'requested') {
+      faultsEndMs = Math.max(faultsEndMs, Date.parse(entry.deadlineUtc))
       leases.set(entry.id, {
         id: entry.id,
         fault: entry.fault,

@@ -285,6 +285,7 @@ class OpenLease implements Lease {
         ...(kind.drops && { drops: kind.drops(fault.parameters) }),
         ...(fault.custom && { description: fault.custom.description }),
       })
+      await this.#options.power?.afterBoot.begin(context.signal)
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }
       journal.append({ type: 'lease', id, phase: 'injecting', by: 'harness', parameters }, { durable: true })
@@ -356,8 +357,8 @@ class OpenLease implements Lease {
       endedEarly !== undefined && power !== undefined && power.explainsEndOf(this.#watched)
     const isExplained = await wasFenced()
     this.#watched.healingAt ??= this.#now
-    const revive = power && { revive: power.powerOn.bind(power) }
-    const { said } = await healLease({ ...this.#options, ...revive, by: 'harness' }, this, signal)
+    const watching = power && { revive: power.powerOn.bind(power), afterBoot: power.afterBoot }
+    const { said } = await healLease({ ...this.#options, ...watching, by: 'harness' }, this, signal)
     this.saidAtHeal = said
     const hasLapsed = endedEarly !== undefined && !isExplained && !(await wasFenced())
     this.#close()

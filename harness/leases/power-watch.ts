@@ -6,6 +6,7 @@ import { message } from '../message.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
+import { AfterBoot } from './after-boot.ts'
 import { bootProbe, powerProbe, readBoot, type Boot, type PowerSample } from './boot.ts'
 import { awaitBoot, powerOn, sayNotBack, type FencedNodes } from './fenced-nodes.ts'
 import { noted, type PowerPhase } from './journal.ts'
@@ -56,6 +57,7 @@ interface WatchedNode {
 type WatchParts = FencedNodes & { history: HistoryWriter; silentMs?: number }
 
 export class PowerWatch implements Disposable {
+  readonly afterBoot: AfterBoot
   readonly #parts: WatchParts
   readonly #nodes: WatchedNode[]
   readonly #faults: WatchedFault[] = []
@@ -63,6 +65,7 @@ export class PowerWatch implements Disposable {
 
   constructor(parts: Omit<WatchParts, 'by'>) {
     this.#parts = { ...parts, by: 'harness' }
+    this.afterBoot = new AfterBoot(this.#parts)
     this.#nodes = parts.access.target.nodes.map(({ name }) => ({
       name,
       state: 'up',
@@ -89,11 +92,14 @@ export class PowerWatch implements Disposable {
         if (power) void this.#repeat(powerEveryMs({ power }), () => this.#lookAtPower(node))
       }),
     )
+    // If this fails, the first fault tries again.
+    await this.afterBoot.begin(this.#over.signal).catch(() => undefined)
   }
 
   /** Notes each node's boot once more, so that no reboot is missed. Never rejects. */
   async stop(): Promise<void> {
     await Promise.all(this.#nodes.map(node => this.#sampleBoot(node).then(() => this.#lookAtPower(node))))
+    await this.afterBoot.end(this.#over.signal)
     this[Symbol.dispose]()
   }
 
@@ -136,7 +142,10 @@ export class PowerWatch implements Disposable {
     })
   }
 
-  /** Powers on every node that went off during a fault, and waits for its boot. Returns those that are not back. */
+  /**
+   * Powers on every node that went off during a fault, and waits for its boot and its `afterBoot`. Returns those that
+   * are not back.
+   */
   async bringBack(signal?: AbortSignal): Promise<string[]> {
     const left = await Promise.all(
       this.#nodes.map(async node => {
@@ -151,7 +160,8 @@ export class PowerWatch implements Disposable {
         }
       }),
     )
-    return left.flat()
+    const lost = this.#nodes.filter((_, index) => left[index]?.length).map(({ name }) => name)
+    return [...left.flat(), ...(await this.afterBoot.onAll(lost, signal)).left]
   }
 
   get #now(): number {
@@ -190,6 +200,7 @@ export class PowerWatch implements Disposable {
     node.boot = boot?.id ?? node.boot
     node.answeredAt = asked
     if (node.state === 'booting' && hasReturned) await this.#isBack(node)
+    if (isNew) void this.afterBoot.tryOn(node.name, this.#over.signal, { waits: true })
   }
 
   #rebooted(node: WatchedNode, t: number): void {

@@ -180,7 +180,7 @@ function problemOf(event: Record<string, unknown>): string | undefined {
     case 'power':
       return (
         notText('node', event.node) ??
-        notAmong('action', event.action, ['off', 'on', 'reboot', 'back']) ??
+        notAmong('action', event.action, ['off', 'on', 'reboot', 'back', 'after-boot']) ??
         notNumber('after', event.after)
       )
     case 'step':

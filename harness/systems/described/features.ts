@@ -1,4 +1,5 @@
 // The optional parts of a generic cluster.
+import { booting } from './booting.ts'
 import type { Feature } from './feature.ts'
 import { fencing } from './fencing/index.ts'
 import { inspections } from './inspections/index.ts'
@@ -8,7 +9,7 @@ import { registers } from './registers/index.ts'
 import { replication } from './replication/index.ts'
 import { topology } from './topology/index.ts'
 
-export const features: Feature[] = [topology, quorum, fencing, replication, inspections, registers, operations]
+export const features: Feature[] = [topology, quorum, fencing, booting, replication, inspections, registers, operations]
 
 /** One object with the entries that each feature gives. */
 export function merged<Entries extends object>(entriesOf: (feature: Feature) => Entries | undefined): Entries {

@@ -4,7 +4,7 @@ import { losesNodes, losesThePrimary } from '../../../disruption.ts'
 import type { SampleEvent } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import type { Lane } from '../../../presentation.ts'
-import { powerProbe, readBoot, type PowerSample } from '../../../leases/boot.ts'
+import { powerProbe, requireBoot, type PowerSample } from '../../../leases/boot.ts'
 import { ofThePrimary } from '../checks/needing.ts'
 import type { Feature } from '../feature.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -34,8 +34,7 @@ function fences({ promises: guarantees }: DescribedTarget): boolean {
 /** Rejects if a node's reboot would go unnoticed. */
 async function tryNoticing(access: Access, signal: AbortSignal): Promise<string> {
   const { nodes, power } = access.target
-  for (const { name } of nodes)
-    if (!(await readBoot(access, name, signal))) throw new Error(`the boot id of ${name} cannot be read from /proc`)
+  for (const { name } of nodes) await requireBoot(access, name, signal)
   return power
     ? 'a reboot or a power-off of any node will be noticed'
     : 'a reboot of any node will be noticed; add `power` if the cluster leaves a fenced node off'

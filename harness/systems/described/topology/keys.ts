@@ -2,7 +2,7 @@
 
 export interface TopologyKeys {
   /** commands that run on each witness, in place of `onNodes` */
-  onWitnesses?: { healthCheck?: string }
+  onWitnesses?: { healthCheck?: string; afterBoot?: string }
   /** the services that each have their own primary, by name; `onNodes.holds` is the command of the first */
   services?: Record<string, Service>
   /** every node except the witnesses serves; `onNodes.holds` says whether a node accepts writes */

@@ -16,7 +16,7 @@ const service = z.strictObject({
 })
 
 export const topologyKeys = {
-  onWitnesses: z.strictObject({ healthCheck: command.optional() }).optional(),
+  onWitnesses: z.strictObject({ healthCheck: command.optional(), afterBoot: command.optional() }).optional(),
   services: z
     .record(
       z.string().regex(/^[a-z][a-z0-9-]*$/, 'a service name may have only lowercase letters, digits and dashes'),
