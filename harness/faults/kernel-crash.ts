@@ -3,9 +3,11 @@ import { AccessError, type Access } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { readBoot } from '../leases/boot.ts'
+import { isOff } from '../leases/fenced-nodes.ts'
 import { bootLimitMs } from '../leases/limits.ts'
 import { message } from '../message.ts'
-import { eventually } from '../time/eventually.ts'
+import { eventually, type PollResult } from '../time/eventually.ts'
+import { inspectKdump, sayNewDumps, type Kdump } from './kdump.ts'
 import { asRoot, proofOf } from './on-node.ts'
 import { inspected, onlyInBoot, requireOwnKernel } from './own-kernel.ts'
 
@@ -16,6 +18,8 @@ const silentForMs = 1500
 const lastChanceMs = 4000
 /** Without a power driver, only the node itself can end the fault. A cluster has failed over by then. */
 const unpoweredRebootS = 60
+/** A dump and the boot after it may take this long from the heal on. Then kdump counts as hung. */
+const dumpLimitMs = 900_000
 
 const trigger = '/proc/sysrq-trigger'
 /** The seconds from a panic to the reboot; 0 means never. A reboot resets it. */
@@ -24,6 +28,8 @@ const panicTimeout = '/proc/sys/kernel/panic'
 interface KernelCrash {
   /** the id of the boot that is to end, read before */
   boot?: string
+  /** present if the node writes a dump */
+  kdump?: Kdump
 }
 
 /**
@@ -49,13 +55,15 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
   effect: () => 'off',
   keepsPower: true,
   needs: ['root-shell', 'own-kernel'],
+  lastsMs: dumpLimitMs,
 
   async prepare(_parameters, node, context) {
     const boot = await requireOwnKernel(node, context)
     const { access, signal } = context
     await asRoot(node, `[ -w ${trigger} ] || { echo 'its kernel has no ${trigger}' >&2; exit 1; }`, context)
     if (access.target.power) await access.power(node).requireReturn?.(signal)
-    return { boot }
+    const kdump = await inspectKdump(node, context)
+    return { boot, ...(kdump && { kdump }) }
   },
 
   async inject({ boot }, node, context) {
@@ -81,14 +89,17 @@ echo $usual > ${panicTimeout}`
     return proofOf(eventually(`the kernel of ${node} has crashed`, observe, { within: crashedWithin, signal }))
   },
 
-  async inForce({ boot }, node, { access, signal }) {
+  async inForce({ boot, kdump }, node, { access, signal }) {
     const state = await stateOf(boot, node, access, signal)
     const observed = `${node} ${says[state]}`
-    return state === 'silent' ? { proven: true, evidence: observed } : { proven: false, why: observed }
+    // The kernel that writes a dump may be on the network.
+    const isDown = state === 'silent' || (state === 'starting' && kdump !== undefined)
+    return isDown ? { proven: true, evidence: observed } : { proven: false, why: observed }
   },
 
-  async heal({ boot }, node, context) {
+  async heal({ boot, kdump }, node, context) {
     const { access, signal } = context
+    if (kdump) await awaitDump(boot, node, context)
     if (boot === undefined || !access.target.power) return
     const power = access.power(node)
     if ((await power.status(signal)) === 'on') {
@@ -99,19 +110,23 @@ echo $usual > ${panicTimeout}`
     await power.on(signal)
   },
 
-  proveHealed({ boot }, node, { access, signal }) {
+  proveHealed({ boot, kdump }, node, { access, signal }) {
     const observe = async (until: AbortSignal) => {
       const state = await stateOf(boot, node, access, until)
       // The cluster may fence it only now.
       if (state === 'silent' && access.target.power && (await access.power(node).status(until)) === 'off')
         await access.power(node).on(until)
-      return { value: state, satisfied: state === 'rebooted' || state === 'alive', observed: `${node} ${says[state]}` }
+      const dumped =
+        kdump && state === 'rebooted' ? `; ${await sayNewDumps(kdump, node, { access, signal: until })}` : ''
+      const observed = `${node} ${says[state]}${dumped}`
+      return { value: state, satisfied: state === 'rebooted' || state === 'alive', observed }
     }
     const within = `${bootLimitMs(access.target)}ms` as const
     return proofOf(eventually(`${node} runs again`, observe, { within, every: '1s', signal }))
   },
 
-  undo: (_parameters, node) => `if ${node} does not answer, reset it or switch it off and on`,
+  undo: ({ kdump }, node) =>
+    `if ${node} does not answer${kdump ? ' and kdump has finished' : ''}, reset it or switch it off and on`,
 }
 
 const says = {
@@ -134,6 +149,18 @@ async function stateOf(
   })
   if (!now) return 'starting'
   return boot === undefined || now.id.startsWith(boot) ? 'alive' : 'rebooted'
+}
+
+/** A reset would cut the dump short. Resolves when the node runs again or is off, or when kdump counts as hung. */
+async function awaitDump(boot: string | undefined, node: string, { access, signal }: FaultContext): Promise<void> {
+  const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
+    const state = await stateOf(boot, node, access, until)
+    const satisfied = state === 'rebooted' || state === 'alive' || (await isOff(node, access, until))
+    return { value: undefined, satisfied, observed: says[state] }
+  }
+  await proofOf(
+    eventually(`${node} has written its dump`, observe, { within: `${dumpLimitMs}ms`, every: '1s', signal }),
+  )
 }
 
 /** Long after the crash, the node may be serving again, and be silent only because this host has lost its network. */

@@ -4,10 +4,11 @@ import { expect, test } from 'vitest'
 import type { FaultKind } from '../../harness/fault.ts'
 import { crashKernel, kernelCrashKind } from '../../harness/faults/kernel-crash.ts'
 import { readHistory } from '../../harness/history/history.ts'
-import { healRun } from '../../harness/leases/heal.ts'
+import { healRun, type HealReport } from '../../harness/leases/heal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { PowerWatch } from '../../harness/leases/power-watch.ts'
 import { runFiles } from '../run-files.ts'
+import { limitThatPasses, until } from '../until-end.ts'
 import { faultContract } from './contract.ts'
 import { inject } from './sandbox.ts'
 import { machineTarget, ScriptedMachine } from './scripted-machine.ts'
@@ -70,4 +71,35 @@ test('`haywire heal` resets no node while this host reaches none', async () => {
     left: [expect.stringContaining(`${node} may be running and out of this host's reach; it was not reset`)],
   })
   expect(access.done).toEqual([])
+})
+
+/** A machine with kdump, which has been found silent twice since its heal began. */
+async function dumping(): Promise<{ machine: ScriptedMachine; healed: Promise<HealReport> }> {
+  const machine = new ScriptedMachine()
+  machine.answers.kexec_crash_loaded = 'loaded\n1024\t/var/crash/old/vmcore\n'
+  machine.answers['du -k'] = '1024\t/var/crash/old/vmcore\n2048\t/var/crash/new/vmcore\n'
+  const files = runFiles()
+  await inject(machine, kernelCrashKind, crashKernel(node), files)
+  const before = machine.knocks
+  const healed = healRun({ access: machine, ...files, kinds, by: 'guardian' })
+  await until(() => machine.knocks > before + 1)
+  return { machine, healed }
+}
+
+test('a node is not reset while kdump writes, and the new dump is named', async () => {
+  const { machine, healed } = await dumping()
+  machine.reboot(node)
+  expect((await healed).healed).toEqual([
+    `crash the kernel of ${node}: ${node} has booted again; ` +
+      'kdump wrote /var/crash/new/vmcore (2 MiB), which Haywire does not delete',
+  ])
+  expect(machine.done).toEqual([])
+})
+
+test('a node whose kdump hangs is reset in the end', async () => {
+  const limit = limitThatPasses(900_000)
+  const { machine, healed } = await dumping()
+  limit.now()
+  expect((await healed).left).toEqual([])
+  expect(machine.done).toEqual([`${node}: power off`, `${node}: power on`])
 })

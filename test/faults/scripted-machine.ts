@@ -32,6 +32,7 @@ export class ScriptedMachine extends MemoryCluster {
   /** the output of the commands that contain each key; any other command prints nothing */
   readonly answers: Record<string, string> = {}
   facts: Record<string, string> = {}
+  knocks = 0
   readonly #rebooted = new Set<string>()
 
   constructor(target = machineTarget) {
@@ -75,6 +76,7 @@ export class ScriptedMachine extends MemoryCluster {
   }
 
   override async knock(node: string): ReturnType<MemoryCluster['knock']> {
+    this.knocks += 1
     return this.crashed.has(node) ? 'silent' : super.knock(node)
   }
 }
