@@ -1,8 +1,9 @@
-// Whether a stopped service that runs again has spoiled the run, or is what was tried.
+// A stopped service: whether it has spoiled the run if it runs again, and what has to be started with it.
 import { expect, test } from 'vitest'
 import { stopService, stopServiceKind } from '../../harness/faults/stop-service.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
 import { untilEnd } from '../until-end.ts'
+import { ScriptedMachine } from './scripted-machine.ts'
 
 const access = new MemoryCluster({
   root: {
@@ -18,4 +19,25 @@ test.each([
   const { parameters, node } = stopService('primary-node', 'consul', options)
   const context = { access, lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
   expect(await stopServiceKind.inForce?.(parameters, node, context)).toEqual(expected)
+})
+
+test('the active units that stop with it are started and proven too', async () => {
+  const machine = new ScriptedMachine()
+  const units = {
+    corosync: 'ActiveState=active\nRequiredBy=pacemaker idle\nConsistsOf=sbd',
+    pacemaker: 'ActiveState=active\nBoundBy=page',
+    idle: 'ActiveState=inactive',
+    sbd: 'ActiveState=active\nCanStart=no\nRequiredBy=corosync',
+    page: 'ActiveState=active',
+  }
+  for (const [id, shown] of Object.entries(units)) machine.answers[`-- '${id}'`] = `Id=${id}\n${shown}\n`
+  const { parameters, node } = stopService('primary-node', 'corosync')
+  const context = { access: machine, lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
+  const found = await stopServiceKind.prepare!(parameters, node, context)
+  await stopServiceKind.heal(found, node, context)
+  expect(machine.commands.at(-1)).toContain("systemctl start 'corosync' 'pacemaker' 'page' ||")
+  expect(await stopServiceKind.proveHealed(found, node, context)).toEqual({
+    proven: true,
+    evidence: 'corosync is active, pacemaker is active, page is active',
+  })
 })
