@@ -1,7 +1,8 @@
 // Finds the file system of a node's database, decides whether a fault may touch it, and tests whether it is writable.
+import { quote } from '../access.ts'
 import type { FaultContext } from '../fault.ts'
 import { databaseDiskOf } from '../target.ts'
-import { asRoot } from './on-node.ts'
+import { asRoot, type NodeAccess } from './on-node.ts'
 
 export interface DatabaseDisk {
   path: string
@@ -17,10 +18,13 @@ export interface DatabaseDisk {
 /** Network and cluster file systems are shared with other nodes, and a ZFS dataset with the rest of its pool. */
 const sharedTypes = /^(?:nfs4?|cifs|smb3|ceph|fuse\.glusterfs|gfs2|ocfs2|zfs)$/
 
+/** A node needs these to log, to let Haywire in and to run its commands. Hardened nodes mount each separately. */
+export const systemFolders = '/ /var /var/log /var/log/audit /tmp'
+
 /** The result of a test write as the database's user. */
 export type WriteEnd = 'written' | 'no space' | 'read-only'
 
-/** Throws unless the target names a disk that is separate from the node's root file system. */
+/** Throws unless the target names a disk that is separate from those of the node's operating system. */
 export async function databaseDisk(
   node: string,
   context: Pick<FaultContext, 'access' | 'signal'>,
@@ -32,13 +36,48 @@ export async function databaseDisk(
   const said = await asRoot(
     node,
     `set -e
-findmnt --noheadings --raw --first-only --output MAJ:MIN,FSTYPE,TARGET --target ${path}
-findmnt --noheadings --raw --first-only --output MAJ:MIN --target /
+${mountColumn('MAJ:MIN,FSTYPE,TARGET', path)}
+${deviceOf('/')}
 stat --file-system --format '%S %b' ${path}
-readlink -f "/sys/dev/block/$(findmnt --noheadings --raw --first-only --output MAJ:MIN --target ${path})"`,
+readlink -f "/sys/dev/block/$(${deviceOf(path)})"`,
     context,
   )
-  return { path, user, ...readDisk(said, node, path) }
+  const disk = { path, user, ...readDisk(said, node, path) }
+  // Otherwise it is a disk that Haywire has made, to be thrown away.
+  const shared = context.access.target.databaseDisk && (await systemFolderWith(path, node, context))
+  if (shared)
+    throw new Error(
+      `${path} is on the file system of ${shared} of ${node}: ` +
+        'a disk fault there could break the node and lock Haywire out',
+    )
+  return disk
+}
+
+/** The folder of the operating system that is on the same file system as the path, if there is one. */
+export async function systemFolderWith(path: string, node: string, context: NodeAccess): Promise<string | undefined> {
+  const script = `own=$(${deviceOf(path)}) || exit 1
+for folder in ${systemFolders}; do [ "$(${deviceOf('$folder')})" != "$own" ] || echo "shares $folder"; done`
+  return /^shares (.+)$/m.exec(await asRoot(node, script, context))?.[1]
+}
+
+/** A shell command that prints the device of a path. Unlike `stat`, it is the same for all subvolumes of a Btrfs. */
+export function deviceOf(path: string): string {
+  return mountColumn('MAJ:MIN', path)
+}
+
+export function mountColumn(column: string, path: string): string {
+  return `findmnt --noheadings --raw --first-only --output ${column} --target ${path}`
+}
+
+/** A shell condition. A cluster manager may unmount the disk, which leaves its path on another file system. */
+export function isMounted({ path, mountPoint, uuid }: DatabaseDisk & { uuid?: string }): string {
+  const is = (column: string, value: string): string => `[ "$(${mountColumn(column, path)})" = ${quote(value)} ]`
+  return [is('TARGET', mountPoint), ...(uuid === undefined ? [] : [is('UUID', uuid)])].join(' && ')
+}
+
+/** Shell commands to run before a write, so that it cannot reach the file system below the mount point. */
+export function onlyIfMounted(disk: DatabaseDisk): string {
+  return `${isMounted(disk)} || { echo "${disk.path} is no longer mounted" >&2; exit 1; }`
 }
 
 /** Throws if it is the root file system, or if the output cannot be parsed. */

@@ -5,7 +5,15 @@ import { databaseDiskOf } from '../target.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
-import { databaseDisk, known, tryWrite, type DatabaseDisk } from './database-disk.ts'
+import {
+  databaseDisk,
+  isMounted,
+  known,
+  mountColumn,
+  onlyIfMounted,
+  tryWrite,
+  type DatabaseDisk,
+} from './database-disk.ts'
 import { asRoot, proofOf } from './on-node.ts'
 
 /** Space that other processes free meanwhile is taken in the next round. */
@@ -61,7 +69,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     const file = fileOf(found, context.lease)
     await asRoot(node, arm({ lease: context.lease, undo: `rm -f ${file}`, afterMs: context.deadlineMs }), context)
     context.armed(`the node removes the file automatically after ${context.deadlineMs} ms`)
-    await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(file)}`, context)
+    await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(known(found), context.lease)}`, context)
   },
 
   async prove({ found }, node, context) {
@@ -70,7 +78,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
       eventually(
         `nothing can be written to ${disk.mountPoint} of ${node}`,
         async () => {
-          await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(fileOf(found, context.lease))}`, context)
+          await asRoot(node, `${onlyIfArmed(context.lease)}\n${fill(disk, context.lease)}`, context)
           const { end, said } = await inspect(disk, node, context)
           return { value: end, satisfied: end === 'no space', observed: said }
         },
@@ -138,7 +146,7 @@ async function nodeWithDisk(
   node: string,
   context: FaultContext,
 ): Promise<string | undefined> {
-  if ((await asRoot(node, `if ${isMounted(disk.path)}; then echo yes; fi`, context)).trim() !== '') return node
+  if ((await asRoot(node, `if ${isMounted(disk)}; then echo yes; fi`, context)).trim() !== '') return node
   if (disk.uuid === undefined) return undefined
   const others = context.access.target.nodes.map(({ name }) => name).filter(name => name !== node)
   const uuids = await Promise.all(others.map(other => uuidAt(disk, other, context).catch(() => '')))
@@ -146,12 +154,7 @@ async function nodeWithDisk(
 }
 
 async function uuidAt({ path }: DatabaseDisk, node: string, context: FaultContext): Promise<string> {
-  return (await asRoot(node, `findmnt --noheadings --first-only --output UUID --target ${path} || :`, context)).trim()
-}
-
-/** A shell condition. A cluster manager may unmount the disk, which leaves its mount point on the root file system. */
-function isMounted(folder: string): string {
-  return `[ -d ${folder} ] && [ "$(stat -L --format %d ${folder})" != "$(stat --format %d /)" ]`
+  return (await asRoot(node, `${mountColumn('UUID', path)} || :`, context)).trim()
 }
 
 function fileOf(found: DatabaseDisk | undefined, lease: string): string {
@@ -159,9 +162,9 @@ function fileOf(found: DatabaseDisk | undefined, lease: string): string {
 }
 
 /** Idempotent shell commands that take all free space: in large pieces if possible, and the rest block by block. */
-function fill(file: string): string {
-  return `file=${file}
-${isMounted('${file%/*}')} || { echo "\${file%/*} is no longer mounted" >&2; exit 1; }
+function fill(disk: DatabaseDisk, lease: string): string {
+  return `file=${fileOf(disk, lease)}
+${onlyIfMounted(disk)}
 touch $file || exit 1
 at=$(stat --format %s $file)
 size=$(($(stat --file-system --format '%f * %S' $file)))

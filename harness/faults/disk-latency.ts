@@ -5,9 +5,9 @@ import { message } from '../message.ts'
 import { databaseDiskOf } from '../target.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from './armed-undo.ts'
-import { databaseDisk } from './database-disk.ts'
+import { databaseDisk, deviceOf, systemFolders, systemFolderWith } from './database-disk.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
-import { inspected, onlyInBoot, requireOwnKernel } from './own-kernel.ts'
+import { inspected, isInBoot, onlyInBoot, requireOwnKernel } from './own-kernel.ts'
 
 const [leastMs, mostMs] = [10, 5000]
 /** The kernel counts the delay in ticks of at most 10 ms. */
@@ -79,7 +79,10 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
   },
 
   async inForce(parameters, node, context) {
-    const proof = await unlessOff(node, context, () => proveDelayed(parameters, node, context))
+    const proof = await unlessOff(node, context, async () => {
+      const delayed = await proveDelayed(parameters, node, context)
+      return delayed.proven ? delayed : ((await proofIfDeactivated(parameters, node, context)) ?? delayed)
+    })
     return proof === 'off' ? goneWithPower : proof
   },
 
@@ -91,9 +94,10 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
     await unlessOff(node, context, () => asRoot(node, script, { ...context, lastsMs: swapMs }))
   },
 
-  async proveHealed({ found }, node, context) {
+  async proveHealed(parameters, node, context) {
+    const { found } = parameters
     if (!found) return { proven: true, evidence: 'it was never injected' }
-    const early = await proofIfOffOrArmed(node, context)
+    const early = (await proofIfOffOrArmed(node, context)) ?? (await proofIfDeactivated(parameters, node, context))
     if (early) return early
     const left = await delayedOf(found.volumes, node, context)
     return left.length === 0
@@ -108,25 +112,19 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
 export async function requireDelayable(node: string, context: Context): Promise<void> {
   const path = databaseDiskOf(context.access.target)?.path
   if (path === undefined) return
-  const isMounted = await asRoot(
-    node,
-    `[ ! -e ${path} ] || [ "$(${deviceOf(path)})" = "$(${deviceOf('/')})" ] || echo yes`,
-    context,
-  )
-  if (isMounted.trim() === 'yes') await requireVolumes(path, node, context)
+  const exists = (await asRoot(node, `[ ! -e ${path} ] || echo yes`, context)).trim() === 'yes'
+  if (exists && !(await systemFolderWith(path, node, context))) await requireVolumes(path, node, context)
 }
 
-const deviceOf = (path: string): string => `findmnt --noheadings --raw --first-only --output MAJ:MIN --target ${path}`
-
 /**
- * The topmost linear volumes below the path, except one that also holds the root file system. The search ends at any
+ * The topmost linear volumes below the path, except one that also holds the operating system. The search ends at any
  * other mapped device but LUKS: the volumes below a thin one belong to its whole pool.
  */
 async function requireVolumes(path: string, node: string, context: Context): Promise<string[]> {
   const said = await asRoot(
     node,
     `below() { cat $1/dev; for lower in $1/slaves/*; do [ ! -e $lower ] || below $lower; done; }
-system=$(below /sys/dev/block/$(${deviceOf('/')}) 2>/dev/null)
+system=$(for folder in ${systemFolders}; do below /sys/dev/block/$(${deviceOf('$folder')}); done 2>/dev/null)
 look() {
   case $([ -e $1/dm ] && dmsetup table "$(cat $1/dm/name)" | cut -d' ' -f3 | sort -u || echo unmapped) in
     linear) echo "$system" | grep -qx "$(cat $1/dev)" || echo "volume $(cat $1/dm/name)" ;;
@@ -170,6 +168,19 @@ async function proveDelayed({ found }: DiskLatency, node: string, context: Conte
   return plain.length === 0
     ? { proven: true, evidence: `${volumes.join(', ')} of ${node} has a delay` }
     : { proven: false, why: `${plain.join(', ')} of ${node} has no delay` }
+}
+
+/** A cluster that moves away from the slow disk may deactivate its volumes, as Pacemaker's LVM-activate does. */
+async function proofIfDeactivated({ found }: DiskLatency, node: string, context: Context): Promise<Proof | undefined> {
+  const { boot, volumes } = inspected(found)
+  // The volumes may also be missing after a reboot, which is recorded as such.
+  const listed = await asRoot(node, `if ${isInBoot(boot)}; then dmsetup ls; fi`, context)
+  const active = listed.split('\n').map(line => line.split(/\s/)[0])
+  if (listed.trim() === '' || volumes.some(volume => active.includes(volume))) return undefined
+  return {
+    proven: true,
+    evidence: `the cluster has deactivated ${volumes.join(', ')} on ${node}, which ended the fault`,
+  }
 }
 
 /** After a reboot, a volume that the cluster activates may not exist. */

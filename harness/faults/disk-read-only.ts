@@ -4,7 +4,7 @@ import { bootLimitMs } from '../leases/limits.ts'
 import { message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
-import { databaseDisk, known, tryWrite, type DatabaseDisk, type WriteEnd } from './database-disk.ts'
+import { databaseDisk, known, onlyIfMounted, tryWrite, type DatabaseDisk, type WriteEnd } from './database-disk.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
 
 /** The kernel rejects writes as soon as the error is injected. */
@@ -93,7 +93,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
       // For the same reason, it may still be booting.
       const { value: end } = await eventually(
         `${node} answers`,
-        async () => ({ value: await writeAsMounted(node, context), satisfied: true, observed: 'it answers' }),
+        async () => ({ value: await writeAsMounted(found, node, context), satisfied: true, observed: 'it answers' }),
         { within: `${bootLimitMs(context.access.target)}ms`, every: '200ms', signal: context.signal },
       )
       if (end !== 'read-only') return
@@ -109,7 +109,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
       eventually(
         `${found.mountPoint} of ${node} is mounted and can be written to`,
         async () => {
-          const end = await writeAsMounted(node, context)
+          const end = await writeAsMounted(found, node, context)
           return { value: end, satisfied: end === 'written', observed: said(found, node, end) }
         },
         { within: `${bootLimitMs(context.access.target)}ms`, every: '200ms', signal: context.signal },
@@ -121,9 +121,10 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     `power-cycle ${node}, which checks and mounts the file system. Or stop whatever uses it, and then as root on ${node}: umount ${found?.mountPoint ?? 'MOUNT-POINT'}; e2fsck -p /dev/${found?.device ?? 'DEVICE'}; mount ${found?.mountPoint ?? 'MOUNT-POINT'}`,
 }
 
-/** Throws if the disk is not mounted, because the write would go to the root file system. */
-async function writeAsMounted(node: string, context: FaultContext): Promise<WriteEnd> {
-  return tryWrite(await databaseDisk(node, context), node, context)
+/** Throws if the disk is not mounted, because the write would go to another file system. */
+async function writeAsMounted(disk: DatabaseDisk, node: string, context: FaultContext): Promise<WriteEnd> {
+  await asRoot(node, onlyIfMounted(disk), context)
+  return tryWrite(disk, node, context)
 }
 
 function said({ user, mountPoint }: DatabaseDisk, node: string, end: WriteEnd): string {

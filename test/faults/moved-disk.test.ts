@@ -1,4 +1,4 @@
-// A cluster manager may move the full disk to another node: the fill file must neither stay on it nor land on root.
+// A cluster manager may move the full disk to another node: the fill file must neither stay on it nor land below it.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Shell } from '../../harness/access.ts'
@@ -16,11 +16,8 @@ async function sharedDisk(): Promise<{ access: MemoryCluster; nodes: [Sandbox, S
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const nodes: [Sandbox, Sandbox] = [await sandbox(), await sandbox()]
   const mount = `mount -o loop ${folder}/image ${path}`
-  // To `stat` the root file system is /run: a fault that fills it takes 4 MiB of memory, and not this host's disk.
-  const smallRoot = `mount -o remount,size=4m /run; mkdir ${path}
-printf '#!/bin/sh\\n[ "$*" = "--format %%d /" ] && set -- --format %%d /run\\nexec /usr/bin/stat "$@"' > /run/bin/stat
-chmod +x /run/bin/stat`
-  for (const { sh } of nodes) await sh(smallRoot)
+  // Below the mount point is not the root file system, as on a node with a separate /var. Filling it takes only 4 MiB.
+  for (const { sh } of nodes) await sh(`mount -o remount,size=4m /run; mkdir ${path}`)
   await nodes[0].sh(`truncate --size 16M ${folder}/image && mkfs.ext4 -q ${folder}/image && ${mount}`)
   const access = new MemoryCluster({ target: { ...memoryTarget, databaseDisk: { path, user: 'root', largestGiB: 1 } } })
   access.root = (name: string): Shell => nodes[name === node ? 0 : 1].access.root(name)
@@ -37,6 +34,13 @@ describe.skipIf(noSandbox)(`a full disk that is unmounted${noSandbox}`, () => {
     expect(await nodes[1].sh(`ls ${path}`)).toBe('lost+found')
   })
 
+  test('is not mistaken for another disk at its mount point', async () => {
+    const { access, nodes } = await sharedDisk()
+    const lease = await inject(access, diskFullKind, diskFull(node))
+    await nodes[0].sh(`umount ${path}; mount -t tmpfs -o size=1m other ${path}`)
+    await expect(lease.heal()).rejects.toThrow('no other node has that disk')
+  })
+
   test('is not filled again under its mount point, and not called healed while no node has it', async () => {
     const { access, nodes } = await sharedDisk()
     const lease = await inject(access, diskFullKind, diskFull(node))
@@ -49,4 +53,12 @@ describe.skipIf(noSandbox)(`a full disk that is unmounted${noSandbox}`, () => {
       `${path} is no longer mounted on ${node}, and no other node has that disk`,
     )
   })
+})
+
+test.skipIf(noSandbox).each(['/var', '/var/log', '/tmp'])(`the disk of %s is refused${noSandbox}`, async folder => {
+  const { access, nodes } = await sharedDisk()
+  await nodes[0].sh(`mount --bind ${path} ${folder}`)
+  await expect(inject(access, diskFullKind, diskFull(node))).rejects.toThrow(
+    `not injected: ${path} is on the file system of ${folder} of ${node}`,
+  )
 })
