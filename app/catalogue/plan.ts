@@ -44,7 +44,8 @@ export function readable(duration: Duration): Duration {
 function printTarget(target: Target, say: Say): void {
   const { name, twin, nodes, workload } = target
   const { described, allWrites } = systemOf(target)
-  say(`target: ${name}, ${twin ? 'a test cluster in containers' : 'a real cluster'} (${described(target)})`)
+  const kind = target.simulator ? 'a simulator' : twin ? 'a test cluster in containers' : 'a real cluster'
+  say(`target: ${name}, ${kind} (${described(target)})`)
   say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
   for (const [command, booted] of Map.groupBy(nodes, node => afterBootOf(target, node.name)))
     if (command !== undefined)
