@@ -1,6 +1,7 @@
 // Lists the capabilities that a scenario, fault or check can require. A target without one skips what requires it.
 
 const general = [
+  'basic-nft', // nftables on the nodes, even without the egress hook
   'client', // a machine from which clients connect
   'clocks', // a way to set the clock of the services
   'data-disks', // disks that Haywire has made for `dataDirectories`

@@ -16,7 +16,14 @@ const general: Record<string, Capability> = {
     called: message('reason.root-shell-on-its-nodes', 'root shell (add `root` to each node)'),
   },
   'second-node': { has: ({ nodes }) => nodes.length > 1, called: 'second node' },
-  nft: { has: target => target.capabilities.nft, called: 'nftables (add `capabilities.nft`)' },
+  nft: {
+    has: target => target.capabilities.nft,
+    called: 'nftables with the egress hook (add `capabilities.nft` if `target check` finds nft)',
+  },
+  'basic-nft': {
+    has: target => target.capabilities.nft || target.basicNft === true,
+    called: 'nftables (add `capabilities.nft`)',
+  },
   firewall: {
     has: target => hasFirewall(target) || target.network !== undefined,
     called: 'way to partition the network (add `capabilities.nft` or `.iptables` with a root shell, or `network`)',
@@ -28,7 +35,9 @@ const general: Record<string, Capability> = {
   'impaired-links': {
     has: target =>
       target.nodes.every(hasRootShell) && (target.netem === true || (target.capabilities.nft && hasPython(target))),
-    called: 'way to add latency or packet loss (needs a root shell with netem, or with nft and Python)',
+    called:
+      'way to add latency or packet loss (needs a root shell with netem, or with nft and Python; ' +
+      'on RHEL, netem needs kernel-modules-extra and iproute-tc)',
   },
   freezer: {
     has: target => powerCan(target.power, 'freezer'),

@@ -113,7 +113,7 @@ const general: Thing[] = [
     apply: target => ({ ...target, capabilities: { ...target.capabilities, recorder: true } }),
   },
   {
-    name: 'permission to partition the network with nft (`capabilities.nft`, from Linux 5.16 on)',
+    name: 'permission to partition the network with nft (`capabilities.nft`)',
     program: 'nft',
     lacks: target => hasRoot(target) && !target.capabilities.nft,
     apply: target => ({ ...target, capabilities: { ...target.capabilities, nft: true } }),

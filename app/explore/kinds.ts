@@ -66,7 +66,7 @@ const ofNodes = {
   },
   'no-name-server': {
     ...general('breakDns'),
-    needs: ['root-shell', 'nft', 'python'],
+    needs: ['root-shell', 'basic-nft', 'python'],
     says: 'has no name server',
   },
   split: {

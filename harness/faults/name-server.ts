@@ -56,7 +56,7 @@ export const nameServerKind: FaultKind<BrokenDns> = {
     'Wrong answers come from a small program on the node. Names in /etc/hosts or in a cache still resolve, and ' +
     'containers with their own network are not affected.',
   effect: () => 'hurt',
-  needs: ['root-shell', 'nft', 'python'],
+  needs: ['root-shell', 'basic-nft', 'python'],
 
   async prepare(parameters, node, context) {
     await asRoot(node, requirePython, context)

@@ -5,7 +5,7 @@ import { breakDns } from 'haywire/faults'
 export default scenario(
   {
     title: 'DNS is down, then gives wrong answers: no failover',
-    needs: ['root-shell', 'nft', 'python'],
+    needs: ['root-shell', 'basic-nft', 'python'],
     disruption: { failure: 'degraded', affects: 'all', primary: 'stays' },
     systems: ['described'],
   },
