@@ -4,7 +4,6 @@ import { AccessError } from '../access.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { message } from '../message.ts'
 import { nodeOf, runFor, shellOn } from '../own-commands.ts'
-import type { DescribedTarget } from '../systems/described/target.ts'
 import type { Target } from '../target.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
@@ -26,10 +25,12 @@ while [ $waited -lt ${startupS} ] && systemctl is-system-running 2>/dev/null | g
 done`
 
 type Parts = FencedNodes & { history: HistoryWriter }
+/** Only the target of a generic cluster has these keys. */
+type NodeCommands = Partial<Record<'onNodes' | 'onWitnesses', { afterBoot?: string }>>
 
 /** The node's command, if the target has one. */
 export function afterBootOf(target: Target, node: string): string | undefined {
-  const { onNodes, onWitnesses } = target as Partial<DescribedTarget>
+  const { onNodes, onWitnesses } = target as NodeCommands
   return (nodeOf(target, node)?.role === 'witness' ? onWitnesses : onNodes)?.afterBoot
 }
 
