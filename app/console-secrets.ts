@@ -4,6 +4,7 @@ import { passwordsIn } from '../harness/access/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../harness/access/secrets.ts'
 import type { Target } from '../harness/target.ts'
 import { redactJson, redactor } from '../reports/redact.ts'
+import { webhookSecrets } from './run/webhook.ts'
 
 /** Anything shorter is a part of ordinary words and numbers. */
 const shortestSecret = 6
@@ -18,7 +19,7 @@ export function hideSecretsOf(target: Target): void {
   const names = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv].join(
     '\n',
   )
-  for (const secret of allSecretsOf(target))
+  for (const secret of [...allSecretsOf(target), ...webhookSecrets()])
     if (secret.length >= shortestSecret && !names.includes(secret)) hidden.add(secret)
   redact = redactor([...hidden])
 }

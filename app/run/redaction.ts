@@ -11,7 +11,7 @@ import { stateDir } from '../../harness/host/state.ts'
 import { Journal } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { redactFolder } from '../../reports/redact.ts'
-import { Webhook } from './webhook.ts'
+import { webhookSecrets } from './webhook.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
 
 /** Call it when nothing writes to the folder any more. Returns the files that had a secret. */
@@ -24,7 +24,7 @@ export function redactRun(runDir: string): string[] {
     ...allSecretsOf(readRunContext(files.contextPath).target),
     // A scenario's own faults have commands that are not in the target.
     ...textsIn(new Journal(files.journalPath).read().leases).flatMap(passwordsIn),
-    ...new Webhook(() => undefined).secrets,
+    ...webhookSecrets(),
   ]
   if (run && files.journalPath !== run.journalPath) writeFileSync(run.journalPath, readFileSync(files.journalPath))
   else if (run && secrets.length > 0) keepOriginals(run)
