@@ -19,10 +19,11 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { healingOf } from '../run/healing.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { readTargetFile } from '../targets/target-file.ts'
-import { abandonedLabs, labDir, removeLab } from '../targets/twins.ts'
-import { readyForHealing, releaseAbandoned } from '../targets/containers/heal-containers.ts'
+import { labDir } from '../targets/twins.ts'
+import { readyForHealing } from '../targets/containers/heal-containers.ts'
 import { dropOriginals, healingFilesOf, redactRun } from '../run/redaction.ts'
 import { hideSecretsOf } from '../console-secrets.ts'
+import { removeAbandoned } from '../targets/abandoned.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -77,14 +78,7 @@ export async function healRuns(target: string | undefined, say: (line: string) =
       }),
     )
   for (const run of runs) reports.push(await healOne(run, say))
-  reports.push(...(await releaseAbandoned(name, say)))
-  // Once a twin has no active fault, it is simply removed.
-  const labs = (await abandonedLabs()).filter(lab => name === undefined || lab === name)
-  for (const lab of labs) {
-    await removeLab(lab, { say, asked: true })
-    reports.push({ healed: [`removed the twin ${lab}, whose run is gone`], left: [] })
-    say(`removed the twin ${lab}, whose run is gone`)
-  }
+  reports.push(...(await removeAbandoned(name, say)))
   for (const folder of removeAbandonedBrowserFolders()) {
     reports.push({ healed: [`removed ${folder}, left by a killed browser`], left: [] })
     say(`removed ${folder}, left by a killed browser`)

@@ -25,6 +25,7 @@ export function packed(context: RunContext): LeftBehind | null {
     openLeases(state).length +
     made.length +
     fenced.length +
+    (state.boots?.length ?? 0) +
     processes.filter(({ node, ended }) => node && !ended).length
   if (open === 0 && configuration?.phase !== 'noted') return null
   return {

@@ -13,7 +13,7 @@ import { now, startClock } from '../../harness/time/clock.ts'
 import { accessTo, faultKinds, systemOf } from '../../harness/systems/index.ts'
 import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
 import type { GoneOn } from '../../harness/history/history.ts'
-import { Journal, noted, openLeases, type JournalLease } from '../../harness/leases/journal.ts'
+import { Journal, noted, openLeases, owedAfterBoot, type JournalLease } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import type { Target } from '../../harness/target.ts'
@@ -35,6 +35,7 @@ import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 import { redactRun } from './redaction.ts'
+import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
 
 export interface RunOptions {
   target: Target
@@ -248,6 +249,7 @@ function stillOpen(journal: Journal): string[] {
   return [
     ...openLeases(state).map(inForce),
     ...state.fenced.map(node => `  ${node} was powered off during a fault\n    by hand: switch ${node} on`),
+    ...owedAfterBoot(state).map(node => `  ${node} has not rejoined\n    by hand: ${sayAfterBootByHand(node)}`),
     ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
     ...(state.configuration?.phase === 'changed'
       ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]

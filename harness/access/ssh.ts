@@ -134,7 +134,8 @@ async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal): P
 
 async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<Client> {
   const [type = '', key = ''] = to.hostKey?.split(/\s+/) ?? []
-  const client = new ssh2.Client()
+  // Each command that is starting has its own listeners.
+  const client = new ssh2.Client().setMaxListeners(0)
   const asks = (question: string): void => {
     client.emit('error', unexpected(`${name}: the login`, question))
   }
