@@ -1,4 +1,4 @@
-// What `haywire doctor` reports about the container engine, the base image and the disk.
+// What `haywire doctor` reports about the container engine, the base image, the browser and the disk.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { PrerequisiteStatus } from '../../app/cli/doctor/need.ts'
 import { needs } from '../../app/cli/doctor/needs.ts'
@@ -40,6 +40,15 @@ test.each([
     state: 'missing',
     what: `the container engine at ${host} (DOCKER_HOST) cannot run a twin: ${reason}. Set DOCKER_HOST to the socket of an engine that runs Linux containers on this host as root; with unix:///state/haywire/engine/docker.sock, Haywire starts its own`,
     fix: { advice: 'see the message above' },
+  })
+})
+
+test('a browser that does not start is missing', async () => {
+  vi.stubEnv('CHROMIUM', '/bin/false')
+  expect((await check('Chromium', docker)).finding).toEqual({
+    state: 'missing',
+    what: expect.stringContaining('/bin/false does not start: '),
+    fix: { advice: 'correct or unset the variable CHROMIUM' },
   })
 })
 

@@ -39,6 +39,9 @@ import { pauseProcess } from 'haywire/faults'
 export default scenario({ title: 'The server is paused', disruption: { failure: 'degraded' } }, async t => {
   await using fault = await t.cluster.inject(pauseProcess(t.cluster.node('web'), 'python3'))
   await fault.hold('4min', t.signal)
+  await fault.heal()
+  await t.expectServed([t.cluster.node('web')])
+  await t.expectHealthy()
 })`,
 }
 mkdirSync(project)

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { $ } from 'zx/core'
-import { findBrowser } from '../../../harness/access/browser.ts'
+import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
 import { baseSource, loadBaseAdvice } from '../../../harness/engine/base.ts'
 import { mmdebstrapObstacle } from '../../../harness/engine/mmdebstrap.ts'
 import { findEngine, openOwnEngine, requireWorking } from '../../../harness/engine/open.ts'
@@ -13,6 +13,7 @@ import { EngineUnfit } from '../../../harness/engine/unfit.ts'
 import { isAlive } from '../../../harness/host/process-identity.ts'
 import { findProgram } from '../../../harness/host/programs.ts'
 import { registeredRuns } from '../../../harness/host/run-registry.ts'
+import { messageOf } from '../../../harness/text/error-text.ts'
 import { abandonedLabs } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
 import type { Fix, PrerequisiteStatus, Prerequisite } from './need.ts'
@@ -120,13 +121,22 @@ async function engineOrNone(): ReturnType<typeof findEngine> {
 async function chromium(): Promise<PrerequisiteStatus> {
   const path = findBrowser()
   // Without a font, text is drawn as boxes. The Chromium package only suggests the fonts.
-  return path
-    ? { state: 'found', what: path }
-    : {
-        state: 'missing',
-        what: 'neither Chromium nor Chrome is installed',
-        fix: { packages: ['chromium-headless-shell', 'fonts-dejavu-core', ...chineseFonts] },
-      }
+  const install = { packages: ['chromium-headless-shell', 'fonts-dejavu-core', ...chineseFonts] }
+  if (!path) return { state: 'missing', what: 'neither Chromium nor Chrome is installed', fix: install }
+  // Ubuntu's chromium-browser may be only a script that asks for a snap.
+  const browser = new KeptBrowser()
+  try {
+    await browser.launched()
+    return { state: 'found', what: path }
+  } catch (error) {
+    return {
+      state: 'missing',
+      what: `${path} does not start: ${messageOf(error).split('\n')[0]}`,
+      fix: process.env.CHROMIUM ? { advice: 'correct or unset the variable CHROMIUM' } : install,
+    }
+  } finally {
+    await browser.close()
+  }
 }
 
 const chineseFonts = ['fonts-wqy-microhei']
