@@ -1,5 +1,6 @@
 // The Docker operations with which containers are powered, frozen and disconnected like machines.
 import { dockerClient } from './client.ts'
+import { endpointSettings, type CardIdentity } from './endpoint.ts'
 
 /** A node that has this program runs it just before it loses power, to drop its unsynced writes. */
 export const losePowerPath = '/usr/lib/haywire/lose-power'
@@ -27,7 +28,7 @@ export interface Containers {
   /** The networks that it is connected to, with its fixed addresses, even if it is stopped. */
   networks(name: string): Promise<{ network: string; address: string | undefined }[]>
   disconnect(name: string, network: string): Promise<void>
-  connect(name: string, network: string, address: string): Promise<void>
+  connect(name: string, network: string, address: string, card?: CardIdentity): Promise<void>
 }
 
 export function dockerContainers(socketPath: string): Containers {
@@ -77,10 +78,8 @@ export function dockerContainers(socketPath: string): Containers {
     async disconnect(name, network) {
       await docker.getNetwork(network).disconnect({ Container: name })
     },
-    async connect(name, network, address) {
-      await docker
-        .getNetwork(network)
-        .connect({ Container: name, EndpointConfig: { IPAMConfig: { IPv4Address: address } } })
+    async connect(name, network, address, card) {
+      await docker.getNetwork(network).connect({ Container: name, EndpointConfig: endpointSettings(address, card) })
     },
   }
 }

@@ -1,6 +1,7 @@
 // Starts the single-service containers around a cluster with testcontainers. Cluster nodes need more than it supports
 // (several networks, devices, saved images), so engine.ts creates them.
 import { GenericContainer, getContainerRuntimeClient, PullPolicy, Wait } from 'testcontainers'
+import { endpointSettings } from './endpoint.ts'
 import { labels, type InjectedFile } from './engine.ts'
 
 export interface SmallPlan {
@@ -27,7 +28,7 @@ const startLimitMs = 60_000
 /** testcontainers has no option for a fixed IP address. */
 class SmallContainer extends GenericContainer {
   withAddress(network: string, address: string): this {
-    this.createOpts.NetworkingConfig = { EndpointsConfig: { [network]: { IPAMConfig: { IPv4Address: address } } } }
+    this.createOpts.NetworkingConfig = { EndpointsConfig: { [network]: endpointSettings(address) } }
     return this.withNetworkMode(network)
   }
 }
@@ -43,6 +44,8 @@ export async function startSmall(socket: string, plan: SmallPlan, own: Record<st
     .withAddedCapabilities(...plan.capabilities)
     .withTmpFs({ '/run': '', '/tmp': '' })
     .withBindMounts([...plan.mounts, ...(plan.switches ? [{ source: socket, target: '/engine.sock' }] : [])])
+    // SELinux would deny access to these mounts, and relabelling them would change the host.
+    .withSecurityOpt('label=disable')
     .withLabels({ [labels.ours]: 'container', ...own })
     .withCopyContentToContainer(
       plan.files.map(({ path, content, mode }) => ({ content: Buffer.from(content), target: path, mode })),
