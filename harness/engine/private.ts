@@ -9,6 +9,7 @@ import { identityOf, isAlive, type ProcessIdentity } from '../host/process-ident
 import { findProgram, searchPath } from '../host/programs.ts'
 import { readIfThere } from '../host/read-file.ts'
 import { stateDir } from '../host/state.ts'
+import { prepareDefaultBridge, removeDefaultBridge } from './default-bridge.ts'
 import { hostContainerd } from './image-folder.ts'
 import { saying } from './progress.ts'
 import { groupName, takeShare } from './share.ts'
@@ -49,8 +50,9 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
   say(`starting Haywire's own container engine in ${folder} (\`npx haywire engine stop\` stops it)`)
   writeFileSync(join(folder, 'daemon.json'), `${JSON.stringify(daemonSettings)}\n`)
   removeStalePidFiles(folder)
+  const bridge = prepareDefaultBridge()
   const log = openSync(join(folder, 'dockerd.log'), 'a')
-  const daemon = spawn(program, daemonArguments(folder), {
+  const daemon = spawn(program, daemonArguments(folder, bridge), {
     cwd: '/',
     detached: true,
     stdio: ['ignore', log, log],
@@ -125,8 +127,8 @@ export function endForgottenTasks(stopped: string[], say: (line: string) => void
  */
 export const daemonSettings = { features: { 'containerd-snapshotter': false } }
 
-/** No firewall rules, forwarding or default bridge: containers reach only each other and this host. */
-export function daemonArguments(folder: string): string[] {
+/** No firewall rules and no forwarding: containers reach only each other and this host. */
+export function daemonArguments(folder: string, bridge = 'none'): string[] {
   return [
     '--config-file',
     join(folder, 'daemon.json'),
@@ -142,7 +144,7 @@ export function daemonArguments(folder: string): string[] {
     '--ip6tables=false',
     '--ip-forward=false',
     '--ip-masq=false',
-    '--bridge=none',
+    `--bridge=${bridge}`,
     '--userland-proxy=false',
     // Use a separate cgroup that can be removed later, and a driver that does not involve the host's systemd.
     '--exec-opt',
@@ -197,6 +199,7 @@ export async function stopPrivate({ purge, say }: { purge: boolean; say(line: st
   if (daemon) {
     process.kill(daemon.pid, 'SIGTERM')
     await saying('stopping the engine', say, () => ended(daemon))
+    removeDefaultBridge()
     done.push('stopped the engine')
   }
   const folder = privateDir()

@@ -63,6 +63,10 @@ export function weigh(root = cgroups): void {
   const { path, weight, one } = ownGroup(root)
   for (const [part, processes] of Object.entries(weights)) {
     const file = join(path, part === 'all' ? '' : part, weight)
-    if (existsSync(file)) writeFileSync(file, String(one * processes))
+    try {
+      if (existsSync(file)) writeFileSync(file, String(one * processes))
+    } catch {
+      // The group belongs to another user's engine, or is mounted read-only.
+    }
   }
 }
