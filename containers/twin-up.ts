@@ -12,6 +12,7 @@ import { dockerContainers } from '../harness/engine/power.ts'
 import { weigh } from '../harness/engine/share.ts'
 import type { ProcessIdentity } from '../harness/host/process-identity.ts'
 import type { PowerDriver, Target } from '../harness/target.ts'
+import { explainBootFailure, requireNoneDead } from './boot-failure.ts'
 import { applied, applyFile, applyNow, defectFiles, defectsOn, type TwinDefect } from './twin-defects.ts'
 import { addressIn, certify, contentsOf, variantOf, makeKeys, makeNetworks, unbuilt } from './twin-lab.ts'
 import { DidNotForm, shortName, type Forming, type Lab, type TwinNode, type SmallMachine, type Twin } from './twin.ts'
@@ -88,8 +89,11 @@ export async function upTwin(engine: Engine, twin: Twin, options: TwinOptions): 
   try {
     return await start(engine, twin, options)
   } catch (error) {
+    const explained = options.signal.aborted
+      ? error
+      : await explainBootFailure(engine, options.name, error).catch(() => error)
     await downTwin(engine, options)
-    throw error
+    throw explained
   }
 }
 
@@ -157,7 +161,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
   await twin.guests?.boot(lab, inContainer(engine, name), say)
   for (const machine of [...nodes, ...around.flatMap(({ name, planted }) => (planted ? name : []))])
     await applied(lab, machine, defectsOn(machine, defects, 'before-start').length)
-  await formed(lab, twin.forming(lab, { kept }), { defective: defects.length > 0, say })
+  await formed(engine, lab, twin.forming(lab, { kept }), { defective: defects.length > 0, say })
 
   if (toBeKept) {
     say('saving the formed cluster for the next start')
@@ -165,7 +169,7 @@ async function start(engine: Engine, twin: Twin, options: TwinOptions): Promise<
     await keep(engine, options, keptAs)
     await Promise.all(nodes.map(node => engine.putFiles(`${name}-${node}`, filesOf(node, lab))))
     await Promise.all(nodes.map(node => engine.start(`${name}-${node}`)))
-    await formed(lab, twin.forming(lab, { kept: true }), { defective: false, say })
+    await formed(engine, lab, twin.forming(lab, { kept: true }), { defective: false, say })
   }
   await plantNow(engine, twin, lab, defects)
   signal.throwIfAborted()
@@ -273,6 +277,7 @@ async function makeVolumes(engine: Engine, lab: Lab, machines: TwinNode[], own: 
 
 /** Waits until the cluster has formed. With a planted defect, it is enough that it serves. */
 async function formed(
+  engine: Engine,
   lab: Lab,
   { expected, limitMs, inspect }: Forming,
   { defective, say }: { defective: boolean; say(text: string): void },
@@ -284,6 +289,7 @@ async function formed(
     lab.signal.throwIfAborted()
     const { state, seen } = await inspect()
     if (state === 'formed') return
+    if (state !== 'serves' && !defective) await requireNoneDead(engine, lab.name)
     if (state === 'serves') {
       servesSince ??= performance.now()
       if (defective && performance.now() - servesSince > defectiveLimitMs) return
@@ -330,7 +336,8 @@ async function hasAll(engine: Engine, tags: string[]): Promise<boolean> {
   return (await Promise.all(tags.map(tag => engine.hasImage(tag)))).every(Boolean)
 }
 
-function ownLabels({ name, owner }: TwinOptions): Record<string, string> {
+/** The labels by which a lab's parts are found, and removed if their owner has died. */
+export function ownLabels({ name, owner }: Pick<TwinOptions, 'name' | 'owner'>): Record<string, string> {
   // Always set the process label, or a container would inherit the stale one from its saved image.
   return { [labels.lab]: name, [labels.process]: owner ? `${owner.pid} ${owner.startTime}` : '' }
 }

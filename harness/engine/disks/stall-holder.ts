@@ -1,10 +1,9 @@
 // Freezes a disk from a container of its own. A process that waits for a frozen disk cannot be killed, so a node that
 // froze its own disk and then died would hang for good. The holder outlives the node, thaws the disk, and then exits.
 import { randomBytes } from 'node:crypto'
-import { createInterface } from 'node:readline'
-import type { Duplex } from 'node:stream'
 import { dockerClient } from '../client.ts'
 import { Engine, stallHolderRole, labels } from '../engine.ts'
+import { startUntilReady } from '../output.ts'
 import { diskHelperConfig, diskProgram, diskPrograms, pythonCommand } from './programs.ts'
 
 /** `inspected` is what `disk.py inspect` has printed in that container. Resolves once the disk is frozen. */
@@ -24,13 +23,5 @@ export async function startStallHolder(
     HostConfig: { ...diskHelperConfig, AutoRemove: true },
   })
   await new Engine(socket).putFiles(holder.id, diskPrograms)
-  const output = await holder.attach({ stream: true, stdout: true, stderr: true })
-  try {
-    await holder.start()
-    let last = 'it printed nothing'
-    for await (last of createInterface(output)) if (last === 'frozen') return
-    throw new Error(`the disk could not be frozen: ${last}`)
-  } finally {
-    ;(output as Duplex).destroy()
-  }
+  await startUntilReady(holder, { ready: 'frozen', failure: 'the disk could not be frozen' })
 }
