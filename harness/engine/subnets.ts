@@ -15,7 +15,7 @@ export function freeSubnets(count: number, taken: string[]): string[] {
   const free: string[] = []
   for (const pool of pools) {
     for (let address = numberOf(pool.from); address <= numberOf(pool.to) && free.length < count; address += 256) {
-      if (!ranges.some(({ from, to }) => from <= address + 255 && address <= to)) free.push(`${textOf(address)}/24`)
+      if (!ranges.some(({ from, to }) => from <= address + 255 && address <= to)) free.push(`${dotted(address)}/24`)
     }
   }
   if (free.length < count)
@@ -68,6 +68,6 @@ export function numberOf(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
 }
 
-function textOf(number: number): string {
+export function dotted(number: number): string {
   return [24, 16, 8, 0].map(shift => Math.floor(number / 2 ** shift) % 256).join('.')
 }

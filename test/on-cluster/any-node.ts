@@ -13,6 +13,7 @@ import { stopService, stopServiceKind } from '../../harness/faults/stop-service.
 import { unheardNode, unheardNodeKind } from '../../harness/systems/described/faults/unheard-node.ts'
 import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/described/quorum/partition-at-peers.ts'
 import { nodes, onNode, unreachable, type OnCluster } from './cluster.ts'
+import { lacksController } from './controllers.ts'
 
 const [node = '', peer = ''] = nodes
 
@@ -56,6 +57,7 @@ export function nodeContracts(network: string): OnCluster[] {
     {
       title: 'a fifth of a CPU',
       kind: lessProcessorKind,
+      skip: lacksController('cpu'),
       fault: throttleCpu(node, 20),
       seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),
     },

@@ -24,8 +24,10 @@ import { attachedContainerOf, type ContainerAccess } from '../../harness/target.
 import { transportContract } from '../access/transport-contract.ts'
 import { faultContract } from '../faults/contract.ts'
 import { untilEnd } from '../until-end.ts'
+import { lacksController } from './controllers.ts'
 import { diskFaultContracts, powerLossContract } from './data-disks.ts'
 
+if (lacksController('cpu')) process.env.PEER_CPUS = '0'
 const attached = await attach(readTargetFile(join(import.meta.dirname, 'containers/target.yaml')), {
   say: () => undefined,
   signal: new AbortController().signal,
@@ -89,7 +91,7 @@ const address = node.networks[0]?.address
 // The kernel repeats an ARP request that the fault dropped only after a second, so make it ask again.
 const unreachable = { on: 'peer', by: `ip neigh flush to ${address}; ! ping -c 1 -W 0.3 ${address}` }
 
-for (const { title, kind, fault, seen } of [
+for (const { title, kind, fault, seen, skip } of [
   { title: 'from everything', kind: isolateKind, fault: isolate('node'), seen: unreachable },
   { title: 'latency', kind: impairLinksKind, fault: impairLinks('node', { delayMs: 500 }), seen: unreachable },
   {
@@ -109,11 +111,22 @@ for (const { title, kind, fault, seen } of [
   {
     title: 'a fifth of a CPU',
     kind: lessProcessorKind,
+    skip: lacksController('cpu'),
     fault: throttleCpu('node', 20),
     seen: { on: 'node', by: "cd /proc/1/root/sys/fs/cgroup && grep -qs '^20000' cpu.max cpu/cpu.cfs_quota_us" },
   },
-  { title: 'less than its own `cpus`', kind: lessProcessorKind, fault: throttleCpu('peer', 20) },
-  { title: 'within its own limit', kind: lessMemoryKind, fault: limitMemory('node', 50) },
+  {
+    title: 'less than its own `cpus`',
+    kind: lessProcessorKind,
+    skip: lacksController('cpu'),
+    fault: throttleCpu('peer', 20),
+  },
+  {
+    title: 'within its own limit',
+    kind: lessMemoryKind,
+    skip: lacksController('memory'),
+    fault: limitMemory('node', 50),
+  },
   { title: 'from its sidecar', kind: diskTrafficKind, fault: diskTraffic('node') },
   { title: 'with its sidecar', kind: freezeNodeKind, fault: freezeNode('node'), seen: unreachable },
   { title: 'despite a restart policy', kind: powerOffKind, fault: powerOff('node'), seen: unreachable },
@@ -122,6 +135,7 @@ for (const { title, kind, fault, seen } of [
   faultContract({
     title: `in a container, ${title}`,
     kind,
+    skip,
     timeoutMs: 180_000,
     async open() {
       const access = accessTo(target)

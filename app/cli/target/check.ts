@@ -18,6 +18,7 @@ import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
+import { askAt } from './ask.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
@@ -32,6 +33,11 @@ export function checkCommand(): Command {
     .action(check)
 }
 
+async function confirmAtTerminal(question: string): Promise<boolean> {
+  using asker = askAt(process.stdin, process.stderr)
+  return await asker.confirm(question)
+}
+
 async function check(
   file: string,
   { json = false, accept = false }: { json?: boolean; accept?: boolean },
@@ -39,7 +45,8 @@ async function check(
   const written = await locatedIfReachable(readTargetFile(file))
   await requireKnownLimits(Object.keys(written.bounds), written.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
-  await using attached = await attach(written, { say: print, signal: new AbortController().signal })
+  const confirm = process.stdin.isTTY && process.stderr.isTTY && !json ? confirmAtTerminal : undefined
+  await using attached = await attach(written, { say: print, signal: new AbortController().signal, confirm })
   const { target } = attached
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),

@@ -7,7 +7,7 @@ import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { ensureBase } from '../../../harness/engine/base.ts'
 import type { Engine } from '../../../harness/engine/engine.ts'
 import { ensureImage, imageOf } from '../../../harness/engine/images.ts'
-import { findEngine, openOwnEngine } from '../../../harness/engine/open.ts'
+import { findTestedEngine, openOwnEngine } from '../../../harness/engine/open.ts'
 import { EngineUnfit } from '../../../harness/engine/unfit.ts'
 import { codeEnding } from '../../../harness/host/code-ending.ts'
 import { startHelper } from '../../../harness/host/helper-process.ts'
@@ -26,7 +26,13 @@ import {
   updateAttachment,
   type Attachment,
 } from './attachment.ts'
-import { containersOf, findProject, ownProject, startProject } from '../../../harness/engine/attached/compose.ts'
+import {
+  containersOf,
+  existingDataOf,
+  findProject,
+  ownProject,
+  startProject,
+} from '../../../harness/engine/attached/compose.ts'
 import { composeOverride, makeDisks, type DiskHostAccess } from '../../../harness/engine/attached/disks.ts'
 import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
 
@@ -38,6 +44,8 @@ export interface Attached<T extends Target = Target> extends AsyncDisposable {
 export interface AttachOptions {
   say(text: string): void
   signal: AbortSignal
+  /** asks the user before a compose file is started on existing data; without it, that is only announced */
+  confirm?: ((question: string) => Promise<boolean>) | undefined
 }
 
 /** How long a project that Haywire has started may take to become healthy, unless `limits.convergence` is longer. */
@@ -68,12 +76,7 @@ export async function attach<T extends Target>(target: T, options: AttachOptions
 }
 
 async function engineFor({ compose }: Target, { say }: AttachOptions): Promise<Engine> {
-  const found = await findEngine(
-    (engine, reason) =>
-      `${engine} cannot be tested: ${reason}. Haywire probes each container at its own address and watches its ` +
-      'processes from this host, so no probe and no fault would work. Run Haywire on the Linux host of an engine ' +
-      'that runs as root; the user only needs access to its socket',
-  )
+  const found = await findTestedEngine((engine, reason) => `${engine} cannot be tested: ${reason}`)
   if (found) return found
   if (compose !== undefined) return openOwnEngine(say)
   throw new EngineUnfit('no container engine answers. Start it, or set DOCKER_HOST to its socket')
@@ -98,7 +101,7 @@ async function withContainers<T extends Target>(
   target: T,
   attachment: Attachment,
   engine: Engine,
-  { say, signal }: AttachOptions,
+  { say, signal, confirm }: AttachOptions,
 ): Promise<T> {
   const { socket } = engine
   const { compose: file } = target
@@ -123,6 +126,12 @@ async function withContainers<T extends Target>(
       override: disks && composeOverride(disks),
       environment: { DOCKER_HOST: `unix://${socket}`, HAYWIRE_BASE_IMAGE: base.tag },
       spawned: ({ pid = 0 }) => updateAttachment({ ...attachment, startsNodes: true, compose: identityOf(pid) }),
+      async created() {
+        const data = await existingDataOf(docker, project)
+        if (data.length === 0) return
+        say(`the project can change existing data in ${data.join(', ')}`)
+        if (confirm && !(await confirm('Start it on this data?'))) throw new Error(`${file} was not started`)
+      },
       signal,
     })
   }

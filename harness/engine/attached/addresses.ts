@@ -1,10 +1,11 @@
 // Keeps the IPv4 address of a container across restarts. Docker gives a starting container the lowest free address, so
 // after two nodes were off they could swap. Silent placeholder containers therefore occupy the other free addresses.
-import { randomBytes } from 'node:crypto'
 import type Docker from 'dockerode'
-import { numberOf, rangeOf } from '../subnets.ts'
+import { startUntilReady } from '../output.ts'
+import { numberOf } from '../subnets.ts'
 import type { ContainerAccess, ContainerNetwork } from '../../target.ts'
 import { attachmentLabel, dockerAt, helperOptions, ignoring } from './docker.ts'
+import { poolOf } from './pool.ts'
 
 const role = 'placeholder'
 const mostPlaceholders = 16
@@ -69,12 +70,12 @@ export function freeUpTo(
   { IPAM, Containers = {} }: Pick<Docker.NetworkInspectInfo, 'IPAM' | 'Containers'>,
   gateway: string,
 ): number {
-  const pool = IPAM?.Config?.find(({ Subnet = ':' }) => !Subnet.includes(':'))
-  if (!pool?.Subnet) return 0
-  const first = Math.max(rangeOf(pool.Subnet).from + 1, rangeOf(pool.IPRange || pool.Subnet).from)
+  const pool = poolOf(IPAM)
+  if (!pool) return 0
+  const { first, reserved } = pool
   const used = [
     gateway,
-    ...Object.values(pool.AuxiliaryAddresses ?? {}),
+    ...reserved,
     ...Object.values(Containers).map(({ IPv4Address }) => IPv4Address.split('/')[0]),
   ].map(address => numberOf(address ?? ''))
   return Math.max(0, last - first + 1 - new Set(used.filter(address => address >= first && address <= last)).size)
@@ -92,17 +93,23 @@ async function occupyUpTo(last: number, { name, gateway }: ContainerNetwork, nod
       `the network ${name} has ${free} free addresses below those of the nodes, so a restarted node would move. ` +
         'Restart the containers, or give them fixed addresses (`ipv4_address` in a compose file)',
     )
-  for (let count = 0; count < free; count += 1) {
-    const placeholder = await docker.createContainer({
-      ...helperOptions(node, role),
-      Cmd: ['sh', '-c', 'ip link set eth0 down; exec sleep infinity'],
-      // Until its link is down it must not answer for the node, so it has another MAC address and ignores ARP.
-      MacAddress: `02:48${randomBytes(4).toString('hex').replaceAll(/../g, ':$&')}`,
-      StopSignal: 'SIGKILL',
-      HostConfig: { NetworkMode: name, CapAdd: ['NET_ADMIN'], Sysctls: { 'net.ipv4.conf.all.arp_ignore': '8' } },
-    })
-    await placeholder.start()
-  }
+  for (let count = 0; count < free; count += 1) await addPlaceholder(name, node)
+}
+
+/** It joins the network only once it drops every packet, because Docker 28 announces each new card to the peers. */
+async function addPlaceholder(network: string, node: ContainerAccess): Promise<void> {
+  const docker = dockerAt(node.socket)
+  const dropAll = 'table inet silent { chain input { type filter hook input priority 0; policy drop; }; }'
+  const placeholder = await docker.createContainer({
+    ...helperOptions(node, role),
+    Cmd: ['sh', '-c', `nft '${dropAll}' && echo silent && exec sleep infinity`],
+    Tty: true,
+    StopSignal: 'SIGKILL',
+    HostConfig: { NetworkMode: 'none', CapAdd: ['NET_ADMIN'], Sysctls: { 'net.ipv4.conf.all.arp_ignore': '8' } },
+  })
+  await startUntilReady(placeholder, { ready: 'silent', failure: 'a placeholder container needs nftables' })
+  await docker.getNetwork('none').disconnect({ Container: placeholder.id })
+  await docker.getNetwork(network).connect({ Container: placeholder.id })
 }
 
 let turn: Promise<unknown> = Promise.resolve()

@@ -7,6 +7,7 @@ import { basename, dirname, isAbsolute, join } from 'node:path'
 import { promisify } from 'node:util'
 import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
+import { existingData, lastingMounts } from './existing-data.ts'
 import { findProgram } from '../../host/programs.ts'
 
 export const composeLabels = {
@@ -59,6 +60,8 @@ interface Start {
   override?: object | undefined
   /** called with the compose command, which leads a process group */
   spawned(child: ChildProcess): void
+  /** called once the containers exist; if it rejects, none of them starts */
+  created?(): Promise<void>
   signal: AbortSignal
 }
 
@@ -70,18 +73,30 @@ export async function startProject(file: string, start: Start): Promise<void> {
   if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
   using _added = { [Symbol.dispose]: () => rmSync(added, { force: true }) }
   const files = [...withOverride(file), ...(override ? [added] : [])].flatMap(path => ['--file', path])
-  const child = spawn(program, [...words, '--project-name', project, ...files, 'up', '--detach'], {
-    cwd: dirname(file),
-    env: { ...process.env, ...environment },
-    detached: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
-  spawned(child)
-  let output = ''
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)))
-  const [code] = (await once(child, 'close', { signal })) as [number | null]
-  if (code !== 0) throw new Error(`${file} did not start:\n${output.trim()}`)
+  const up = async (how: string): Promise<void> => {
+    const child = spawn(program, [...words, '--project-name', project, ...files, 'up', how], {
+      cwd: dirname(file),
+      env: { ...process.env, ...environment },
+      detached: true,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    })
+    spawned(child)
+    let output = ''
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)))
+    const [code] = (await once(child, 'close', { signal })) as [number | null]
+    if (code !== 0) throw new Error(`${file} did not start:\n${output.trim()}`)
+  }
+  await up('--no-start')
+  await start.created?.()
+  await up('--detach')
+}
+
+/** Names the user's data that a project would write to once it starts. Rejects if a running container uses it. */
+export async function existingDataOf(docker: Docker, project: string): Promise<string[]> {
+  const own = await volumesOf(docker, project)
+  const mounts = (await containersOf(docker, project)).flatMap(container => lastingMounts(container, own))
+  return existingData(mounts, await docker.listContainers())
 }
 
 /**
@@ -92,10 +107,13 @@ export async function removeProject(docker: Docker, project: string): Promise<vo
   if (!ownProjects.test(project)) throw new Error(`Haywire did not start the compose project ${project}`)
   const filters = { label: [`${composeLabels.project}=${project}`] }
   const containers = await docker.listContainers({ all: true, filters })
+  const volumes = await volumesOf(docker, project)
+  // A forced removal is a crash, which must not happen to data that stays.
+  const withData = containers.filter(container => lastingMounts(container, volumes).length > 0)
+  await Promise.all(withData.map(({ Id }) => docker.getContainer(Id).stop().catch(ignoring(304, 404))))
   await Promise.all(containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(gone)))
   for (const { Id } of await docker.listNetworks({ filters })) await docker.getNetwork(Id).remove().catch(gone)
-  for (const { Name } of (await docker.listVolumes({ filters })).Volumes ?? [])
-    await docker.getVolume(Name).remove().catch(gone)
+  for (const name of volumes) await docker.getVolume(name).remove().catch(gone)
   // Compose names a built image after the project, unless the file names it. Its layers stay as a build cache.
   for (const { RepoTags } of await docker.listImages({ filters: { reference: [`${project}*`] } }))
     for (const tag of (RepoTags ?? []).filter(name => name.startsWith(project)))
@@ -104,7 +122,13 @@ export async function removeProject(docker: Docker, project: string): Promise<vo
 
 const gone = ignoring(404)
 
-async function composeCommand(): Promise<[string, ...string[]]> {
+async function volumesOf(docker: Docker, project: string): Promise<string[]> {
+  const { Volumes } = await docker.listVolumes({ filters: { label: [`${composeLabels.project}=${project}`] } })
+  return (Volumes ?? []).map(({ Name }) => Name)
+}
+
+/** The plugin if there is one, or else the separate program. Rejects if neither is installed. */
+export async function composeCommand(): Promise<[string, ...string[]]> {
   const docker = findProgram('docker')
   const hasPlugin = docker && (await promisify(execFile)(docker, ['compose', 'version']).catch(() => undefined))
   if (hasPlugin) return [docker, 'compose']
@@ -112,7 +136,7 @@ async function composeCommand(): Promise<[string, ...string[]]> {
   if (standalone) return [standalone]
   throw new Error(
     'the compose project is not running, and neither `docker compose` nor `docker-compose` is installed to start it. ' +
-      'On Debian: apt-get install --no-install-recommends docker-compose',
+      "Install docker-compose on Debian, docker-compose-v2 on Ubuntu, or docker-compose-plugin with Docker's packages",
   )
 }
 

@@ -1,12 +1,15 @@
 // What only the engine or its host can do to a container: signal PID 1, stop it, limit it, and read its output.
-import { readFileSync } from 'node:fs'
 import type Docker from 'dockerode'
-import type { Container, OutputLine } from '../../access.ts'
+import type { Container } from '../../access.ts'
 import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerAccess } from '../../target.ts'
+import { outputOf } from '../output.ts'
 import { holdAddresses } from './addresses.ts'
 import { containerDisks } from './disks.ts'
 import { dockerAt, helperOptions, ignoring } from './docker.ts'
+
+/** Sets `group` to the folder of the main process's memory group, in cgroup v1 or else v2, which is listed last. */
+const findMemoryGroup = `group=/sys/fs/cgroup$(sed -n 's|^[0-9]*:memory:|/memory|p; s|^0::||p' /proc/1/cgroup | head -1)`
 
 export function containerControl(node: ContainerAccess): Container {
   const container = dockerAt(node.socket).getContainer(node.id)
@@ -38,29 +41,17 @@ export function containerControl(node: ContainerAccess): Container {
     },
 
     async adoptMemoryOf(pid) {
-      const { State } = await container.inspect()
-      const group = memoryGroupIn(readFileSync(`/proc/${State.Pid}/cgroup`, 'utf8'))
-      if (!group.includes(node.id)) throw new Error(`the control group ${group} is not that of the container`)
-      await inHelper(node, `echo ${pid} > /group/cgroup.procs`, {
+      const script = `${findMemoryGroup}; echo "$group" | grep -F ${node.id} && echo ${pid} > "$group/cgroup.procs"`
+      await inHelper(node, script, {
         PidMode: `container:${node.id}`,
-        Mounts: [{ Type: 'bind', Source: group, Target: '/group' }],
+        // This replaces the engine's own mount, which in the host's namespace would reset the host's mount options.
+        Mounts: [{ Type: 'bind', Source: '/sys/fs/cgroup', Target: '/sys/fs/cgroup' }],
         CgroupnsMode: 'host',
       })
     },
 
-    async output(sinceMs) {
-      const { Config } = await container.inspect()
-      const query = { stdout: true, stderr: true, timestamps: true, follow: false, since: sinceMs / 1000 } as const
-      const log = Buffer.from(await container.logs(query))
-      return linesIn(Config.Tty ? log : withoutFrames(log))
-    },
+    output: sinceMs => outputOf(container, { since: sinceMs / 1000 }),
   }
-}
-
-/** The folder of the memory controller's group, in cgroup v1 or else v2. */
-function memoryGroupIn(groups: string): string {
-  const path = /^\d+:memory:(.*)$/m.exec(groups)?.[1]
-  return `/sys/fs/cgroup${path === undefined ? /^0::(.*)$/m.exec(groups)?.[1] : `/memory${path}`}`
 }
 
 /** Runs a script in a container that lasts only that long, and that has no rights but these. */
@@ -73,7 +64,13 @@ async function inHelper(
     ...helperOptions(node, 'helper'),
     Cmd: ['sh', '-c', script],
     Tty: true,
-    HostConfig: { NetworkMode: 'none', CapDrop: ['ALL'], ...rights },
+    // A confined helper could neither signal a node with another profile nor write to its cgroup.
+    HostConfig: {
+      NetworkMode: 'none',
+      CapDrop: ['ALL'],
+      SecurityOpt: ['apparmor=unconfined', 'label=disable'],
+      ...rights,
+    },
   })
   try {
     await helper.start()
@@ -84,19 +81,4 @@ async function inHelper(
   } finally {
     await helper.remove({ force: true }).catch(ignoring(404, 409))
   }
-}
-
-/** Without a terminal, each piece of output has a header of 8 bytes that ends with its length. */
-function withoutFrames(log: Buffer): Buffer {
-  const parts: Buffer[] = []
-  for (let at = 0; at + 8 <= log.length; at += 8 + log.readUInt32BE(at + 4))
-    parts.push(log.subarray(at + 8, at + 8 + log.readUInt32BE(at + 4)))
-  return Buffer.concat(parts)
-}
-
-function linesIn(log: Buffer): OutputLine[] {
-  return [...String(log).matchAll(/^(\d{4}-\S+Z) (.*)$/gm)].map(([, time = '', text = '']) => ({
-    wallMs: Date.parse(time),
-    text,
-  }))
 }

@@ -49,7 +49,8 @@ export async function makeDisks(
 
 /** The content of a compose file that mounts the disks, in place of any other volume at the same directories. */
 export function composeOverride(disks: Map<string, ContainerDisk[]>): object {
-  const mounts = (own: ContainerDisk[]): string[] => own.map(({ volume, directory }) => `${volume}:${directory}`)
+  // With SELinux, `z` labels a disk for use by containers.
+  const mounts = (own: ContainerDisk[]): string[] => own.map(({ volume, directory }) => `${volume}:${directory}:z`)
   return {
     services: Object.fromEntries([...disks].map(([service, own]) => [service, { volumes: mounts(own) }])),
     volumes: Object.fromEntries([...disks.values()].flat().map(({ volume }) => [volume, { external: true }])),

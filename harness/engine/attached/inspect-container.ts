@@ -3,6 +3,7 @@ import type Docker from 'dockerode'
 import { identityOf } from '../../host/process-identity.ts'
 import type { ContainerNetwork } from '../../target.ts'
 import { composeLabels } from './compose.ts'
+import { poolOf } from './pool.ts'
 
 type Inspected = Pick<Docker.ContainerInspectInfo, 'Id' | 'Name' | 'State' | 'HostConfig' | 'NetworkSettings'>
 
@@ -23,7 +24,7 @@ export function whyNoNode(container: Inspected, running: Inspected[]): string | 
   if (AutoRemove) return 'was started with --rm, so a fault that stops it would delete it. Start it without --rm'
   if (networksOf(container).length === 0) return 'has no IPv4 address'
   if (!identityOf(State.Pid))
-    return "has processes that Haywire cannot see. Run Haywire on the engine's host, not in a container"
+    return "has processes that Haywire cannot see. Run Haywire on the engine's host, or with `haywire container`"
   return undefined
 }
 
@@ -32,13 +33,17 @@ function joins({ HostConfig: { NetworkMode, PidMode } }: Inspected, { Id, Name }
   return [Id, Name.slice(1)].some(host => [NetworkMode, PidMode].includes(`container:${host}`))
 }
 
-export function networksOf({ NetworkSettings }: Pick<Inspected, 'NetworkSettings'>): ContainerNetwork[] {
+/** `all` are the engine's networks. Only they tell the host's address on an internal one, which is not a gateway. */
+export function networksOf(
+  { NetworkSettings }: Pick<Inspected, 'NetworkSettings'>,
+  all: Pick<Docker.NetworkInspectInfo, 'Name' | 'IPAM'>[] = [],
+): ContainerNetwork[] {
   return Object.entries(NetworkSettings.Networks)
     .filter(([, { IPAddress }]) => IPAddress)
     .map(([name, { IPAddress, Gateway, IPAMConfig }]) => ({
       name,
       address: IPAddress,
-      gateway: Gateway,
+      gateway: Gateway || (poolOf(all.find(({ Name }) => Name === name)?.IPAM)?.gateway ?? ''),
       fixed: Boolean((IPAMConfig as { IPv4Address?: string } | null)?.IPv4Address),
     }))
 }

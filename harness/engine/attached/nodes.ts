@@ -1,6 +1,7 @@
 // Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
 import type Docker from 'dockerode'
 import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target.ts'
+import { exitOf } from '../output.ts'
 import { holdAddresses, refuseLanAddresses } from './addresses.ts'
 import { composeLabels } from './compose.ts'
 import { requireNoVolumeInside } from './disks.ts'
@@ -20,13 +21,15 @@ export async function attachNodes(
   for (const node of nodes) {
     const container = await containerOf(node, services, dockerAt(shared.socket))
     const other = found.find(([, { Id }]) => Id === container.Id)?.[0]
-    const why = other ? `is also that of ${other.name}` : whyNoNode(container, running)
+    const exit = await exitOf(dockerAt(shared.socket).getContainer(container.Id))
+    const why = other ? `is also that of ${other.name}` : (exit ?? whyNoNode(container, running))
     if (why !== undefined) throw new Error(`the container ${container.Name.slice(1)} of the node ${node.name} ${why}`)
     found.push([node, container])
   }
   const main = sharedNetwork(found.map(([, container]) => networksOf(container)))
+  const all = await dockerAt(shared.socket).listNetworks()
   const attached = found.map(([node, container]) => {
-    const networks = networksOf(container).toSorted((a, b) => Number(b.name === main) - Number(a.name === main))
+    const networks = networksOf(container, all).toSorted((a, b) => Number(b.name === main) - Number(a.name === main))
     const addresses = addressesOf(networks, container.Config.Labels)
     const disks = disksByService?.get(container.Config.Labels[composeLabels.service] ?? '')
     if (disks) requireNoVolumeInside(disks, container)

@@ -2,6 +2,7 @@
 // joins the node's new namespaces when it is started again. Its own files last until it is removed.
 import { join } from 'node:path'
 import type Docker from 'dockerode'
+import { quote } from '../../access.ts'
 import type { ContainerAccess } from '../../target.ts'
 import { dockerAt, helperOptions } from './docker.ts'
 
@@ -23,16 +24,20 @@ export function sidecarOf(node: ContainerAccess): Docker.Container {
 /** Rejects with status 409 if the node has one already. The first command starts it. */
 export async function createSidecar(node: ContainerAccess): Promise<void> {
   const docker = dockerAt(node.socket)
-  const { Config } = await docker.getContainer(node.id).inspect()
+  const { Config, AppArmorProfile } = await docker.getContainer(node.id).inspect()
   const variables = (Config.Env ?? []).map(entry => entry.split(/=(.*)/s, 2) as [string, string?])
   const environment = Object.fromEntries(variables.filter(([name]) => ofImage.test(name) && name !== 'LD_PRELOAD'))
   const [main] = node.networks
+  const [kind = '', ...words] = Config.Healthcheck?.Test ?? []
+  const healthCheck = { CMD: words, 'CMD-SHELL': ['sh', '-c', ...words] }[kind]
   await docker.createContainer({
     ...helperOptions(node, 'sidecar'),
     name: sidecarName(node),
     Env: [
       ...variables.flatMap(([name, value = '']) => (ofImage.test(name) ? [] : `${name}=${value}`)),
       `HAYWIRE_IMAGE=${JSON.stringify({ user: Config.User, environment: { PATH: usualPath, ...environment } })}`,
+      // A target file refers to it instead of copying it, because it may contain a password.
+      ...(healthCheck ? [`HAYWIRE_HEALTH_CHECK=in-container ${healthCheck.map(quote).join(' ')}`] : []),
       'HAYWIRE_CGROUPS=/proc/1/root/sys/fs/cgroup',
       // In the format of SSH_CONNECTION. Port 0 says that there is no session for a partition to spare.
       `HAYWIRE_CONNECTION=${main?.gateway} 0 ${main?.address} 0`,
@@ -41,7 +46,9 @@ export async function createSidecar(node: ContainerAccess): Promise<void> {
       NetworkMode: `container:${node.id}`,
       PidMode: `container:${node.id}`,
       CapAdd: ['NET_ADMIN', 'SYS_PTRACE'],
-      Binds: (node.disks ?? []).map(({ volume, directory }) => `${volume}:${directory}:nocopy`),
+      // The default profile reaches only processes that have the same one.
+      SecurityOpt: AppArmorProfile && AppArmorProfile !== 'docker-default' ? ['apparmor=unconfined'] : [],
+      Binds: (node.disks ?? []).map(({ volume, directory }) => `${volume}:${directory}:nocopy,z`),
       Tmpfs: { '/run': 'exec' },
     },
   })

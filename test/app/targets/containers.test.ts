@@ -131,7 +131,7 @@ test('a rootless engine is refused with what it cannot do, before anything is cr
   vi.stubEnv('DOCKER_HOST', `unix://${socket}`)
   onTestFinished(() => void vi.unstubAllEnvs())
   const attaching = attach(read('nodes: [{ container: db }]'), { say: () => undefined, signal: untilEnd() })
-  await expect(attaching).rejects.toThrow(/it is rootless: .* no probe and no fault would work/)
+  await expect(attaching).rejects.toThrow('cannot be tested: it is rootless')
   expect(asked).toEqual(['GET /info'])
 })
 

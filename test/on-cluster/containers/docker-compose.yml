@@ -11,5 +11,7 @@ services:
   peer:
     image: ${HAYWIRE_BASE_IMAGE}
     command: [sh, -c, 'echo started; tail -f /dev/null; exit']
-    cpus: 0.5
+    cpus: ${PEER_CPUS:-0.5}
+    # The sidecar must also reach a node that lacks the default profile.
+    security_opt: [apparmor=unconfined]
     stop_signal: SIGKILL

@@ -1,0 +1,47 @@
+// Finds the data that a compose project of Haywire's would share with its user: folders of the host, and volumes that
+// the project has not created.
+import { readdirSync } from 'node:fs'
+import type Docker from 'dockerode'
+
+type Mount = Docker.ContainerInfo['Mounts'][number]
+type Listed = Pick<Docker.ContainerInfo, 'Names' | 'Mounts'>
+
+/** Many containers share these folders, and no server keeps its data in them. */
+const systemFolders = /^\/(?:(?:dev|proc|sys|run|var\/run|(?:usr\/)?lib\/modules)(?:\/|$)|tmp$|$)/
+const anonymousVolume = /^[0-9a-f]{64}$/
+
+/** The writable mounts that outlast the project. `ownVolumes` are those that it has created. */
+export function lastingMounts({ Mounts }: Listed, ownVolumes: string[]): Mount[] {
+  return Mounts.filter(({ RW, Type, Name = '', Source }) =>
+    Type === 'volume'
+      ? RW && !ownVolumes.includes(Name) && !anonymousVolume.test(Name)
+      : RW && Type === 'bind' && !systemFolders.test(Source),
+  )
+}
+
+/** Names the mounts that may hold data. Throws if one of the `running` containers can write to one. */
+export function existingData(mounts: Mount[], running: Listed[]): string[] {
+  const found = new Set(mounts.filter(({ Type, Source }) => Type === 'volume' || mayHoldFiles(Source)).map(called))
+  for (const { Names, Mounts } of running) {
+    const shared = Mounts.find(mount => mount.RW && found.has(called(mount)))
+    if (shared)
+      throw new Error(
+        `the running container ${Names[0]?.slice(1)} uses ${called(shared)}, and a second server could corrupt it. ` +
+          'Stop that container, mount the data read-only, or test the running nodes by naming each with `container`',
+      )
+  }
+  return [...found].sort()
+}
+
+function called({ Type, Name, Source }: Mount): string {
+  return Type === 'volume' ? `the volume ${Name}` : `the folder ${Source}`
+}
+
+function mayHoldFiles(folder: string): boolean {
+  try {
+    return readdirSync(folder).length > 0
+  } catch (error) {
+    // Only a database's own user may read its folder.
+    return (error as NodeJS.ErrnoException).code === 'EACCES'
+  }
+}

@@ -1,0 +1,64 @@
+// A compose file that Haywire starts harms no existing data, and its nodes behave like machines on any network.
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { attach, type AttachOptions } from '../../app/targets/containers/attach.ts'
+import { readTargetFile } from '../../app/targets/target-file.ts'
+import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
+import { accessTo } from '../../harness/systems/index.ts'
+import { inject, output } from '../faults/sandbox.ts'
+import { untilEnd } from '../until-end.ts'
+
+const image = '${HAYWIRE_BASE_IMAGE}'
+
+function newFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'haywire-test-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
+}
+
+function start(name: string, compose: { services: object; networks?: object }, confirm?: AttachOptions['confirm']) {
+  const folder = newFolder()
+  const nodes = Object.keys(compose.services).map(service => ({ service }))
+  const target = { name, system: 'described', compose: 'c.yml', nodes, endpoints: { none: { command: 'true' } } }
+  writeFileSync(join(folder, 'c.yml'), JSON.stringify(compose))
+  writeFileSync(join(folder, 'target.yaml'), JSON.stringify(target))
+  return attach(readTargetFile(join(folder, 'target.yaml')), { say: () => undefined, signal: untilEnd(), confirm })
+}
+
+test('existing data is used only with consent, by one server, which is stopped gracefully', async () => {
+  const data = newFolder()
+  mkdirSync(join(data, 'tables'))
+  const server = 'trap "echo stopped >> /data/log; exit" TERM; echo started >> /data/log; sleep 600 & wait'
+  const compose = { services: { db: { image, command: ['sh', '-c', server], volumes: [`${data}:/data`] } } }
+
+  await expect(start('declined', compose, async () => false)).rejects.toThrow('c.yml was not started')
+  expect(existsSync(join(data, 'log'))).toBe(false)
+  {
+    await using _first = await start('first-server', compose, async () => true)
+    await expect(start('second-server', compose)).rejects.toThrow(`uses the folder ${data}, and a second server`)
+  }
+  expect(readFileSync(join(data, 'log'), 'utf8')).toBe('started\nstopped\n')
+})
+
+test('on an internal network, a node can be partitioned, and is silent once it is off', async () => {
+  const idle = { image, command: ['sleep', '600'], stop_signal: 'SIGKILL' }
+  await using attached = await start('internal', {
+    services: { node: idle, peer: idle },
+    networks: { default: { internal: true } },
+  })
+  const access = accessTo(attached.target)
+  onTestFinished(() => access.close())
+  const onPeer = (command: string) => output(access.root('peer'), command)
+  await (await inject(access, isolateKind, isolate('node'))).heal()
+
+  const ping = `ping -i 0.01 ${attached.target.nodes[0]?.addresses.public}`
+  await onPeer(`${ping} -c 1 -w 10 && { setsid ${ping} > /run/pings 2>&1 & }`)
+  await access.power('node').off(untilEnd())
+  await access.power('node').on(untilEnd())
+  await onPeer(`${ping} -c 5 -w 20; pkill -INT -x ping`)
+  const replies = [...(await onPeer('cat /run/pings')).matchAll(/icmp_seq=(\d+) ttl/g)].map(([, seq]) => Number(seq))
+  const silences = replies.filter((seq, index) => seq > (replies[index - 1] ?? seq) + 1)
+  expect(silences).toHaveLength(1)
+})
