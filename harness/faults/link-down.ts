@@ -144,8 +144,7 @@ async function requireNoRoutesAbove(device: string, node: string, context: Fault
 }
 
 async function routesOf(device: string, node: string, context: FaultContext): Promise<string[]> {
-  const ofIpv6 = `ip -6 route show dev ${device} | grep -vE ' proto (kernel|ra) '`
-  return readRoutes(await asRoot(node, `${ofIpv6}; ${showRoutes(device)}`, context))
+  return readRoutes(await asRoot(node, `${showRoutes(device, 6)}; ${showRoutes(device)}`, context))
 }
 
 async function inspect(device: string, node: string, context: FaultContext): Promise<{ down: boolean; said: string }> {

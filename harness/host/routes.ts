@@ -1,7 +1,9 @@
 // Shell commands that save and restore a network card's routes, which the kernel drops when the card goes away.
 
-export function showRoutes(device: string): string {
-  return `ip route show dev ${device} | grep -v ' proto kernel '; exit 0`
+/** The routes in all tables, except those that come back by themselves. */
+export function showRoutes(device: string, family: 4 | 6 = 4): string {
+  const automatic = '/ proto ra / || / table local / || (/ proto kernel / && !/ table /)'
+  return `ip -${family} route show table all dev ${device} | awk '!(${automatic})'`
 }
 
 /** Parses the output of `showRoutes`, dropping the link state flags, which are not part of a route. */
@@ -14,7 +16,10 @@ export function readRoutes(printed: string): string[] {
 
 /** The commands are idempotent. */
 export function putBackRoutes(device: string, routes: string[]): string {
+  // Only IPv6 routes have a preference, and `default` does not tell the family.
+  const replaced = routes.map(
+    route => `ip ${route.includes(' pref ') ? '-6 ' : ''}route replace ${route} dev ${device}`,
+  )
   // Run them twice, as an earlier route may depend on a later one.
-  const replaced = routes.map(route => `ip route replace ${route} dev ${device}`)
   return [...replaced.map(command => `${command} 2>/dev/null || :`), ...replaced].join('\n')
 }

@@ -47,11 +47,14 @@ for (const tool of ['nft', 'iptables'] as const) {
 
     // Whatever cuts elsewhere.
     if (tool === 'iptables')
-      test('a link that was down has its addresses and routes of both families again', async () => {
+      test('a link that was down has its addresses and routes of both families and all tables again', async () => {
         const cluster = access()
         const has = async (): Promise<string> =>
-          (await cluster.root(node).run('ip -br addr show eth1; ip route; ip -6 route | grep -v fe80')).stdout
-        await cluster.root(node).run('ip route add 10.7.0.0/24 via 192.168.1.5; ip route add fd07::/64 via fd00::5')
+          (await cluster.root(node).run('ip -br addr show eth1; ip route show table all | grep -v -e fe80 -e ff00'))
+            .stdout
+        await cluster.root(node).run(`ip route add 10.7.0.0/24 via 192.168.1.5; ip route add fd07::/64 via fd00::5
+ip route add 192.168.1.0/24 dev eth1 proto kernel table 101; ip route add default via 192.168.1.5 table 101
+ip -6 route add default dev eth1 table 101`)
         const before = await has()
         {
           await using _down = await new Leases({ access: cluster, ...runFiles(), kinds }).inject(
