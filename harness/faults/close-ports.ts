@@ -5,8 +5,8 @@ import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import { listed, message } from '../message.ts'
 import { eventually } from '../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
-import { byFamily, cardsOf, ways } from './cut/firewall.ts'
-import { nft, nftTable } from './cut/nft.ts'
+import { cardsOf, ways } from './cut/firewall.ts'
+import { nft, nftTable, peerMatches } from './cut/nft.ts'
 import { survey, type Plan } from './cut/survey.ts'
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
@@ -60,7 +60,7 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
   },
 
   prove({ ports, plan }, node, context) {
-    const { answering } = known(plan)
+    const peers = known(plan).links.flatMap(({ known }) => known?.peers ?? [])
     const counters = ports.flatMap(port => ways('both').map(way => ({ port, way, name: counterOf(port, way) })))
     return proofOf(
       eventually(
@@ -72,11 +72,11 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
               node,
               knocks(
                 ports,
-                answering.map(({ address }) => address),
+                peers.map(({ address }) => address),
               ),
               context,
             ),
-            ...answering.map(peer => asRoot(peer.node, knocks(ports, own), context)),
+            ...othersThan(node, context).map(peer => asRoot(peer, knocks(ports, own), context)),
           ])
           const counted = nft.counted(await asRoot(node, nft.counters(context.lease, 'drop'), context))
           const open = counters.filter(({ name }) => (counted.get(name) ?? 0) === 0)
@@ -130,22 +130,18 @@ function counterOf(port: Port, way: 'in' | 'out'): string {
 
 /** One chain per network card and direction. It drops only packets from or to one of these ports. */
 export function rulesetFor(lease: string, ports: Port[], plan: Plan): string {
-  const { ip, ip6 } = byFamily(plan.peers?.addresses ?? [])
   const counters = ways('both').flatMap(way => ports.map(port => `  counter ${counterOf(port, way)} {\n  }\n`))
   const chains = cardsOf(plan).flatMap(({ cards }, index) =>
     ways('both').map(way => {
-      const [hook, there] = way === 'in' ? ['ingress', 'saddr'] : ['egress', 'daddr']
+      const hook = way === 'in' ? 'ingress' : 'egress'
       // Dropping an outgoing packet returns an error to its sender. Forwarding it to the loopback device does not.
       const lose = way === 'in' ? 'drop' : 'fwd to "lo"'
       const rules = ports.flatMap(port => {
         const [protocol = '', number = ''] = port.split(' ')
-        return Object.entries({ ip, ip6 }).flatMap(([family, addresses]) =>
-          addresses.length === 0
-            ? []
-            : ['dport', 'sport'].map(
-                end =>
-                  `    ${family} ${there} { ${addresses.join(', ')} } ${protocol} ${end} ${number} counter name "${counterOf(port, way)}" ${lose}\n`,
-              ),
+        return (plan.peers ? peerMatches(plan.peers, way) : []).flatMap(match =>
+          ['dport', 'sport'].map(
+            end => `    ${match} ${protocol} ${end} ${number} counter name "${counterOf(port, way)}" ${lose}\n`,
+          ),
         )
       })
       const devices = `devices = { ${cards.map(card => `"${card}"`).join(', ')} }`

@@ -22,6 +22,7 @@ const ofKernel: Question[] = [
   [kernelFaults, async (node, context) => void (await requireOwnKernel(node, context))],
   [['bond-link-down', 'bond-down'], async (node, context) => void (await requireBonds(node, context))],
   [['bond-down'], async (node, context) => void (await requireBonds(node, context, { exceptSsh: true }))],
+  [['bond-down'], whyNotIsolate],
   [['disk-latency'], requireDelayable],
 ]
 

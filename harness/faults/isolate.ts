@@ -1,35 +1,20 @@
 // Network partition: cuts a node off from networks or peers by dropping or rejecting packets, and proves it with test
 // packets.
-import { setTimeout as pause } from 'node:timers/promises'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { listed, message, nested } from '../message.ts'
-import { eventually } from '../time/eventually.ts'
-import type { Fault, FaultContext } from '../fault.ts'
+import type { Fault } from '../fault.ts'
 import { applyWithRollback, disarmByHand } from './armed-undo.ts'
-import { ways, type Firewall, type Manner } from './cut/firewall.ts'
+import type { Firewall, Manner } from './cut/firewall.ts'
 import { iptables } from './cut/iptables.ts'
 import { nft } from './cut/nft.ts'
 import { hasFirewall, orByPorts, type ByPorts, type LastingKind } from './cut/ports.ts'
-import {
-  packets,
-  requireSessionSurvives,
-  sendTo,
-  survey,
-  type Direction,
-  type Link,
-  type Plan,
-  type PartitionScope,
-} from './cut/survey.ts'
+import { proveCut } from './cut/proof.ts'
+import { requireSessionSurvives, survey, type Direction, type Plan, type PartitionScope } from './cut/survey.ts'
 import { goneAndPassing, takeAway } from './cut/undoing.ts'
-import { asRoot, proofOf, unlessOff } from './on-node.ts'
-
-/** A packet on a LAN needs less than 1 ms, but a node with overloaded CPUs needs seconds to send and count one. */
-const countedWithin = '20s'
-/** A command on another node takes some 8 ms to send its packet. */
-const sentWithinMs = 15
+import { asRoot, unlessOff } from './on-node.ts'
 
 const nftAdvice =
-  ' (nft needs Linux 5.16 and nftables 1.0.1 or newer for it; to use iptables instead, ' +
+  ' (nft needs the egress hook for it; to use iptables instead, ' +
   'set `nft: false` and `iptables: true` under `capabilities`)'
 
 /** Which networks, peers and directions `isolate` cuts. By default it cuts all of them. */
@@ -107,7 +92,7 @@ const onNode: LastingKind<Isolation> = {
   async prepare(parameters, node, context) {
     const tool = context.access.target.capabilities.nft ? nft : iptables
     const { direction, manner = 'drop' } = parameters
-    const plan = await survey(parameters, node, context)
+    const plan = await survey(parameters, node, context, { keepSilent: true })
     requireSessionSurvives(plan, node)
     // Asks the kernel whether it supports the rules, without applying them.
     await asRoot(node, tool.check({ lease: context.lease, direction, manner, plan }), context).catch((cause: Error) => {
@@ -128,24 +113,7 @@ const onNode: LastingKind<Isolation> = {
 
   async prove(parameters, node, context) {
     const { plan, tool, direction, manner } = known(parameters)
-    const busyPeers = new Set<string>()
-    const proof = await proofOf(
-      eventually(
-        'a test packet was dropped on every link, in every blocked direction',
-        async () => {
-          const counted = tool.counted(await sendAndCount(parameters, node, context, busyPeers))
-          const parts = plan.links.map((link, index) => describeLink(link, index, direction, counted))
-          return {
-            value: counted,
-            satisfied: parts.every(({ satisfied }) => satisfied),
-            observed: parts.map(({ observed }) => observed).join('; '),
-          }
-        },
-        { within: countedWithin, every: '20ms', signal: context.signal },
-      ),
-    )
-    const shortOf = tool.shortOf(manner)
-    return proof.proven && shortOf !== undefined ? { ...proof, evidence: `${proof.evidence} (${shortOf})` } : proof
+    return proveCut(tool, { lease: context.lease, direction, manner, plan }, node, context)
   },
 
   async inForce(parameters, node, context) {
@@ -192,55 +160,4 @@ function known(
   const { plan, tool = 'nft', manner = 'drop' } = parameters
   if (!plan) throw new Error('the links of the node are not known: call prepare first')
   return { ...parameters, plan, manner, tool: firewalls[tool] }
-}
-
-/** Sends test packets to and from the node, then reads its counters. */
-async function sendAndCount(
-  parameters: Isolation,
-  node: string,
-  { access, signal, lease }: FaultContext,
-  busyPeers: Set<string>,
-): Promise<string> {
-  const {
-    tool,
-    direction,
-    manner,
-    plan: { links, ssh, peers },
-  } = known(parameters)
-  const there = links.flatMap(link => (link.known ? [{ ...link.known, ours: link.ours }] : []))
-  const outgoing =
-    direction === 'in'
-      ? []
-      : there.flatMap(({ ours, peers: others }) => [
-          ...others.map(({ address }) => address),
-          ...(ours && !peers ? [ssh.harness] : []),
-        ])
-  const incoming = direction === 'out' ? [] : sendTo(there, !peers, { access, signal }, busyPeers)
-  // A packet that arrives after the count costs another round, which takes longer than this sleep. Failed sends are
-  // ignored: a peer may be down, and the counters show whether any packet arrived.
-  await Promise.race([Promise.allSettled(incoming), pause(sentWithinMs, undefined, { signal })])
-  return asRoot(node, `${packets(outgoing)}; sleep 0.001; ${tool.counters(lease, manner)}`, { access, signal })
-}
-
-function describeLink(
-  { device, known }: Link,
-  index: number,
-  direction: Direction,
-  counted: Map<string, number>,
-): { satisfied: boolean; observed: string } {
-  if (!known) return { satisfied: true, observed: `${device}: also blocked, but no known peer can send a test packet` }
-  const counts = ways(direction).map(way => ({
-    way: way === 'in' ? 'inbound' : 'outbound',
-    packets: counted.get(`packets_${way}_${index}`) ?? 0,
-    questions: counted.get(`questions_${way}_${index}`) ?? 0,
-  }))
-  const dropped = counts.map(({ way, packets, questions }) =>
-    packets > 0 || questions === 0
-      ? `${packets} test packets dropped ${way}`
-      : `no test packet was sent, but ${questions} address lookups (ARP or NDP) were dropped ${way}`,
-  )
-  return {
-    satisfied: counts.every(({ packets, questions }) => packets > 0 || questions > 0),
-    observed: `${device} (${known.network}): ${dropped.join(', ')}`,
-  }
 }

@@ -48,7 +48,7 @@ route 10.10.10.1 dev eth0 src 10.10.10.5
   }
   const { parameters } = isolate('primary-node', { from: ['public'] })
   await expect(isolateKind.prepare(parameters, 'primary-node', context)).rejects.toThrow(
-    'nft on primary-node cannot create this partition (nft needs Linux 5.16 and nftables 1.0.1 or newer for it; to use iptables instead, set `nft: false` and `iptables: true` under `capabilities`): primary-node: Error: unknown chain hook',
+    'nft on primary-node cannot create this partition (nft needs the egress hook for it; to use iptables instead, set `nft: false` and `iptables: true` under `capabilities`): primary-node: Error: unknown chain hook',
   )
 })
 

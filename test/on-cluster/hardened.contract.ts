@@ -1,10 +1,13 @@
 // Haywire works on hardened nodes: iptables under firewalld, an unlisted network, sudo with a password, and noexec.
 import { expect, onTestFinished, test } from 'vitest'
+import { inspectTarget } from '../../app/targets/inspect.ts'
+import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
 import { accessTo } from '../../harness/systems/index.ts'
-import { nodes } from './cluster.ts'
+import { untilEnd } from '../until-end.ts'
+import { contractOnCluster, nodes, unreachable } from './cluster.ts'
 import { hardenedTarget } from './hardened-target.ts'
 
-const [node = ''] = nodes
+const [node = '', peer = ''] = nodes
 
 test('the nodes are hardened', async () => {
   const access = accessTo(hardenedTarget)
@@ -16,3 +19,14 @@ test('the nodes are hardened', async () => {
     )
   expect(stdout).toBe('admin\nrunning\n/var\n/tmp\n')
 })
+
+test('`target check` finds that everything works', async () => {
+  const findings = await inspectTarget(hardenedTarget, { found: () => undefined, signal: untilEnd() })
+  expect(findings.filter(({ works }) => !works)).toEqual([])
+})
+
+for (const [title, fault] of [
+  ['from its peer, also on the unlisted network', isolate(node, { peers: [peer], direction: 'in' })],
+  ['from every network', isolate(node)],
+] as const)
+  contractOnCluster({ title, kind: isolateKind, fault, keys: hardenedTarget, seen: unreachable('heartbeat') })

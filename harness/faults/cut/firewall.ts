@@ -1,5 +1,6 @@
 // The interface of the packet filters that partition a node, so that nft and iptables are interchangeable.
 import { isIPv6 } from 'node:net'
+import type { PeerSelection } from './peers.ts'
 import type { Direction, Plan } from './survey.ts'
 
 /**
@@ -36,7 +37,7 @@ export interface Firewall {
 
 export const ways = (direction: Direction): ('in' | 'out')[] => (direction === 'both' ? ['in', 'out'] : [direction])
 
-/** A network card to block, with all IPv4 and IPv6 addresses that the target knows on it. */
+/** A network card to block, with all IPv4 and IPv6 addresses that are known on it. */
 export interface Card {
   device: string
   /** the devices that get the rules: the card itself, or the cards under a bridge */
@@ -64,7 +65,16 @@ export function cardsOf({ links }: Plan): Card[] {
  */
 export function sparesSession({ ssh, peers }: Plan, { ours }: Pick<Card, 'ours'>): boolean {
   if (ssh.ports.length === 0) return false
-  return ours && (!peers || [ssh.harness, ssh.nextHop].some(address => peers.addresses.includes(address)))
+  if (!ours || !peers) return ours
+  const ofPeers = [...peers.addresses, ...(peers.floating?.addresses ?? []), ...(peers.spared ?? [])]
+  return [ssh.harness, ssh.nextHop].some(address => ofPeers.includes(address))
+}
+
+/** The peers' possible virtual IPs of one family, and the node's own addresses; undefined unless there are both. */
+export function floatingOf({ floating }: PeerSelection, family: 'ip' | 'ip6'): PeerSelection['floating'] {
+  const addresses = byFamily(floating?.addresses ?? [])[family]
+  const own = byFamily(floating?.own ?? [])[family]
+  return addresses.length > 0 && own.length > 0 ? { addresses, own } : undefined
 }
 
 /**

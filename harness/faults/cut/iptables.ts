@@ -4,6 +4,7 @@ import {
   byFamily,
   cardsOf,
   familyOf,
+  floatingOf,
   isBridge,
   sparesSession,
   ways,
@@ -12,6 +13,7 @@ import {
   type Cut,
   type Firewall,
 } from './firewall.ts'
+import type { PeerSelection } from './peers.ts'
 
 /** One program for each address family. Their rules differ only in neighbour discovery, for which IPv4 uses ARP. */
 const programs = { ip: 'iptables', ip6: 'ip6tables' } as const
@@ -92,17 +94,18 @@ function chain(lease: string, way: 'in' | 'out' | 'check'): string {
 /** Tests the kernel's support in a separate chain that nothing jumps to. */
 function whetherAble(cut: Cut, program: string): string {
   const probe = chain(cut.lease, 'check')
+  const byMac = cut.plan.peers?.macs.slice(0, 1).map(mac => `${program} -w -A ${probe} ${fromMac(mac)}`) ?? []
   const asked = ways(cut.direction).map(
     way => `${program} -w -A ${probe} -p udp --dport 9 -m comment --comment probe -j ${verb(cut, way)}`,
   )
   return `${program} -w -F ${probe} 2>/dev/null; ${program} -w -X ${probe} 2>/dev/null
 ${program} -w -N ${probe} || exit 1
-${asked.join(' && ')}; able=$?
+${[...asked, ...byMac].join(' && ')}; able=$?
 ${program} -w -F ${probe}; ${program} -w -X ${probe}
 [ $able = 0 ] || exit $able`
 }
 
-/** Always IPv4, and IPv6 if the target has an IPv6 address to block. */
+/** Always IPv4, and IPv6 if there is an IPv6 address to block. */
 function namedFamilies({ plan: { links, peers } }: Cut): Family[] {
   const addresses = [...links.flatMap(({ known }) => known?.own ?? []), ...(peers?.addresses ?? [])]
   return byFamily(addresses).ip6.length > 0 ? ['ip', 'ip6'] : ['ip']
@@ -111,14 +114,17 @@ function namedFamilies({ plan: { links, peers } }: Cut): Family[] {
 function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): string[] {
   const { device, known } = card
   const { ssh, peers } = cut.plan
-  const away = byFamily(peers?.addresses ?? [])[family]
-  if (peers && away.length === 0) return []
+  if (peers && byFamily(peers.addresses)[family].length === 0) return []
   const [here, there] = way === 'in' ? ['-d', '-s'] : ['-s', '-d']
   const lost = `-j ${verb(cut, way)}`
   const proofs = known
     .filter(({ own }) => familyOf(own) === family)
     .flatMap(({ index, own, neighbours }) => [
       `${here} ${own} -p udp --dport 9${peers ? ` ${there} ${neighbours.join(',')}` : ''} -m comment --comment packets_${way}_${index} ${lost}`,
+      // A firewall on the way may stop the test packet, but not the cluster's own.
+      ...(way === 'in' && neighbours.length > 0
+        ? [`-d ${own} -s ${neighbours.join(',')} -m comment --comment packets_in_${index} ${lost}`]
+        : []),
       // A host without the neighbour's MAC address looks it up before sending the test packet. IPv4 uses ARP.
       ...(family === 'ip6' && cut.manner === 'drop' && neighbours.length > 0
         ? [
@@ -138,8 +144,23 @@ function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): strin
     ...(cut.manner === 'reject' && way === 'out' ? [`${unreachable[family]} -j RETURN`] : []),
     ...(family === 'ip6' && (cut.manner === 'reject' || sshPasses) ? discovery : []),
     ...proofs,
-    peers ? `${there} ${(way === 'in' ? away : withQuestions(away)).join(',')} ${lost}` : lost,
+    ...(peers ? peerMatches(peers, way, family).map(match => `${match} ${lost}`) : [lost]),
   ].map(rule => `${way === 'in' ? '-i' : '-o'} ${device} ${rule}`)
+}
+
+/** iptables cannot match the MAC address of an outgoing packet. */
+function peerMatches(peers: PeerSelection, way: 'in' | 'out', family: Family): string[] {
+  const fixed = byFamily(peers.addresses)[family]
+  const floating = floatingOf(peers, family)
+  if (way === 'in') return [`-s ${[...fixed, ...(floating?.addresses ?? [])].join(',')}`, ...peers.macs.map(fromMac)]
+  return [
+    `-d ${withQuestions(fixed).join(',')}`,
+    ...(floating ? [`-s ${floating.own.join(',')} -d ${floating.addresses.join(',')}`] : []),
+  ]
+}
+
+function fromMac(mac: string): string {
+  return `-m mac --mac-source ${mac}`
 }
 
 const unreachable = {

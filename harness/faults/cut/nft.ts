@@ -5,6 +5,7 @@ import {
   byFamily,
   cardsOf,
   familyOf,
+  floatingOf,
   isBridge,
   sparesSession,
   ways,
@@ -14,6 +15,7 @@ import {
   type Firewall,
   type Manner,
 } from './firewall.ts'
+import type { PeerSelection } from './peers.ts'
 import type { Plan } from './survey.ts'
 
 export const nft: Firewall = {
@@ -46,31 +48,47 @@ export function ruleset(cut: Cut): string {
   return `table ${nftTable(lease, manner)} {\n${chains.join('')}}\n`
 }
 
+/** The expressions that match the IP packets from the peers, or those to them. */
+export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
+  return (['ip', 'ip6'] as const).flatMap(ip => {
+    const there = `${ip} ${way === 'in' ? 'saddr' : 'daddr'}`
+    const fixed = byFamily(peers.addresses)[ip]
+    const floating = floatingOf(peers, ip)
+    return [
+      ...(fixed.length > 0 ? [`${there} ${set(way === 'in' ? fixed : withQuestions(fixed))}`] : []),
+      ...(floating
+        ? [`${way === 'in' ? '' : `${ip} saddr ${set(floating.own)} `}${there} ${set(floating.addresses)}`]
+        : []),
+    ]
+  })
+}
+
 function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {
   const { priority, ssh, peers } = plan
-  const { cards, known } = card
+  const { cards } = card
+  const known = way === 'in' ? [...card.known, ...knownAbove(card, plan)] : card.known
   const [hook, there] = way === 'in' ? ['ingress', 'saddr'] : ['egress', 'daddr']
   // An outgoing drop is not silent: the sender gets ENOBUFS, and corosync then retries forever. A packet that is
   // forwarded to the loopback device is discarded silently.
   const lose = way === 'in' ? 'drop' : 'fwd to "lo"'
   const proofs = known.flatMap(({ index, own, neighbours }) => [
-    `${packetOfOurs(way, { own, neighbours, peers })} counter name "packets_${way}_${index}" ${lose}`,
+    ...proofMatches(way, { own, neighbours, peers }).map(
+      match => `${match} counter name "packets_${way}_${index}" ${lose}`,
+    ),
     // After an earlier partition the peers may have forgotten each other's MAC address, so a lookup comes first.
     ...(neighbours.length > 0
       ? [`${question(way, own, neighbours)} counter name "questions_${way}_${index}" ${lose}`]
       : []),
   ])
-  const { ip, ip6 } = byFamily(peers?.addresses ?? [])
+  const { ip } = byFamily(peers?.addresses ?? [])
   const session = sparesSession(plan, card) ? [ownSsh(way, ssh), ...questionsForSsh(way, ssh)] : []
   const rules = peers
     ? [
         ...session,
         ...proofs,
-        ...(ip.length > 0
-          ? [`ip ${there} ${set(ip)} counter ${lose}`, `arp ${there} ip ${set(ip)} counter ${lose}`]
-          : []),
-        ...(ip6.length > 0 ? [`ip6 ${there} ${set(way === 'in' ? ip6 : withQuestions(ip6))} counter ${lose}`] : []),
-        `ether ${there} ${set(peers.macs)} counter ${lose}`,
+        ...peerMatches(peers, way).map(match => `${match} counter ${lose}`),
+        ...(ip.length > 0 ? [`arp ${there} ip ${set(ip)} counter ${lose}`] : []),
+        ...(peers.macs.length > 0 ? [`ether ${there} ${set(peers.macs)} counter ${lose}`] : []),
       ]
     : [...session, ...proofs, `counter ${lose}`]
   return chainText({
@@ -78,6 +96,14 @@ function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: numb
     type: `type filter hook ${hook} ${devices(cards)} priority ${priority}; policy ${peers ? 'accept' : 'drop'};`,
     rules,
   })
+}
+
+/** A card drops the incoming packets of its VLANs before their own rules can count them. */
+function knownAbove({ cards }: Card, plan: Plan): Card['known'] {
+  return cardsOf(plan)
+    .filter(other => other.cards.every(card => !cards.includes(card)))
+    .flatMap(({ known }) => known)
+    .filter(({ index }) => plan.links[index]?.below?.some(lower => cards.includes(lower)))
 }
 
 function devices(cards: string[]): string {
@@ -89,13 +115,12 @@ function devices(cards: string[]): string {
 function rejectingChains({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {
   const { priority, ssh, peers } = plan
   const { device, known } = card
-  const [hook, there, interfaceName] = way === 'in' ? ['input', 'saddr', 'iifname'] : ['output', 'daddr', 'oifname']
-  const { ip, ip6 } = byFamily(peers?.addresses ?? [])
+  const [hook, interfaceName] = way === 'in' ? ['input', 'iifname'] : ['output', 'oifname']
   const rejections = peers
     ? [
-        ...(ip.length > 0 ? [`ip ${there} ${set(ip)} counter reject`] : []),
-        ...(ip6.length > 0 ? [`ip6 ${there} ${set(ip6)} counter reject`] : []),
-      ]
+        ...peerMatches(peers, way),
+        ...(way === 'in' && peers.macs.length > 0 ? [`ether saddr ${set(peers.macs)}`] : []),
+      ].map(match => `${match} counter reject`)
     : ['counter reject']
   const rules = [
     ...(sparesSession(plan, card) ? [ownSsh(way, ssh)] : []),
@@ -105,9 +130,8 @@ function rejectingChains({ plan }: Cut, way: 'in' | 'out', card: Card, index: nu
       : []),
     // Neighbour discovery, the IPv6 equivalent of ARP.
     'icmpv6 type { nd-router-solicit, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept',
-    ...known.map(
-      ({ index, ...addresses }) =>
-        `${packetOfOurs(way, { ...addresses, peers })} counter name "packets_${way}_${index}" reject`,
+    ...known.flatMap(({ index, ...addresses }) =>
+      proofMatches(way, { ...addresses, peers }).map(match => `${match} counter name "packets_${way}_${index}" reject`),
     ),
     ...rejections,
   ]
@@ -121,14 +145,17 @@ function rejectingChains({ plan }: Cut, way: 'in' | 'out', card: Card, index: nu
   return chain(`${way}_${index}`, hook, rules) + chain(`routed_${way}_${index}`, 'forward', [...bridged, ...rejections])
 }
 
-/** Matches test packets: nothing else sends to the discard port. */
-function packetOfOurs(
+/** Matches test packets, and whatever else a peer sends: a firewall on the way may pass only the cluster's ports. */
+function proofMatches(
   way: 'in' | 'out',
   { own, neighbours, peers }: { own: string; neighbours: string[]; peers: Plan['peers'] },
-): string {
+): string[] {
   const [here, there] = way === 'in' ? ['daddr', 'saddr'] : ['saddr', 'daddr']
   const ip = familyOf(own)
-  return `${ip} ${here} ${own}${peers ? ` ${ip} ${there} ${set(neighbours)}` : ''} udp dport 9`
+  const ofNode = `${ip} ${here} ${own}`
+  const withPeer = `${ofNode} ${ip} ${there} ${set(neighbours)}`
+  if (peers) return [way === 'in' ? withPeer : `${withPeer} udp dport 9`]
+  return [`${ofNode} udp dport 9`, ...(way === 'in' && neighbours.length > 0 ? [withPeer] : [])]
 }
 
 /** Matches lookups of the node's MAC address by its neighbours, or of theirs by the node. */
@@ -158,7 +185,7 @@ function questionsForSsh(way: 'in' | 'out', { own, nextHop }: Plan['ssh']): stri
 }
 
 function chainText({ name, type, rules }: { name: string; type: string; rules: string[] }): string {
-  const counters = rules.flatMap(rule => /counter name "(\w+)"/.exec(rule)?.[1] ?? [])
+  const counters = [...new Set(rules.flatMap(rule => /counter name "(\w+)"/.exec(rule)?.[1] ?? []))]
   return `${counters.map(counter => `  counter ${counter} {\n  }\n`).join('')}  chain ${name} {
     ${type}
 ${rules.map(rule => `    ${rule}\n`).join('')}  }
@@ -166,5 +193,5 @@ ${rules.map(rule => `    ${rule}\n`).join('')}  }
 }
 
 function set(elements: string[]): string {
-  return `{ ${elements.join(', ')} }`
+  return `{ ${[...new Set(elements)].join(', ')} }`
 }

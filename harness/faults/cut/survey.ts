@@ -1,15 +1,20 @@
 // Plans a partition: finds a node's links, the one that Haywire connects through, and the peers on each.
 import { normalized } from '../../text/ip-address.ts'
-import { quote, type Access } from '../../access.ts'
+import type { Access } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
 import type { TargetNode } from '../../target.ts'
+import { limited } from '../../time/deadline.ts'
 import { asRoot, type NodeAccess } from '../on-node.ts'
+import { isLinkLocal, parseAddresses, readAddresses, type NodeAddresses } from './addresses.ts'
+import { describeNetworkDisk, showSystemDisks } from './network-disk.ts'
+import { inspectPeer, selectPeers, type Path, type Peer, type PeerSelection } from './peers.ts'
+import { peerLimitMs, pings, sendTo } from './test-packets.ts'
 import { showTopology, Topology } from './topology.ts'
+
+export { packets, sendTo } from './test-packets.ts'
 
 /** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
 const firstPriority = -500
-/** Timeout for a peer to send one packet, in ms. It is short if the caller waits, because the peer may be down. */
-const peerLimitMs = { awaited: 2000, inBackground: 10_000 }
 
 export type Direction = 'both' | 'in' | 'out'
 
@@ -26,8 +31,10 @@ export interface Plan {
   ssh: { harness: string; own: string; ports: number[]; nextHop: string }
   /** the tunnel that our SSH session runs through, if a link that is to be cut may carry it */
   tunnelAtRisk?: string
+  /** why the node's system disk needs the links that are to be cut */
+  diskAtRisk?: string
   /** the addresses of the blocked peers; absent if all hosts are blocked */
-  peers?: { addresses: string[]; macs: string[] }
+  peers?: PeerSelection
   /** hosts that answered a ping on these links before the partition, and must do so again after it */
   answering: { node: string; address: string }[]
 }
@@ -38,25 +45,49 @@ export interface Link {
   cards?: string[]
   /** our SSH session passes here */
   ours: boolean
-  /** present if the target knows the link; only then can a test packet prove the partition on it */
-  known?: { network: string; own: string; /** other nodes on it */ peers: { node: string; address: string }[] }
+  /** the devices that an incoming packet passes first, such as the card under a VLAN */
+  below?: string[]
+  /** its packets travel inside those of another link */
+  tunnelled?: true
+  /** present if the link's addresses are known; only then can a test packet prove the partition on it */
+  known?: {
+    network: string
+    own: string
+    /** other nodes on it */
+    peers: { node: string; address: string }[]
+    /** present if the target file does not list it: whether a peer answered a ping there before the fault */
+    unlisted?: 'answering' | 'silent'
+  }
 }
 
-/** Inspects the node's links and pings its peers. The pings also fill the ARP caches. */
-export async function survey({ from, peers }: PartitionScope, node: string, context: FaultContext): Promise<Plan> {
-  const { access, signal } = context
-  const [{ facts, topology, sessionDevices, tunnel }, macs] = await Promise.all([
-    networkOf(node, context),
-    Promise.all((peers ?? []).map(peer => asRoot(peer, 'cat /sys/class/net/*/address', context))),
-  ])
+/**
+ * Inspects the node's links and pings its peers. The pings also fill the ARP caches. An unlisted network on which no
+ * peer answers may be unplugged, so it is `known` only with `keepSilent`.
+ */
+export async function survey(
+  { from, peers }: PartitionScope,
+  node: string,
+  context: FaultContext,
+  { keepSilent = false }: { keepSilent?: boolean } = {},
+): Promise<Plan> {
+  const { access } = context
+  const { facts, topology, sessionDevices, tunnel, seen } = await networkOf(node, context)
   const own = targetNode(access, node)
+  const addresses = readAddresses(seen, own)
   const others = access.target.nodes.filter(({ name }) => name !== node && (!peers || peers.includes(name)))
   for (const peer of peers ?? []) targetNode(access, peer)
   const linkAt = (device: string): Link => {
     const uplinks = topology.uplinksOf(device)
     const cards = uplinks.length > 0 ? uplinks : facts.cardsOf.get(device)
     const ours = sessionDevices.includes(device) || topology.carriesSession(device)
-    return { device, ours, ...(cards ? { cards } : {}) }
+    const below = topology.below(device)
+    return {
+      device,
+      ours,
+      ...(cards && { cards }),
+      ...(below.length > 0 && { below }),
+      ...(topology.isTunnelled(device) && { tunnelled: true }),
+    }
   }
   const networks = from ?? Object.keys(own.addresses)
   const known = networks.map((network): Link => {
@@ -74,54 +105,80 @@ export async function survey({ from, peers }: PartitionScope, node: string, cont
     // A peer that is not on that network cannot prove anything there.
     return peers && there.length === 0 ? link : { ...link, known: { network, own: address, peers: there } }
   })
-  const further = (from ? [] : facts.devices)
-    .filter(device => !known.some(link => link.device === device) && !topology.isInternalBridge(device))
-    .map(linkAt)
-  const links = [...known, ...further]
+  const [inspected] = await Promise.all([
+    peers
+      ? Promise.all(others.map(peer => inspectPeer(peer, addresses, context)))
+      : inspectRunning(from ? [] : others, addresses, context),
+    // Each sender sends one test packet in advance, which opens its connection and resolves its addresses.
+    Promise.allSettled(
+      sendTo(
+        known.flatMap(({ known }) => known ?? []),
+        !peers,
+        context,
+      ),
+    ),
+  ])
+  const devices = from ? [] : [...facts.devices, ...addresses.unnumbered].filter(one => !topology.isInternalBridge(one))
+  // No test packet comes out of a tunnel once the link that carries it is cut.
+  const paths = inspected
+    .flatMap(({ paths }) => paths)
+    .filter(({ device }) => devices.includes(device) && !topology.isTunnelled(device))
+  const candidates = known.flatMap(({ known }) => known?.peers ?? [])
+  const pinged = [...candidates, ...paths.map(({ peer }) => peer)].map(({ address }) => address)
+  const answered = pinged.length > 0 ? (await asRoot(node, pings(pinged), context)).split('\n') : []
+  const unlisted = unlistedLinks(paths, answered, linkAt).filter(
+    ({ known }) => keepSilent || known?.unlisted !== 'silent',
+  )
+  const provable = [...known, ...unlisted]
+  const links = [...provable, ...devices.filter(device => !provable.some(link => link.device === device)).map(linkAt)]
+  const diskAtRisk = peers ? undefined : describeNetworkDisk(seen, node)
   const risksTunnel = tunnel !== undefined && !peers && links.some(({ device }) => !sessionDevices.includes(device))
   const ports = own.ssh ? [...new Set([facts.ssh.port, own.ssh.port, ...(own.root ? [own.root.port] : [])])] : []
-  const candidates = known.flatMap(({ known }) => known?.peers ?? [])
-  const pings = candidates
-    .map(({ address }) => `{ ping -n -q -c1 -W1 ${quote(address)} >/dev/null 2>&1 && echo ${quote(address)}; } &`)
-    .join('\n')
-  // Each sender sends one test packet in advance, which opens its connection and resolves its addresses.
-  await Promise.allSettled(
-    sendTo(
-      known.flatMap(({ known }) => known ?? []),
-      !peers,
-      { access, signal },
-    ),
-  )
-  const answered =
-    candidates.length > 0 ? (await asRoot(node, `${pings}\nwait; exit 0`, { access, signal })).split('\n') : []
   return {
     priority: firstPriority - facts.cuts,
     links,
     ssh: { harness: facts.ssh.harness, own: facts.ssh.own, ports, nextHop: facts.nextHop },
     ...(risksTunnel ? { tunnelAtRisk: tunnel } : {}),
-    ...(peers
-      ? {
-          peers: {
-            addresses: others.flatMap(({ addresses }) => Object.values(addresses)),
-            macs: macs
-              .flatMap(text => text.split('\n'))
-              .filter(mac => /^(?!00(:00)+$)[0-9a-f]{2}(:[0-9a-f]{2}){5}$/.test(mac)),
-          },
-        }
-      : {}),
+    ...(diskAtRisk === undefined ? {} : { diskAtRisk }),
+    ...(peers && {
+      peers: selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 }),
+    }),
     answering: candidates.filter(({ address }) => answered.includes(address)),
   }
 }
 
-/** Throws if cutting these links could cut our own session, which no rule can spare inside a tunnel. */
-export function requireSessionSurvives({ tunnelAtRisk }: Plan, node: string): void {
+/** Rules for all hosts need the peers' addresses only for the proof, so a peer that does not answer is left out. */
+async function inspectRunning(
+  peers: TargetNode[],
+  own: NodeAddresses,
+  { access, signal }: NodeAccess,
+): Promise<Peer[]> {
+  if (own.main.every(({ listed }) => listed)) return []
+  using limit = limited(peerLimitMs.awaited, signal)
+  const outcomes = await Promise.allSettled(peers.map(peer => inspectPeer(peer, own, { access, signal: limit.signal })))
+  return outcomes.flatMap(outcome => (outcome.status === 'fulfilled' ? outcome.value : []))
+}
+
+function unlistedLinks(paths: Path[], answered: string[], linkAt: (device: string) => Link): Link[] {
+  return [...Map.groupBy(paths, ({ device }) => device)].flatMap(([device, onDevice]) =>
+    [...Map.groupBy(onDevice, ({ own }) => own)].map(([own, fromAddress]): Link => {
+      const peers = fromAddress.map(({ peer }) => peer)
+      const unlisted = peers.some(({ address }) => answered.includes(address)) ? 'answering' : 'silent'
+      return { ...linkAt(device), known: { network: own, own, peers, unlisted } }
+    }),
+  )
+}
+
+/** Throws if cutting these links could cut our own session inside a tunnel, or hang it with the system disk. */
+export function requireSessionSurvives({ tunnelAtRisk, diskAtRisk }: Plan, node: string): void {
   if (tunnelAtRisk !== undefined) throw new Error(describeTunnel(tunnelAtRisk, node))
+  if (diskAtRisk !== undefined) throw new Error(diskAtRisk)
 }
 
 /** Why the node cannot safely be cut off from everything; undefined if it can. */
 export async function whyNotIsolate(node: string, context: NodeAccess): Promise<string | undefined> {
-  const { tunnel } = await networkOf(node, context)
-  return tunnel === undefined ? undefined : describeTunnel(tunnel, node)
+  const { tunnel, seen } = await networkOf(node, context)
+  return tunnel === undefined ? describeNetworkDisk(seen, node) : describeTunnel(tunnel, node)
 }
 
 function describeTunnel(tunnel: string, node: string): string {
@@ -131,16 +188,16 @@ function describeTunnel(tunnel: string, node: string): string {
 export async function networkOf(
   node: string,
   context: NodeAccess,
-): Promise<{ facts: Survey; topology: Topology; sessionDevices: string[]; tunnel: string | undefined }> {
+): Promise<{ facts: Survey; topology: Topology; sessionDevices: string[]; tunnel: string | undefined; seen: string }> {
   const seen = await asRoot(
     node,
-    `: "\${SSH_CONNECTION:=$HAYWIRE_CONNECTION}"; echo "ssh $SSH_CONNECTION"; ip -o addr; ${showPorts} echo "route $(ip -o route get "\${SSH_CONNECTION%% *}")"; nft list tables 2>/dev/null\n${showTopology}; :`,
+    `: "\${SSH_CONNECTION:=$HAYWIRE_CONNECTION}"; echo "ssh $SSH_CONNECTION"; ip -o addr; ${showPorts} echo "route $(ip -o route get "\${SSH_CONNECTION%% *}")"; nft list tables 2>/dev/null\n${showTopology}\n${showSystemDisks}; :`,
     context,
   )
   const facts = parseSurvey(seen, node)
   const sessionDevices = [facts.sshDevice, facts.deviceOf.get(facts.ssh.own) ?? facts.sshDevice]
   const topology = new Topology(seen, sessionDevices)
-  return { facts, topology, sessionDevices, tunnel: topology.sessionPath.find(({ tunnel }) => tunnel)?.name }
+  return { seen, facts, topology, sessionDevices, tunnel: topology.sessionPath.find(({ tunnel }) => tunnel)?.name }
 }
 
 function targetNode({ target }: Access, name: string): TargetNode {
@@ -178,11 +235,8 @@ export function parseSurvey(text: string, node: string): Survey {
   const sshDevice = / dev (\S+)/.exec(route)?.[1]
   if (!sshDevice || sshDevice === 'lo')
     throw new Error(`${node} reports no route to this host at ${harness}: ${route || text}`)
-  const addresses = [...text.matchAll(/^\d+: (\S+?)(?:@\S+)?\s+inet6? ([0-9a-f.:]+)(?:\/\d+)? /gm)].map(
-    ([, device = '', address = '']) => ({ device, address }),
-  )
   const ports = [...text.matchAll(/^port (\S+) (\S+)$/gm)].map(([, card = '', bridge = '']) => ({ card, bridge }))
-  const reachable = addresses.filter(({ device, address }) => device !== 'lo' && !address.startsWith('fe80:'))
+  const reachable = parseAddresses(text).filter(({ device, address }) => device !== 'lo' && !isLinkLocal(address))
   return {
     cuts: text.match(/^table (?:netdev|inet) haywire_/gm)?.length ?? 0,
     ssh: { harness, own, port: Number(port) },
@@ -194,36 +248,4 @@ export function parseSurvey(text: string, node: string): Survey {
       ports.map(({ bridge }) => [bridge, ports.filter(port => port.bridge === bridge).map(({ card }) => card)]),
     ),
   }
-}
-
-/**
- * Sends test packets to the node on each link: from every peer, and from this host unless only peers are blocked.
- * A caller that repeats this without waiting passes the same `busy` each time. A peer then has more time, and is asked
- * again only after its last command has ended, since more commands would slow a slow one down further.
- */
-export function sendTo(
-  links: NonNullable<Link['known']>[],
-  fromHere: boolean,
-  { access, signal }: Pick<FaultContext, 'access' | 'signal'>,
-  busy?: Set<string>,
-): Promise<unknown>[] {
-  const senders = [...new Set(links.flatMap(({ peers }) => peers.map(({ node }) => node)))]
-  const timeoutMs = busy ? peerLimitMs.inBackground : peerLimitMs.awaited
-  const fromPeers = senders.flatMap(sender => {
-    if (busy?.has(sender)) return []
-    busy?.add(sender)
-    const addresses = links.filter(({ peers }) => peers.some(({ node }) => node === sender)).map(({ own }) => own)
-    const sent = access.root(sender).run(packets(addresses), { signal, timeoutMs })
-    return sent.finally(() => busy?.delete(sender))
-  })
-  return fromHere ? [...fromPeers, ...links.map(({ own }) => access.sendPacket(own))] : fromPeers
-}
-
-/** Sends one UDP datagram to the discard port of each address. Errors are ignored: delivery is meant to fail. */
-export function packets(addresses: string[]): string {
-  if (addresses.length === 0) return ':'
-  const send = 'echo haywire > /dev/udp/$address/9'
-  const all = addresses.map(quote).join(' ')
-  // Skip the rc file, which bash reads if its input is a socket, and which may be slow.
-  return `{ if [ -n "$BASH_VERSION" ]; then for address in ${all}; do ${send}; done; else bash --norc -c 'for address; do ${send}; done' - ${all}; fi; } 2>/dev/null || :`
 }

@@ -4,6 +4,7 @@ interface Device {
   name: string
   /** as `ip -d link` calls it: `bridge`, `vlan`, `veth`; empty for a physical card */
   kind: string
+  mac?: string
   /** the device that a VLAN or macvlan is on */
   parent?: string
   /** the bridge or bond that it belongs to */
@@ -51,12 +52,36 @@ export class Topology {
    * node that is itself a container leaves by veths, which end in the same namespace as the one of our session.
    */
   uplinksOf(bridge: string): string[] {
-    const outside = this.sessionPath.some(({ kind }) => kind === '')
-      ? []
-      : this.sessionPath.flatMap(({ peerNamespace }) => peerNamespace ?? [])
     return this.#portsOf(bridge)
-      .filter(({ kind, peerNamespace }) => kind !== 'tun' && (!peerNamespace || outside.includes(peerNamespace)))
+      .filter(port => this.#leadsOut(port))
       .map(({ name }) => name)
+  }
+
+  /** Whether it is an Ethernet device that leads out of the node, and that no other device uses. */
+  isLoneCard(name: string): boolean {
+    const device = this.#named(name)
+    if (!device?.mac || device.master || this.#devices.some(({ parent }) => parent === name)) return false
+    return device.peerNamespace ? this.#leadsOut(device) : ['', 'bond', 'vlan'].includes(device.kind)
+  }
+
+  /** The devices that an incoming packet passes before this one. */
+  below(name: string): string[] {
+    return this.#downFrom(name)
+      .slice(1)
+      .map(device => device.name)
+  }
+
+  isTunnelled(name: string): boolean {
+    return this.#downFrom(name).some(({ tunnel }) => tunnel)
+  }
+
+  /** The MAC addresses of the device and of those below it: a bond may send with that of any member. */
+  macsOf(name: string): string[] {
+    return this.#downFrom(name).flatMap(({ mac }) => mac ?? [])
+  }
+
+  hasMac(mac: string): boolean {
+    return this.#devices.some(device => device.mac === mac)
   }
 
   /** A bridge such as docker0 or virbr0, which only connects the node to its own guests. No pulled cable touches it. */
@@ -74,6 +99,13 @@ export class Topology {
     const bond = this.#downFrom(name).find(({ kind }) => kind === 'bond')
     if (!bond) return undefined
     return { device: bond.name, ...(this.#named(name)?.kind === 'bridge' && { bridge: name }) }
+  }
+
+  #leadsOut({ kind, peerNamespace }: Device): boolean {
+    const outside = this.sessionPath.some(({ kind }) => kind === '')
+      ? []
+      : this.sessionPath.flatMap(({ peerNamespace }) => peerNamespace ?? [])
+    return kind !== 'tun' && (!peerNamespace || outside.includes(peerNamespace))
   }
 
   #named(name: string): Device | undefined {
@@ -101,9 +133,11 @@ function parseDevice(name: string, parent: string | undefined, details: string):
   const kind = ['altname', 'alias', 'vf'].includes(word) || word.endsWith('_slave') ? '' : word
   const master = / master (\S+)/.exec(flags)?.[1]
   const namespace = / link-netns(?:id)? (\S+)/.exec(link)?.[1]
+  const mac = /^link\/ether ((?!00(?::00){5})[0-9a-f:]{17})/.exec(link)?.[1]
   return {
     name,
     kind,
+    ...(mac === undefined ? {} : { mac }),
     // After the @, a veth names its other end, and a device whose parent is in another namespace names a number.
     ...(parent === undefined || kind === 'veth' || namespace !== undefined ? {} : { parent }),
     ...(master === undefined ? {} : { master }),

@@ -42,10 +42,12 @@ export interface Impairer {
 
 /** The cards through which the impaired packets leave the node. */
 export function outgoing(plan: Plan): (Card & { card: string })[] {
-  return cardsOf(plan).flatMap(link => link.cards.map(card => ({ ...link, card })))
+  // The packets of a tunnel to a peer are already impaired on the link that carries it.
+  const links = plan.links.filter(({ tunnelled, known }) => !(plan.peers && tunnelled && !known))
+  return cardsOf({ ...plan, links }).flatMap(link => link.cards.map(card => ({ ...link, card })))
 }
 
 /** The destinations of the impaired packets, by address family; undefined for all destinations. */
 export function impairedPeers({ peers }: Plan): ReturnType<typeof byFamily> | undefined {
-  return peers && byFamily(peers.addresses)
+  return peers && byFamily([...peers.addresses, ...(peers.floating?.addresses ?? [])])
 }

@@ -17,6 +17,7 @@ test('by iptables: chains of our own before everybody else’s, our SSH left alo
     iptables -w -N HAYWIRE_a1b2_IN
     iptables -w -A HAYWIRE_a1b2_IN -i eth0 -d 10.10.10.5 -s 10.10.10.1 -p tcp --dport 22 -j RETURN
     iptables -w -A HAYWIRE_a1b2_IN -i eth0 -d 10.10.10.5 -p udp --dport 9 -m comment --comment packets_in_0 -j DROP
+    iptables -w -A HAYWIRE_a1b2_IN -i eth0 -d 10.10.10.5 -s 10.10.10.10 -m comment --comment packets_in_0 -j DROP
     iptables -w -A HAYWIRE_a1b2_IN -i eth0 -j DROP
     iptables -w -I INPUT 1 -j HAYWIRE_a1b2_IN
     iptables -w -I FORWARD 1 -j HAYWIRE_a1b2_IN

@@ -15,6 +15,7 @@ test('from everything: only our own SSH passes, and ARP only for the node’s ow
         ip daddr 10.10.10.5 ip saddr 10.10.10.1 tcp dport { 22 } accept
         arp daddr ip 10.10.10.5 arp saddr ip 10.10.10.1 accept
         ip daddr 10.10.10.5 udp dport 9 counter name "packets_in_0" drop
+        ip daddr 10.10.10.5 ip saddr { 10.10.10.10 } counter name "packets_in_0" drop
         arp daddr ip 10.10.10.5 arp saddr ip { 10.10.10.10 } counter name "questions_in_0" drop
         counter drop
       }
@@ -37,6 +38,7 @@ test('from everything: only our own SSH passes, and ARP only for the node’s ow
       chain in_1 {
         type filter hook ingress device "eth1" priority -500; policy drop;
         ip daddr 192.168.1.4 udp dport 9 counter name "packets_in_1" drop
+        ip daddr 192.168.1.4 ip saddr { 192.168.1.5 } counter name "packets_in_1" drop
         arp daddr ip 192.168.1.4 arp saddr ip { 192.168.1.5 } counter name "questions_in_1" drop
         counter drop
       }
@@ -85,7 +87,7 @@ test('from a peer: its addresses by IP and ARP, and its network cards, whatever 
       }
       chain in_0 {
         type filter hook ingress device "eth0" priority -500; policy accept;
-        ip daddr 10.10.10.5 ip saddr { 10.10.10.10 } udp dport 9 counter name "packets_in_0" drop
+        ip daddr 10.10.10.5 ip saddr { 10.10.10.10 } counter name "packets_in_0" drop
         arp daddr ip 10.10.10.5 arp saddr ip { 10.10.10.10 } counter name "questions_in_0" drop
         ip saddr { 10.10.10.10, 192.168.1.5 } counter drop
         arp saddr ip { 10.10.10.10, 192.168.1.5 } counter drop
@@ -152,8 +154,10 @@ test('both families of a network card are cut in one chain, and our SSH over IPv
         ip6 daddr { 3fff::5, ff02::1:ff00:5 } icmpv6 type nd-neighbor-solicit accept
         ip6 saddr fe80::1 icmpv6 type nd-neighbor-advert accept
         ip daddr 10.10.10.5 udp dport 9 counter name "packets_in_0" drop
+        ip daddr 10.10.10.5 ip saddr { 10.10.10.10 } counter name "packets_in_0" drop
         arp daddr ip 10.10.10.5 arp saddr ip { 10.10.10.10 } counter name "questions_in_0" drop
         ip6 daddr 3fff::5 udp dport 9 counter name "packets_in_1" drop
+        ip6 daddr 3fff::5 ip6 saddr { 3fff::1a:10 } counter name "packets_in_1" drop
         ip6 saddr { 3fff::1a:10 } ip6 daddr { 3fff::5, ff02::1:ff00:5 } icmpv6 type nd-neighbor-solicit counter name "questions_in_1" drop
         counter drop
       }
@@ -185,29 +189,29 @@ test('a peer is cut off by its addresses of both families', () => {
   const peers = { addresses: ['10.10.10.10', '3fff::1a:10'], macs: ['02:42:0a:0a:0a:0a'] }
   expect(ruleset({ lease: 'a1b2', direction: 'out', manner: 'drop', plan: { ...dualStack, peers } }))
     .toMatchInlineSnapshot(`
-    "table netdev haywire_a1b2 {
-      counter packets_out_0 {
+      "table netdev haywire_a1b2 {
+        counter packets_out_0 {
+        }
+        counter questions_out_0 {
+        }
+        counter packets_out_1 {
+        }
+        counter questions_out_1 {
+        }
+        chain out_0 {
+          type filter hook egress device "eth0" priority -500; policy accept;
+          ip saddr 10.10.10.5 ip daddr { 10.10.10.10 } udp dport 9 counter name "packets_out_0" fwd to "lo"
+          arp saddr ip 10.10.10.5 arp daddr ip { 10.10.10.10 } counter name "questions_out_0" fwd to "lo"
+          ip6 saddr 3fff::5 ip6 daddr { 3fff::1a:10 } udp dport 9 counter name "packets_out_1" fwd to "lo"
+          ip6 saddr { 3fff::5 } ip6 daddr { 3fff::1a:10, ff02::1:ff1a:10 } icmpv6 type nd-neighbor-solicit counter name "questions_out_1" fwd to "lo"
+          ip daddr { 10.10.10.10 } counter fwd to "lo"
+          ip6 daddr { 3fff::1a:10, ff02::1:ff1a:10 } counter fwd to "lo"
+          arp daddr ip { 10.10.10.10 } counter fwd to "lo"
+          ether daddr { 02:42:0a:0a:0a:0a } counter fwd to "lo"
+        }
       }
-      counter questions_out_0 {
-      }
-      counter packets_out_1 {
-      }
-      counter questions_out_1 {
-      }
-      chain out_0 {
-        type filter hook egress device "eth0" priority -500; policy accept;
-        ip saddr 10.10.10.5 ip daddr { 10.10.10.10 } udp dport 9 counter name "packets_out_0" fwd to "lo"
-        arp saddr ip 10.10.10.5 arp daddr ip { 10.10.10.10 } counter name "questions_out_0" fwd to "lo"
-        ip6 saddr 3fff::5 ip6 daddr { 3fff::1a:10 } udp dport 9 counter name "packets_out_1" fwd to "lo"
-        ip6 saddr { 3fff::5 } ip6 daddr { 3fff::1a:10, ff02::1:ff1a:10 } icmpv6 type nd-neighbor-solicit counter name "questions_out_1" fwd to "lo"
-        ip daddr { 10.10.10.10 } counter fwd to "lo"
-        arp daddr ip { 10.10.10.10 } counter fwd to "lo"
-        ip6 daddr { 3fff::1a:10, ff02::1:ff1a:10 } counter fwd to "lo"
-        ether daddr { 02:42:0a:0a:0a:0a } counter fwd to "lo"
-      }
-    }
-    "
-  `)
+      "
+    `)
 })
 
 test('a bridge is cut at the cards under it: what it passes on to a virtual machine is lost, too', () => {

@@ -104,6 +104,20 @@ ip address add 10.10.9.${own}/24 dev vx0; ip link set vx0 up`
     expect(await reaches('harness', '10.10.9.5', 22)).toBe(true)
   })
 
+  test.each([
+    ['NFS', 'findmnt() { echo nfs4 filer:/root; }'],
+    ['iSCSI', "findmnt() { echo xfs /dev/mapper/root; }; lsblk() { printf 'dm-0 \\nsda3 \\nsda iscsi\\n'; }"],
+  ])('is refused if the root disk is on %s, unless only peers are cut off', async (protocol, programs) => {
+    const { access, reaches } = lab('nft')
+    const root = access.root.bind(access)
+    access.root = name => ({ ...root(name), run: command => root(name).run(`${programs}\n${command}`) })
+    const why = `primary-node has / on ${protocol}, so cutting a whole network could hang the node and its undo timer`
+    await expect(inject(access, isolateKind, isolate(node))).rejects.toThrow(`not injected: ${why}`)
+    expect(await hazardsOn(node, access, untilEnd())).toContainEqual({ faults: ['isolate', 'blips', 'link-down'], why })
+    await using _cut = await inject(access, isolateKind, isolate(node, { peers: [peer], manner: 'reject' }))
+    expect(await reaches(peer, '192.168.1.4', 443)).toBe(false)
+  })
+
   describe.each([
     ['nft', 'drop'],
     ['nft', 'reject'],
