@@ -4,6 +4,7 @@ import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
 import { hasRootShell, type Hazard, type Target } from '../../harness/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { packagesToInstall } from './base-programs.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 import { requireJumpHostsOutside } from './jump-hosts.ts'
 import { nodesWithAddresses } from './node-addresses.ts'
@@ -26,8 +27,8 @@ export const advice: Record<AccessError['kind'], string> = {
 }
 
 /**
- * Returns the target with what was detected on its nodes. Throws ExitError 3 if a node is unreachable, or if `power`
- * is needed and cannot be controlled.
+ * Returns the target with what was detected on its nodes. Throws ExitError 3 if a node is unreachable or lacks a
+ * package, or if `power` is needed and cannot be controlled.
  */
 export async function requireReachable(
   target: Target,
@@ -41,7 +42,10 @@ export async function requireReachable(
     for (const node of target.nodes) {
       await reach(node.name, () => access.console(node.name).run(consoleLook, { timeoutMs: loginLimitMs, signal }))
       if (!hasRootShell(node)) continue
-      programs.push(await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot))
+      const found = await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot)
+      const packages = packagesToInstall(found)
+      if (packages !== undefined) throw new ExitError(exitCodes.unfit, `on ${node.name}, ${packages}${withoutRoot}`)
+      programs.push(found)
       hazards.push(...(await reach(node.name, () => hazardsOn(node.name, access, signal), withoutRoot)))
     }
     if (power && target.power) await Promise.all(target.nodes.map(({ name }) => requirePower(access, name, signal)))

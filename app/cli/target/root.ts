@@ -1,7 +1,7 @@
 // Finds a way to get a root shell that works on all nodes, and detects their capabilities.
 import { ExitError, exitCodes } from '../../exit.ts'
 import { explainError } from '../../targets/inspect.ts'
-import { describePrograms, inspectAsRoot } from '../../targets/inspect-as-root.ts'
+import { basicNft, describePrograms, inspectAsRoot, onEach } from '../../targets/inspect-as-root.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import type { RootAccess, SshNode, Target, TargetNode } from '../../../harness/target.ts'
 import { limited } from '../../../harness/time/deadline.ts'
@@ -82,8 +82,13 @@ async function foundOn(answers: Answers, nodes: TargetNode[]): Promise<Map<strin
 
 /** Enables the capabilities that every node has, unless a flag has set them. */
 function countOn(answers: Answers, found: string[][]): void {
-  const has = (program: string): boolean => found.every(programs => programs.includes(program))
-  const abilities = { nft: has('nft'), iptables: has('iptables'), recorder: has('python'), sql: false }
+  const has = (program: string): boolean => onEach(found)?.includes(program) ?? false
+  const abilities = {
+    nft: has('nft') || (has(basicNft) && has('iptables')),
+    iptables: has('iptables'),
+    recorder: has('python'),
+    sql: false,
+  }
   for (const [ability, there] of Object.entries(abilities))
     if (answers.get(`capabilities.${ability}`) === undefined) answers.set(`capabilities.${ability}`, there)
 }

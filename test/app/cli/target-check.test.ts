@@ -189,7 +189,7 @@ test('nothing is recommended that the nodes have not', async () => {
   const cuts = [scenario('by any firewall', ['firewall']), scenario('by nft alone', ['nft'])]
   const things = async (programs?: string[]) =>
     (await additionsTo(target, cuts, programs)).map(({ things }) => things[0])
-  const withNft = 'permission to partition the network with nft (`capabilities.nft`, from Linux 5.16 on)'
+  const withNft = 'permission to partition the network with nft (`capabilities.nft`)'
   expect(await things(['python', 'nft', 'iptables'])).toEqual([withNft])
   expect(await things(['python', 'iptables'])).toEqual([
     'permission to partition the network with iptables (`capabilities.iptables`)',
@@ -239,9 +239,7 @@ test('a shell is looked at for what Haywire makes use of', async () => {
   const found = await observe('0\npython\niptables\n')
   expect(found).toEqual(['python', 'iptables'])
   const capabilities = { nft: true, iptables: true, recorder: true, sql: false }
-  expect(lackingOnNode({ capabilities }, found)).toBe(
-    'root works, but there is no nft on Linux 5.16 or newer (capabilities.nft)',
-  )
+  expect(lackingOnNode({ capabilities }, found)).toBe('root works, but there is no usable nft (capabilities.nft)')
   expect(lackingOnNode({ capabilities: { ...capabilities, nft: false } }, found)).toBeUndefined()
   await expect(observe('1000\n')).rejects.toThrow('the shell runs as user 1000, not as root')
   await expect(observe('Welcome to the console\n')).rejects.toThrow('the login does not give a shell')
