@@ -185,6 +185,8 @@ export interface Target {
   clocks?: Record<string, ServiceClock>
   /** prints the product's version on a node, for the acceptance report */
   versionCommand?: string
+  /** a regular expression for the firewall rules that may change during a scenario */
+  ignoreFirewallRules?: string
   upgrade?: OwnUpgrade | SoftwarePackage
   capabilities: {
     /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */

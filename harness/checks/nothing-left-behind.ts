@@ -3,6 +3,7 @@ import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { evidenceOf, isRecord } from './analysis/evidence.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
+import { linesOf, movedLines, surplus, type MovableField } from './analysis/moved-state.ts'
 import { auditsOf, type Audit } from './analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from './analysis/say.ts'
 import { watchOf } from './analysis/watch.ts'
@@ -12,6 +13,8 @@ export interface LeakedStateFacts {
   statement: string
   /** floating addresses, which may be on any node; `unsaid` is the reason if the history does not name them */
   moves?: { addresses(view: ScenarioView): string[] | undefined; unsaid: string }
+  /** routes and firewall rules may move from one node to another too */
+  rulesMove?: boolean
   /** the system's own fields of a snapshot, by name */
   sections: Record<string, Section>
   /** Findings that need the snapshots of all nodes. */
@@ -108,11 +111,28 @@ const ours: Section<string[]> = {
     return left.length > 0 ? `Haywire left ${left.join(', ')} behind` : undefined
   },
 }
-/** It is `null` without nft. Rules that others added with iptables are not compared. */
-const nft: Section<string> = {
+/** A finding names at most this many added rules, and as many removed ones. */
+const mostRulesShown = 5
+/** It is `null` without nft. Rules of legacy iptables are not compared. */
+const nft = ({ before, after }: Audit, hasMoved: (rule: string) => boolean): Section<string> => ({
   read: sameWord('').read,
-  problem: (was, is) => (was === is ? undefined : `the firewall rules changed from ${was} to ${is}`),
-}
+  problem(was, is) {
+    if (was === is) return undefined
+    const [earlier, later] = [linesOf(before, 'firewall'), linesOf(after, 'firewall')]
+    const [gone, come] = [surplus(earlier, later), surplus(later, earlier)]
+    // Old histories have only the fingerprints.
+    if (gone.length + come.length === 0)
+      return `the ${later.length > 0 ? 'order of the ' : ''}firewall rules changed from ${was} to ${is}`
+    const shown = (rules: string[]): string[] => {
+      const own = rules.filter(rule => !hasMoved(rule)).map(rule => `\`${rule}\``)
+      return own.length > mostRulesShown
+        ? [...own.slice(0, mostRulesShown), `${own.length - mostRulesShown} more`]
+        : own
+    }
+    const changes = describeChanges('firewall rules', shown(gone), shown(come))
+    return changes && `${changes}. If another program manages them, set \`ignoreFirewallRules\``
+  },
+})
 /** A scenario's own writes take space too, so only growth over the limit counts. */
 const disks = (growth: AppliedLimit): Section<Record<string, unknown>> => ({
   read: value => (isRecord(value) ? value : undefined),
@@ -141,7 +161,7 @@ const units: Section<string[]> = {
 function compare(
   view: ScenarioView,
   audit: Audit,
-  { moves, sections }: LeakedStateFacts,
+  { moves, rulesMove, sections }: LeakedStateFacts,
 ): { broken: Finding[]; missing: Finding[] } {
   const broken: Finding[] = []
   const missing: Finding[] = []
@@ -168,17 +188,21 @@ function compare(
   /** Old histories lack some fields. */
   const told = (field: string): boolean => field in before.fields || field in after.fields
   compareSection('ours', ours)
-  compareSection('nft', nft)
   const moving = moves ? moves.addresses(view) : []
+  const moved = (field: MovableField): ((line: string) => boolean) =>
+    rulesMove ? movedLines(auditsOf(view), field, audit) : () => false
+  // A rule may still be on its way, with the address.
+  if (moving !== undefined || !rulesMove) compareSection('nft', nft(audit, moved('firewall')))
   if (moving === undefined)
     missing.push(finding(`${moves?.unsaid}, so it is not known which addresses of ${node} may have moved`))
   else {
     const own = (addresses: string[]): string[] =>
       addresses.filter(address => !moving.some(one => address === one || address.startsWith(`${one}/`)))
     compareSection('addresses', { read: listOf, problem: (was, is) => changed('addresses', own(was), own(is)) })
+    const hasMoved = moved('routes')
     // A route may name a floating address as its source.
     const ownRoutes = (routes: string[]): string[] =>
-      routes.filter(route => !moving.some(one => route.split(' ').includes(one)))
+      routes.filter(route => !hasMoved(route) && !moving.some(one => route.split(' ').includes(one)))
     if (told('routes'))
       compareSection('routes', { read: listOf, problem: (was, is) => changed('routes', ownRoutes(was), ownRoutes(is)) })
   }
@@ -205,6 +229,10 @@ function missingSnapshots({ end }: ScenarioView, audit: Audit): Finding[] {
 function changed(what: string, was: string[], is: string[]): string | undefined {
   const gone = was.filter(item => !is.includes(item))
   const come = is.filter(item => !was.includes(item))
+  return describeChanges(what, gone, come)
+}
+
+function describeChanges(what: string, gone: string[], come: string[]): string | undefined {
   if (gone.length + come.length === 0) return undefined
   const changes = [come.length > 0 && `added ${come.join(', ')}`, gone.length > 0 && `removed ${gone.join(', ')}`]
   return `${what}: ${changes.filter(Boolean).join(' and ')}`

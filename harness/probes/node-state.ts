@@ -1,11 +1,11 @@
 // Records each node's state before the first fault and after the last heal, to detect anything that a fault leaked.
-import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import type { Access, Shell } from '../access.ts'
 import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { readRoutes } from '../host/routes.ts'
 import { databaseDiskOf, type Target } from '../target.ts'
+import { readFirewall } from './firewall-rules.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
 
@@ -31,6 +31,8 @@ export interface NodeState {
   ours: string[]
   /** every firewall table with a fingerprint of its rules; null without nft */
   nft: string | null
+  /** the rules of those tables; absent without nft, and in old histories */
+  firewall?: string[]
   addresses: string[]
   /** routes other than those that the kernel derives from addresses and links */
   routes: string[]
@@ -132,7 +134,7 @@ export async function recordNodeState({
     )
     const clock = await timeOfDay(shell, signal)
     const power = target.power ? await access.power(node).status(signal) : 'on'
-    const seen = readSurvey(stdout, lines => productState.read(lines, target))
+    const seen = readSurvey(stdout, lines => productState.read(lines, target), target.ignoreFirewallRules)
     const files = seen.files.filter(path => !productState.folders.mayChange.includes(basename(path)))
     return { at, ...seen, files, ...clock, power }
   }
@@ -142,7 +144,11 @@ export async function recordNodeState({
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
-): Pick<NodeState, 'ours' | 'nft' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'> {
+  ignoredRules?: string,
+): Pick<
+  NodeState,
+  'ours' | 'nft' | 'firewall' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'
+> {
   const sections = new Map(
     text
       .split(/^== /m)
@@ -160,21 +166,16 @@ export function readSurvey(
     if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
-  const tables = sections.get('nft')?.at(-1) === 'ok' ? tablesOf(lines('nft')) : null
+  const ruleset = sections.get('nft')?.at(-1) === 'ok' ? lines('nft').join('\n') : undefined
   return {
     ours: [
-      ...[...(tables?.keys() ?? [])].filter(name => / haywire_/.test(name)),
+      ...(ruleset?.match(/(?<=^table )\S+ haywire_\S+/gm) ?? []),
       // Count only what a lease or recorder left, not a twin's own units such as haywire-boot.
       ...(sections.get('ours') ?? []).filter(
         name => name.startsWith('/') || name.startsWith('HAYWIRE_') || /^haywire-[0-9a-f]{8}\./.test(name),
       ),
     ],
-    nft:
-      tables &&
-      [...tables]
-        .map(([name, rules]) => `${name} ${createHash('sha256').update(rules).digest('hex').slice(0, 8)}`)
-        .sort()
-        .join(', '),
+    ...(ruleset === undefined ? { nft: null } : readFirewall(ruleset, ignoredRules)),
     addresses: lines('addresses')
       .flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? [])
       .sort(),
@@ -187,31 +188,6 @@ export function readSurvey(
       .sort(),
     ...readOwn(lines),
   }
-}
-
-/** iptables creates base chains such as FORWARD when the first rule is added, and leaves them behind. */
-const emptyBaseChain = /^\s*chain \S+ \{\n\s*type \S+ hook .*policy accept;\n\s*\}\n/gm
-
-/**
- * The rules of each table. Docker's DNS rules are ignored, as their ports change whenever a container starts. So are
- * tables without rules, which iptables creates on first use and which filter nothing.
- */
-function tablesOf(lines: string[]): Map<string, string> {
-  const tables = new Map<string, string>()
-  const ruling = new Set<string>()
-  let name = ''
-  for (const line of lines.filter(line => !line.startsWith('#'))) {
-    const begin = /^table (.*) \{$/.exec(line)
-    if (begin) name = begin[1] ?? ''
-    else if (!line.includes('127.0.0.11')) tables.set(name, `${tables.get(name) ?? ''}${line}\n`)
-    if (/ haywire_/.test(name) || (!begin && !/^\s*(?:chain \S+ \{|\}|type \S+ hook .*policy accept;)$/.test(line)))
-      ruling.add(name)
-  }
-  return new Map(
-    [...tables]
-      .filter(([name]) => ruling.has(name))
-      .map(([name, rules]) => [name, rules.replaceAll(emptyBaseChain, '')]),
-  )
 }
 
 /** Ignores link-local and router-advertised routes, which change by themselves. */

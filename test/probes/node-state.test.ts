@@ -53,7 +53,8 @@ function survey(
 test('a node as it should be', () => {
   expect(readSurvey(survey())).toEqual({
     ours: [],
-    nft: expect.stringMatching(/^ip nat [0-9a-f]{8}$/),
+    nft: '',
+    firewall: [],
     addresses: ['10.0.0.12/24', '10.0.0.5/24'],
     routes: ['10.9.0.0/16 via 10.0.0.7 dev eth0', 'default via 10.0.0.1 dev eth0'],
     usedMb: { '/': 4096, '/var/lib/a disk': 1024 },
@@ -151,6 +152,29 @@ describe('the firewall', () => {
 
   test("is the same when Docker's DNS rules have other ports, as after each start", () => {
     expect(fingerprint(`${docker}ok\n`)).toBe(fingerprint(`${docker.replace('dport 53', 'dport 40001')}ok\n`))
+  })
+
+  test('is recorded without the elements of sets, and without the rules that the target ignores', () => {
+    const nft = `table inet filter {
+	set banned {
+		type ipv4_addr
+		elements = { 192.0.2.1, 192.0.2.2,
+			     192.0.2.3 }
+	}
+	chain input {
+		tcp dport { 22, 80 } accept
+		jump KUBE-SERVICES
+	}
+	chain KUBE-SERVICES {
+		ip daddr 10.96.0.1 accept
+	}
+}
+ok
+`
+    expect(readAnySurvey(survey({ nft }), () => ({}), 'KUBE-').firewall).toEqual([
+      'inet filter chain input: tcp dport { 22, 80 } accept',
+      'inet filter set banned: type ipv4_addr',
+    ])
   })
 
   test('is null where there is no nft', () => {

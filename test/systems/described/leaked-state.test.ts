@@ -29,3 +29,33 @@ test.each([
     verdict,
   })
 })
+
+const route = 'default via 10.0.0.254 dev eth0 src 10.0.0.9'
+const rule = 'ip nat chain out: snat to 10.0.0.9'
+const ownRoute = (host: number): string => route.replace(/9$/, String(host))
+
+test.each([
+  ['a route moves', 'routes', [[route], []], [[], [route.replace('eth0', 'ens3')]], 'pass'],
+  ['the source of a route moves', 'routes', [[route], [ownRoute(2)]], [[ownRoute(1)], [route]], 'pass'],
+  ['a route also stays behind', 'routes', [[route], []], [[route], [route]], 'fail'],
+  ['a route is lost', 'routes', [[route], []], [[], []], 'fail'],
+  ['a route changes its device', 'routes', [[route], []], [[route.replace('eth0', 'eth1')], []], 'fail'],
+  ['a rule moves', 'firewall', [[rule], []], [[], [rule]], 'pass'],
+  ['a rule also stays behind', 'firewall', [[rule], []], [[rule], [rule]], 'fail'],
+  ['a rule is added twice', 'firewall', [[rule], []], [[], [rule, rule]], 'fail'],
+  ['rules change their order', 'firewall', [[rule, 'drop'], []], [['drop', rule], []], 'fail'],
+])('the VIP moves, and %s', (_what, field, before, after, verdict) => {
+  const state = (seconds: number, at: string, lines: string[][], holder: string) =>
+    [primary, 'n2'].map((node, index) => {
+      const addresses = [`10.0.0.${index + 1}/24`, ...(node === holder ? ['10.0.0.9/24'] : [])]
+      const nft = field === 'firewall' ? String(lines[index]) : null
+      return sample(seconds, 'residue', { at, ...rest, addresses, nft, [field]: lines[index] }, { node })
+    })
+  const events = [
+    state(1, 'before', before, primary),
+    fault(10, 'ha-stop'),
+    heal(20, 'ha-stop'),
+    state(30, 'after', after, 'n2'),
+  ]
+  expect(nothingLeftBehind(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
+})

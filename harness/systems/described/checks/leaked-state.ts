@@ -1,4 +1,4 @@
-// The state that must not leak on a generic cluster's nodes. An address may move from one node to another.
+// The state that must not leak on a generic cluster's nodes. Addresses, routes and firewall rules may move.
 import type { ScenarioView } from '../../../check.ts'
 import { listOf, type LeakedStateFacts } from '../../../checks/nothing-left-behind.ts'
 import { auditsOf, type RecordedNodeState } from '../../../checks/analysis/node-state.ts'
@@ -8,6 +8,7 @@ export const leakedState: LeakedStateFacts = {
     "Each node's firewall, addresses, routes, enabled services, clock, power, processes and free disk space are as before, " +
     'and Haywire left nothing behind.',
   moves: { addresses: movedIn, unsaid: 'the scenario ended before the cluster had recovered' },
+  rulesMove: true,
   sections: {},
 }
 
