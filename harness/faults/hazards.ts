@@ -8,6 +8,7 @@ import { hasFirewall } from './cut/ports.ts'
 import { whyNotIsolate } from './cut/survey.ts'
 import { whyNotFill } from './disk-full.ts'
 import { requireDelayable } from './disk-latency.ts'
+import { inspectKdump } from './kdump.ts'
 import { whyNotTakeMemory } from './less-memory.ts'
 import { isInContainers, requireOwnKernel } from './own-kernel.ts'
 import { whyNotThrottle } from './real-time.ts'
@@ -23,6 +24,7 @@ const ofKernel: Question[] = [
   [['bond-link-down', 'bond-down'], async (node, context) => void (await requireBonds(node, context))],
   [['bond-down'], async (node, context) => void (await requireBonds(node, context, { exceptSsh: true }))],
   [['bond-down'], whyNotIsolate],
+  [['kernel-crash'], async (node, context) => void (await inspectKdump(node, context))],
   [['disk-latency'], requireDelayable],
 ]
 

@@ -3,6 +3,7 @@ import { basename } from 'node:path'
 import type { Access, Shell } from '../access.ts'
 import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
+import { listDumps } from '../host/crash-dumps.ts'
 import { readRoutes } from '../host/routes.ts'
 import { databaseDiskOf, type Target } from '../target.ts'
 import { readFirewall } from './firewall-rules.ts'
@@ -65,7 +66,13 @@ export const room = ({ twin }: Pick<Target, 'twin'>): string => `${disks}
 ${twin ? ownFiles : ''}
 echo ok`
 
-const disks = `df -kPl 2>/dev/null | while read -r device _ used _ _ mount; do case $device in /dev/*) [ -d "$mount" ] && echo "$used $mount";; esac; done`
+/** Crash dumps are not counted: kdump writes one because Haywire crashes the kernel, and the fault's heal names it. */
+const disks = `dumped=$(${listDumps} | while read -r kib file; do echo "$kib $(df -kP "$file" | awk 'NR == 2 { print $1 }')"; done)
+df -kPl 2>/dev/null | while read -r device _ used _ _ mount; do
+  set -- $dumped
+  while [ $# -ge 2 ]; do [ "$2" != "$device" ] || used=$((used - $1)); shift 2; done
+  case $device in /dev/*) [ -d "$mount" ] && echo "$used $mount";; esac
+done`
 
 const ownFiles = `if [ "$(stat -f -c %T /)" = overlayfs ]; then
   held=$(find /proc/[0-9]*/fd -lname '/var/* (deleted)' -exec stat -Lc '%d:%i %b' {} + 2>/dev/null | sort -u | awk '{ blocks += $2 } END { print int(blocks / 2) }')
