@@ -105,6 +105,8 @@ export class NetworkOfOurOwn {
 
   #connect(): void {
     const pid = (name: Name): string => String(this.#holders[name].pid)
+    // Duplicate address detection would keep the router from forwarding IPv6 for two seconds.
+    this.#now('harness', 'echo 0 > /proc/sys/net/ipv6/conf/default/accept_dad')
     // A switch has no addresses to lose with a port.
     const settings = ['ipv4/ip_forward', 'ipv6/conf/all/forwarding', 'ipv6/conf/all/keep_addr_on_down']
     this.#now('harness', `for setting in ${settings.join(' ')}; do echo 1 > /proc/sys/net/$setting; done`)

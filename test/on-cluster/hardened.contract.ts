@@ -6,6 +6,7 @@ import { accessTo } from '../../harness/systems/index.ts'
 import { untilEnd } from '../until-end.ts'
 import { contractOnCluster, nodes, unreachable } from './cluster.ts'
 import { hardenedTarget } from './hardened-target.ts'
+import { passwordContract } from './passwords.ts'
 
 const [node = '', peer = ''] = nodes
 
@@ -30,3 +31,5 @@ for (const [title, fault] of [
   ['from every network', isolate(node)],
 ] as const)
   contractOnCluster({ title, kind: isolateKind, fault, keys: hardenedTarget, seen: unreachable('heartbeat') })
+
+passwordContract()

@@ -60,14 +60,14 @@ add docker0 172.17.0.1 type bridge`,
 ip address add 3fff:2::100/64 dev eth0 nodad preferred_lft 0`,
   )
   await sh('harness', 'ip route add 10.10.77.0/24 via 10.10.2.5')
-  for (const address of ofPeer) await sh(node, `until ping -qnc1 -W0.2 ${address}; do :; done`)
+  await sh(node, `for address in ${ofPeer.join(' ')}; do ping -qnc1 -w30 $address; done`)
   return {
     access,
     sh,
     answering: async addresses => (await sh(node, pings(addresses))).split('\n').filter(Boolean).sort(),
     async provenBy(fault) {
       const lease = await inject(access, isolateKind, fault)
-      onTestFinished(async () => void (await lease.heal()))
+      onTestFinished(() => lease.heal())
       const context = { access, lease: lease.id, deadlineMs: 60_000, signal: untilEnd(), armed: () => undefined }
       const proof = await isolateKind.prove(lease.fault.parameters as never, fault.node, context)
       const evidence = proof.proven ? proof.evidence : ''
