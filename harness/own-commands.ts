@@ -10,8 +10,8 @@ import {
   type Target,
   type TargetNode,
 } from './target.ts'
-import { readSecret } from './access/secrets.ts'
-import { withoutSecrets } from './access/secrets-in-text.ts'
+import { readSecret } from './host/read-secret.ts'
+import { withoutSecrets } from './text/secrets-in-text.ts'
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 const usualLimitMs = 180_000

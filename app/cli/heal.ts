@@ -22,7 +22,7 @@ import { readTargetFile } from '../targets/target-file.ts'
 import { labDir } from '../targets/twins.ts'
 import { readyForHealing } from '../targets/containers/heal-containers.ts'
 import { dropOriginals, healingFilesOf, redactRun } from '../run/redaction.ts'
-import { hideSecretsOf } from '../console-secrets.ts'
+import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
 
 export function healCommand(): Command {

@@ -5,7 +5,7 @@ import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import { ExitError, exitCodes, type ExitCode } from '../exit.ts'
 import { withCurrentCommand } from './old-names.ts'
 import { buildProgram } from './program.ts'
-import { redactWrites } from '../console-secrets.ts'
+import { redactWrites } from '../targets/console-secrets.ts'
 import { forgetPasswordTrials } from '../../harness/access/password-trial.ts'
 
 redactWrites(process.stdout)

@@ -4,14 +4,13 @@
 import { createHash } from 'node:crypto'
 import { existsSync, globSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { passwordsIn } from '../../harness/access/secrets-in-text.ts'
+import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
 import { registeredRuns, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import { Journal } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { redactFolder } from '../../reports/redact.ts'
-import { webhookSecrets } from './webhook.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
 
 /** Call it when nothing writes to the folder any more. Returns the files that had a secret. */
@@ -24,7 +23,6 @@ export function redactRun(runDir: string): string[] {
     ...allSecretsOf(readRunContext(files.contextPath).target),
     // A scenario's own faults have commands that are not in the target.
     ...textsIn(new Journal(files.journalPath).read().leases).flatMap(passwordsIn),
-    ...webhookSecrets(),
   ]
   if (run && files.journalPath !== run.journalPath) writeFileSync(run.journalPath, readFileSync(files.journalPath))
   else if (run && secrets.length > 0) keepOriginals(run)

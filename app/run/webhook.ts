@@ -69,11 +69,6 @@ export class Webhook {
   }
 }
 
-/** The URL, for those who redact but do not post. */
-export function webhookSecrets(): string[] {
-  return new Webhook(() => undefined).secrets
-}
-
 /** Returns why it failed. The messages of `fetch` can contain the URL, so only their codes are used. */
 async function deliver(url: URL, body: object): Promise<string | undefined> {
   using limit = limited(webhookLimitMs)

@@ -17,7 +17,7 @@ import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { textKindOf } from './text-kinds.ts'
-import { hideSecretsOf } from '../console-secrets.ts'
+import { hideSecretsOf } from './console-secrets.ts'
 
 /** Throws ExitError 2 with the file, the line and what was expected. */
 export function readTargetFile(path: string): Target {

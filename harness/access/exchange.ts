@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContext } from 'node:tls'
 import { note } from '../steps/notes.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
-import { asEvidence } from './secrets-in-text.ts'
+import { asEvidence } from '../text/secrets-in-text.ts'
 
 export interface HttpPlace {
   host: string

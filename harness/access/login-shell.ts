@@ -1,7 +1,7 @@
 // Makes commands for `sh` work if the login shell is fish, tcsh or zsh, or prints something when it starts.
 import { quote, type Shell } from '../access.ts'
 import { afterLoginNoise, endOfLoginNoise, linesAfterLoginNoise } from './login-output.ts'
-import { withEnvAsInput } from './user-environment.ts'
+import { withEnvAsInput } from '../user-environment.ts'
 
 /**
  * A command line that every common shell reads alike, and that runs `script` in `sh`. Between single quotes, tcsh

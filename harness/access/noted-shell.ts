@@ -2,7 +2,7 @@
 import type { Shell } from '../access.ts'
 import { textOf } from '../text/error-text.ts'
 import { note } from '../steps/notes.ts'
-import { asEvidence, withoutSecrets } from './secrets-in-text.ts'
+import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
 import { short } from './ssh.ts'
 
 export function notedShell(shell: Shell, place: string): Shell {

@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { limited } from '../time/deadline.ts'
 import { fields, phrasesOn, type Phrase } from './phrases.ts'
-import { isSecret, withoutSecrets } from './secrets-in-text.ts'
+import { isSecret, withoutSecrets } from '../text/secrets-in-text.ts'
 import { Seen } from './seen.ts'
 
 const scanTimeoutMs = 2000

@@ -1,42 +1,15 @@
-// Reads secrets from the references in a target: `env:NAME` or `file:/path`. A target never contains a secret itself.
-import { readFileSync } from 'node:fs'
-import { homedir } from 'node:os'
+// The references to secrets in a target, and all the secrets that its outputs must not contain.
 import { z } from 'zod'
-import { AccessError } from '../access.ts'
-import { decoded } from '../text/saved-text.ts'
+import { fileOf, readSecret } from '../host/read-secret.ts'
 import type { SecretRef, Target } from '../target.ts'
-import { isDistinctive, passwordsIn, secretVariable } from './secrets-in-text.ts'
+import { isDistinctive, passwordsIn, secretVariable } from '../text/secrets-in-text.ts'
+
+export { fileOf, readSecret }
 
 /** The schema of a reference in a target file. */
 export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string().min(1)], {
   error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
 })
-
-/** The secret's value, without the trailing line breaks that editors add to a file. */
-export function readSecret(ref: SecretRef): string {
-  const [, kind, place = ''] = /^(env|file):(.+)$/.exec(ref) ?? []
-  if (kind === 'env') {
-    const value = process.env[place]
-    if (value === undefined)
-      throw new AccessError(
-        'missing',
-        `the environment variable ${place} is not set; the target refers to a secret in it`,
-      )
-    return value
-  }
-  if (kind !== 'file')
-    throw new AccessError('missing', `${JSON.stringify(ref)} does not refer to a secret; write env:NAME or file:/path`)
-  try {
-    return decoded(readFileSync(fileOf(ref)))[0].replace(/[\r\n]+$/, '')
-  } catch (cause) {
-    throw new AccessError('missing', `the secret file ${place} cannot be read: ${(cause as Error).message}`, { cause })
-  }
-}
-
-/** The path in a `file:` reference. `~/` is the home folder. */
-export function fileOf(ref: string): string {
-  return ref.replace(/^file:/, '').replace(/^~(?=\/)/, homedir)
-}
 
 /** The keys that hold secrets, at any depth of a target. */
 const secretKeys = new Set(['password', 'sudoPassword', 'privateKey', 'passphrase', 'secret', 'token'])
@@ -65,7 +38,11 @@ function undeclaredSecretsIn(settings: unknown): string[] {
   const inherited = Object.entries(process.env).flatMap(([name, value = '']) =>
     secretVariable.test(name) && isDistinctive(value) ? value : [],
   )
-  return [...textsIn(settings).flatMap(passwordsIn), ...inherited]
+  return [
+    ...textsIn(settings).flatMap(passwordsIn),
+    ...inherited,
+    ...(/https?:[^\s"'”’]+/i.exec(process.env.HAYWIRE_WEBHOOK ?? '') ?? []),
+  ]
 }
 
 /** Every string in a value, at any depth. */

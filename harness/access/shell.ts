@@ -17,7 +17,7 @@ import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise
 import { forAnyShell } from './login-shell.ts'
 import { answeringSudo, askingSudo } from './sudo-password.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
-import { exporting, withEnvAsInput } from './user-environment.ts'
+import { exporting, withEnvAsInput } from '../user-environment.ts'
 
 /** The default timeout of a command, so that nothing waits forever for a node that hangs. */
 const defaultLimitMs = 60_000

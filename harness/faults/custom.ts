@@ -8,8 +8,9 @@ import type { Effect } from '../history/history.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { proofOf } from './on-node.ts'
-import { exporting, nodeLocale } from '../access/user-environment.ts'
+import { exporting, nodeLocale } from '../user-environment.ts'
 import { nodeEnvOf } from '../own-commands.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
 
 /** Each command runs as root on the node, in `sh -e`. */
 export interface FaultCommands {
@@ -207,7 +208,7 @@ async function run(field: string, script: string, { fault, node, context }: OnNo
   const { code, stdout, stderr } = await access
     .root(node)
     .run(script, { signal, timeoutMs: fault.timeoutMs, userEnv: nodeEnvOf(access.target) })
-  const printed = (stderr.trim() || stdout.trim()).slice(-500)
+  const printed = withoutSecrets(stderr.trim() || stdout.trim()).slice(-500)
   const ended = code === null ? 'was killed' : `exited ${code}`
   return {
     value: stdout,

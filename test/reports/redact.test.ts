@@ -109,9 +109,9 @@ test.each([
 })
 
 test('plain() of megabytes of hostile text takes no longer than a moment', () => {
-  const started = performance.now()
+  const before = process.cpuUsage()
   for (const bad of ['\u001B]', '\u009D', '\u001B[', '\u001B[0;', '\r', '\uD800']) plain(bad.repeat(1_000_000))
-  expect(performance.now() - started).toBeLessThan(30_000)
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(30)
 })
 
 test('oneLine() is one line', () => {

@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../access.ts'
 import { nodeOf, userShellOn } from '../../own-commands.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
+import { withoutSecrets } from '../../text/secrets-in-text.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
@@ -174,7 +175,7 @@ function givenBy({ onNodes, activeActive }: DescribedTarget, isWitness: boolean)
 }
 
 function describeFailure(code: number, output: string): string | undefined {
-  const printed = stripVTControlCharacters(output)
+  const printed = withoutSecrets(stripVTControlCharacters(output))
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
   if (printed === '' && code < nothingSaid) return undefined

@@ -9,7 +9,7 @@ import { features, merged } from './features.ts'
 import { command, listed, pattern } from './field-schemas.ts'
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
-import { secretVariable } from '../../access/secrets-in-text.ts'
+import { secretVariable } from '../../text/secrets-in-text.ts'
 
 const services = z
   .array(

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { request, type RequestOptions } from 'node:https'
 import { connect, type ConnectionOptions } from 'node:tls'
-import { asEvidence } from '../../access/secrets-in-text.ts'
+import { asEvidence } from '../../text/secrets-in-text.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { tlsContext } from '../../access/tls-context.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'

@@ -1,7 +1,7 @@
 // Runs the licensing commands of the user's own product instance, over SSH or through the user's commands.
 import { AccessError, type Access } from '../../access.ts'
 import { ownCommand } from '../../access/power/own-command.ts'
-import { asEvidence } from '../../access/secrets-in-text.ts'
+import { asEvidence } from '../../text/secrets-in-text.ts'
 import { readSecret } from '../../access/secrets.ts'
 import { note } from '../../steps/notes.ts'
 import { parseShowLicenseAll, type ProductLicensing } from './parse/show-license-all.ts'

@@ -1,7 +1,7 @@
 // Reads the pages of a twin's simulated products, which mark their values with `data-field`.
 import type { Page } from 'playwright-core'
 import { notePage } from '../../access/picture.ts'
-import { asEvidence } from '../../access/secrets-in-text.ts'
+import { asEvidence } from '../../text/secrets-in-text.ts'
 import { NoPage } from '../../access/tab.ts'
 
 export { NoPage }

@@ -1,5 +1,5 @@
 // Reads one of the user's `checks` on its nodes, and says whether it holds.
-import { asEvidence, withoutSecrets } from '../../../access/secrets-in-text.ts'
+import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { listed } from '../../../checks/analysis/say.ts'
 import { note } from '../../../steps/notes.ts'
 import type { TargetNode } from '../../../target.ts'

@@ -1,7 +1,7 @@
 // Turns the output of an `inSync` item into lines that can be compared and shown, and shows how two of them differ.
 import { createHash, createHmac, randomBytes } from 'node:crypto'
 import { diff } from 'node:util'
-import { withoutSecrets } from '../../../access/secrets-in-text.ts'
+import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'

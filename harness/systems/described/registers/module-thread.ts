@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import { withoutSecrets } from '../../../access/secrets-in-text.ts'
+import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { codeEnding } from '../../../host/code-ending.ts'
 import { textOf } from '../../../text/error-text.ts'
 import { limited } from '../../../time/deadline.ts'

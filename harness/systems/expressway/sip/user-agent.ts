@@ -1,7 +1,7 @@
 // A SIP user agent connected to one peer. It waits for final responses to its requests, and accepts every call.
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { asEvidence } from '../../../access/secrets-in-text.ts'
+import { asEvidence } from '../../../text/secrets-in-text.ts'
 import { note } from '../../../steps/notes.ts'
 import { either, limited } from '../../../time/deadline.ts'
 import { openConnection, type PeerPort } from './connection.ts'

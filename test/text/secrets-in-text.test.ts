@@ -1,6 +1,6 @@
 // Evidence hides secrets, which are recognized by their form or by the text before them.
 import { expect, test } from 'vitest'
-import { asEvidence, isSecret, passwordsIn, withoutSecrets } from '../../harness/access/secrets-in-text.ts'
+import { asEvidence, isSecret, passwordsIn, withoutSecrets } from '../../harness/text/secrets-in-text.ts'
 
 test.each([
   'q3J0bGVzLXdlYi1hcHAtdG9rZW4tMTIzNDU2Nzg5MA',

@@ -1,5 +1,5 @@
 // Gives a user's command its variables and the node's locale, without putting a value on a command line.
-import { quote, type CommandOptions } from '../access.ts'
+import { quote, type CommandOptions } from './access.ts'
 
 /** Undoes the `LC_ALL=C` of Haywire's root shell. A login without a profile may have no LANG. */
 export const nodeLocale =

@@ -1,10 +1,9 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
 import { homedir } from 'node:os'
-import { passwordsIn } from '../harness/access/secrets-in-text.ts'
-import { allSecretsOf, textsIn } from '../harness/access/secrets.ts'
-import type { Target } from '../harness/target.ts'
-import { redactJson, redactor } from '../reports/redact.ts'
-import { webhookSecrets } from './run/webhook.ts'
+import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
+import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
+import type { Target } from '../../harness/target.ts'
+import { redactJson, redactor } from '../../reports/redact.ts'
 
 /** Anything shorter is a part of ordinary words and numbers. */
 const shortestSecret = 6
@@ -19,7 +18,7 @@ export function hideSecretsOf(target: Target): void {
   const names = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv].join(
     '\n',
   )
-  for (const secret of [...allSecretsOf(target), ...webhookSecrets()])
+  for (const secret of allSecretsOf(target))
     if (secret.length >= shortestSecret && !names.includes(secret)) hidden.add(secret)
   redact = redactor([...hidden])
 }
