@@ -37,6 +37,7 @@ function made(
   {
     day = 20,
     twin = false,
+    simulator = false,
     system = 'ssm',
     events = [],
     scenario: planned = {},
@@ -44,6 +45,7 @@ function made(
   }: {
     day?: number
     twin?: boolean
+    simulator?: boolean
     system?: string
     events?: HistoryEvent[]
     scenario?: object
@@ -53,7 +55,7 @@ function made(
   const outcome = outcomes[ending] ?? 'unknown'
   const [first, scenario] = begin as [HistoryEvent & { type: 'run' }, HistoryEvent]
   const history: HistoryEvent[] = [
-    { ...first, clock: { ...first.clock, utc: startedAt }, target: { ...first.target, twin, system } },
+    { ...first, clock: { ...first.clock, utc: startedAt }, target: { ...first.target, twin, simulator, system } },
     { ...scenario, ...planned },
     ...steps(outcome),
     fault(2, 'requested', 'power off a'),
@@ -143,11 +145,12 @@ describe('the verdict', () => {
   })
 
   test.each([
-    ['skipped the scenario', 'skipped', false],
-    ['ran on a twin', 'pass', true],
-  ] as const)('a retest that %s does not replace a failure on a real cluster', async (_, ending, twin) => {
+    ['skipped the scenario', 'skipped', {}],
+    ['ran on a twin', 'pass', { twin: true }],
+    ['ran on a simulator', 'pass', { simulator: true }],
+  ] as const)('a retest that %s does not replace a failure on a real cluster', async (_, ending, kind) => {
     const folder = temporaryFolder()
-    const runs = [made(join(folder, 'a'), 'fail'), made(join(folder, 'b'), ending, { day: 21, twin })]
+    const runs = [made(join(folder, 'a'), 'fail'), made(join(folder, 'b'), ending, { day: 21, ...kind })]
     // A skipped scenario leaves no event in the history.
     const history = join(folder, 'b', 'history.jsonl')
     if (ending === 'skipped') writeFileSync(history, readFileSync(history, 'utf8').replace(/\n.*/s, '\n'))
@@ -305,6 +308,19 @@ test('a report on a twin says so in its decision, and that it does not accept th
     /<h2>Accepted on a twin of SSM On-Prem<[^]*This is not an acceptance of the customer/,
   )
   expect(await page([['b', real]])).not.toMatch(/twin of|not an acceptance/)
+})
+
+test('a simulator is never presented as a real cluster, alone or beside one', async () => {
+  const folders = new Map([['a', made(join(temporaryFolder(), 'a'), 'pass', { simulator: true })]])
+  const report = await acceptanceReportOf(folders, asked(), glossary)
+  const { html, decision } = renderAcceptanceReport(report, asked())
+  expect([decision, report.verdict.twin]).toEqual(['Accepted (tested on a simulator)', 'all'])
+  expect(html).toMatch(/This is not an acceptance of the customer[^]*On a simulator: /)
+  expect(html).not.toMatch(/twin|real cluster|containers/i)
+
+  folders.set('b', made(join(temporaryFolder(), 'b'), 'pass', { day: 19 }))
+  const mixed = renderAcceptanceReport(await acceptanceReportOf(folders, asked(), glossary), asked())
+  expect(mixed.decision).toBe('Accepted, partly on a simulator')
 })
 
 test('real software in containers is not called a twin', async () => {

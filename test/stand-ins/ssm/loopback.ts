@@ -58,7 +58,7 @@ export async function startOnLoopback(
       ca: stored('ssm.pem', certificate),
     },
     api: { account: 'Northwind Lab', client: { id: stored('id', client.id), secret: stored('secret', client.secret) } },
-    workload: { prefix: 'hw', perSecond: 2, cleanUp: 'remove' },
+    workload: { prefix: 'hw', perSecond: 2, cleanUp: 'keep' },
     // The servers share this host's CPUs with Haywire.
     limits: { cpuWait: '150ms' },
   }

@@ -43,3 +43,16 @@ test.each([
 ])('%s', (_, change, becomes) => {
   expect(red(change)).toMatchObject(becomes)
 })
+
+const noPages = event => (event.probe === 'gui' ? { ...event, probe: 'other' } : event)
+const ruledOut = event => (event.type === 'scenario' ? { ...event, unwatched: { 'ha-page': 'no browser' } } : event)
+
+test('samples of the page may be missing only if the target ruled it out', () => {
+  expect(red(noPages)).toEqual({ 'cluster-converges': 'unknown', 'views-agree': 'unknown' })
+  expect(red(event => ruledOut(noPages(event)))).toEqual({})
+})
+
+test('without the page, the consoles must still show a recovery', () => {
+  const silent = sample('console', event => (event.t > 50_000 ? { ...event, value: undefined, error: 'down' } : event))
+  expect(red(event => silent(ruledOut(noPages(event))))).toHaveProperty('cluster-converges')
+})

@@ -144,7 +144,8 @@ export const ssmChecks: Check[] = [
     writes: accounts,
     doors: vip,
   }),
-  guiAsDocumented,
+  // Its assertions about the VIP need no browser. They can fail it, but are not enough to pass it.
+  { ...guiAsDocumented, needs: ['ha-page'] },
   consoleAsDocumented,
   standbyServesNoGui,
   assertedCheck({
