@@ -4,7 +4,7 @@ import { loseThePrimary, scenario } from 'haywire'
 export default scenario(
   {
     title: 'Primary loses power once for each node: failover each time',
-    needs: ['power'],
+    needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     systems: ['described'],
   },

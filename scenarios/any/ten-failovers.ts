@@ -4,7 +4,7 @@ import { repeatFailure, loseThePrimary, scenario } from 'haywire'
 export default scenario(
   {
     title: 'Ten failovers in a row: no slowdown, no leaked files, memory or processes',
-    needs: ['power', 'root-shell'],
+    needs: ['power', 'root-shell', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     checks: ['last-failover-is-like-the-first'],
     systems: ['described'],
