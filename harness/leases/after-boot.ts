@@ -78,11 +78,11 @@ export class AfterBoot {
     await (isBooting ? this.#on(node, { signal }) : this.#inTurn(node, signal)).catch(() => undefined)
   }
 
-  /** For a node that a fault or its heal may have booted. Rejects unless the command has succeeded in this boot. */
-  async require(node: string, signal: AbortSignal | undefined): Promise<void> {
-    if (!this.#nodes.includes(node)) return
+  /** For a node that a fault or its heal may have booted. Resolves with whether this call ran the command. */
+  async require(node: string, signal: AbortSignal | undefined): Promise<boolean> {
+    if (!this.#nodes.includes(node)) return false
     this.#journal(node, 'owed')
-    await this.#on(node, { signal, powersOn: true })
+    return this.#on(node, { signal, powersOn: true })
   }
 
   /** Call it after the faults' heals, since a fault may hide a node. It skips the nodes that are known to be `lost`. */

@@ -248,6 +248,7 @@ export async function healLease(
   const kind = kinds[fault.kind]
   const effect = kind?.effect(fault.parameters)
   const mayBoot = effect === 'off' || effect === 'restarted' || effect === 'upgraded'
+  const needsAfterBoot = mayBoot && afterBootOf(access.target, fault.node) !== undefined
   const limitMs = faultLimitMs(access.target) + (kind?.lastsMs ?? 0)
   using limit = limited(limitMs, signal)
   const context: FaultContext = {
@@ -300,13 +301,14 @@ export async function healLease(
       },
     )
     if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
-    if (mayBoot) await afterBoot.require(fault.node, signal)
-    note('proven-healed', proof.evidence)
-    return { said, evidence: proof.evidence }
+    const hasRun = needsAfterBoot && (await afterBoot.require(fault.node, signal))
+    const evidence = hasRun ? `${proof.evidence}; \`afterBoot\` exited 0` : proof.evidence
+    note('proven-healed', evidence)
+    return { said, evidence }
   } catch (cause) {
     const why = limit.expired ? `not within ${sayMs(limitMs)}: ${messageOf(cause)}` : messageOf(cause)
     const undo = kind?.undo(fault.parameters, fault.node, id) ?? 'use the version of Haywire that injected it'
-    const then = mayBoot && afterBootOf(access.target, fault.node) ? `; ${sayAfterBootByHand(fault.node)}` : ''
+    const then = needsAfterBoot ? `; ${sayAfterBootByHand(fault.node)}` : ''
     throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}${then}`, { cause })
   }
 }

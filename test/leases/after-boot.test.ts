@@ -74,7 +74,13 @@ async function died(): ReturnType<typeof watched> {
 
 test.each(['guardian', 'heal'] as const)('%s runs it, also for a reboot that the run never saw', async by => {
   const { access, parts } = await died()
-  expect((await healRun({ ...parts, by })).left).toEqual([])
+  expect(await healRun({ ...parts, by })).toEqual({
+    healed: [
+      `power off ${a}: power is on, the SSH port accepts connections; \`afterBoot\` exited 0`,
+      `${b} has booted: \`afterBoot\` exited 0`,
+    ],
+    left: [],
+  })
   expect(await healRun({ ...parts, by })).toEqual({ healed: [], left: [] })
   expect(access.started).toEqual([a, b])
 })

@@ -56,7 +56,10 @@ test.each([
 test('`target check` asks each endpoint, and says what its probes will not notice', async () => {
   await using server = await servePlain(socket => socket.write('hello'))
   const target = targetWith(`sql: "tcp://NODE:${server.port}", client: { command: "false" }`)
-  const seen = described.setup.looks?.(target).map(({ see }) => see({ target } as never, new AbortController().signal))
+  const seen = described.setup
+    .looks?.(target)
+    .filter(({ key }) => key.startsWith('endpoints.'))
+    .map(({ see }) => see({ target } as never, new AbortController().signal))
   expect(await Promise.allSettled(seen ?? [])).toMatchObject([
     {
       value: 'it answers; endpoint sql: only TCP connections are counted (add `send` and `expect`, or use a `command`)',
