@@ -3,10 +3,12 @@ import {
   appendFileSync,
   closeSync,
   copyFileSync,
+  existsSync,
   openSync,
   readdirSync,
   readFileSync,
   readSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -96,11 +98,21 @@ export function redactFolder(folder: string, secrets: string[]): string[] {
   if (forms.length === 0) return []
   const redact = redactor(secrets)
   const any = new RegExp(forms.map(form => RegExp.escape(form.toString('latin1'))).join('|'))
+  renameEvidence(join(folder, 'evidence'), redact)
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => join(entry.parentPath, entry.name))
     .filter(path => !path.startsWith(join(folder, 'retakes/')))
     .filter(path => statSync(path).size > 0 && redactFile(path, forms, any, redact))
+}
+
+/** A file may be named after a node, and must keep the name by which the redacted history refers to it. */
+function renameEvidence(folder: string, redact: Redact): void {
+  for (const entry of existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : []) {
+    const [path, name] = [join(folder, entry.name), redact(entry.name)]
+    if (entry.isDirectory()) renameEvidence(path, redact)
+    if (name !== entry.name) renameSync(path, join(folder, name))
+  }
 }
 
 function redactFile(path: string, forms: Buffer[], any: RegExp, redact: Redact): boolean {

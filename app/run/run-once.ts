@@ -140,7 +140,7 @@ export async function runOnce(options: RunOptions): Promise<{
     now: () => now(clock),
   })
   const webhook = new Webhook(screen.say)
-  const secrets = [...allSecretsOf(target), ...webhook.secrets]
+  const secrets = allSecretsOf(target)
   const shown = dashboard?.show({ runDir, clock, secrets, lasts: true })
   // Nothing waits for this post until all healing is over.
   let alarm: Promise<void> | undefined

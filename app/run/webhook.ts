@@ -32,11 +32,6 @@ export class Webhook {
     this.#say = say
   }
 
-  /** Commands on the test host inherit the variable and may print it, so it is redacted like a target's secrets. */
-  get secrets(): string[] {
-    return this.#url ? [this.#given] : []
-  }
-
   started(run: AnnouncedRun, scenarios: string[]): Promise<void> {
     return this.#post('run.started', run, 'the run started', { scenarios: scenarios.map(id => ({ id })) })
   }
@@ -53,7 +48,7 @@ export class Webhook {
   async #post(event: string, { target, runDir }: AnnouncedRun, what: string, fields: object): Promise<void> {
     if (this.#given === '') return
     const name = stableTarget(target)
-    const text = plain(redactor([...allSecretsOf(target), ...this.secrets])(`Haywire on ${name}: ${what}`))
+    const text = plain(redactor(allSecretsOf(target))(`Haywire on ${name}: ${what}`))
     const body = {
       event,
       time: new Date().toISOString(),

@@ -134,10 +134,9 @@ async function addWhatRuns(answers: Answers, access: Access, signal: AbortSignal
   }
   if (answers.get('endpoints') === undefined)
     throw new ExitError(exitCodes.unfit, `${node.name} listens on no TCP port. Give one with --set endpoints.main=URL`)
-  const [kind, ...words] = Config.Healthcheck?.Test ?? []
-  const healthCheck = { CMD: words, 'CMD-SHELL': ['sh', '-c', ...words] }[kind ?? '']
   const found = {
-    healthCheck: healthCheck && ['in-container', ...healthCheck.map(asWord)].join(' '),
+    // Not a copy, because Compose has filled in its variables, which may be passwords.
+    healthCheck: Config.Healthcheck?.Test?.[0]?.startsWith('CMD') && 'eval "${HAYWIRE_HEALTH_CHECK:?}"',
     services: listener && /^[\w@:.-]+$/.test(listener.program) ? [listener.program] : undefined,
   }
   for (const [key, value] of Object.entries(found))
@@ -153,10 +152,6 @@ async function offerDisks({ nodes: [node = {}] }: { nodes: Pick<TargetNode, 'con
     '# To lose unsynced writes at a power loss, name the directories that hold the data (docs/disks.md):\n' +
     `# dataDirectories: [${volumes.sort().join(', ') || '/data'}]\n`
   )
-}
-
-function asWord(text: string): string {
-  return /^[\w./:=@-]+$/.test(text) ? text : quote(text)
 }
 
 /** Lists are written on one line. */

@@ -1,0 +1,190 @@
+// A password is planted in every place of a generic cluster's target file. No output has one, and the run still heals.
+import { execFile } from 'node:child_process'
+import { globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { unzipSync } from 'fflate'
+import { expect, onTestFinished, test } from 'vitest'
+import { projectRoot } from '../../app/project.ts'
+import { findBrowser } from '../../harness/access/browser.ts'
+import { readIfThere } from '../../harness/host/read-file.ts'
+import type { SshAccess } from '../../harness/target.ts'
+import { startSshServer } from '../access/ssh-server.ts'
+import { noSandbox, sandbox, type Sandbox } from '../faults/sandbox.ts'
+import { portOf } from '../probes/listening.ts'
+import { temporaryFolder } from '../reports/literal.ts'
+
+/** A `referred` password must appear nowhere. A `written` one is in a command, and so on that command's own line. */
+const planted = /(?:referred|written)-4711-\w+/g
+const variables = Object.fromEntries(
+  ['SUDO', 'NODE', 'LOGIN', 'HEADER', 'BODY', 'FORM', 'PGPASSWORD'].map(name => [name, `referred-4711-${name}`]),
+)
+
+const scenario = `import { scenario } from 'haywire'
+import { targetFault } from 'haywire/faults'
+export default scenario({ title: 'Stuck', needs: ['target-faults', 'root-shell'], disruption: { failure: 'degraded' } }, async t => {
+  await using fault = await t.cluster.inject(targetFault('stuck', await t.primary(), t.cluster))
+  await t.expectServed(t.cluster.nodes)
+  await fault.heal()
+  await t.expectHealthy()
+})`
+
+/** It fails without `onNodes.env`, prints every password that it has, and saves the node's process list. */
+const careless = (place: string): string =>
+  `export DB_PASSWORD=written-4711-${place}; echo "\${A:?} \${B:?} $DB_PASSWORD"; cat /proc/[0-9]*/cmdline >>/run/ps 2>&- || :`
+
+function targetAt(logins: Record<string, SshAccess>, url: string): object {
+  const login = { user: 'admin', password: 'env:LOGIN' }
+  return {
+    name: 'lab',
+    system: 'described',
+    nodes: Object.entries(logins).map(([name, ssh]) => ({
+      name,
+      addresses: { public: ssh.host },
+      ssh,
+      root: { sudoPassword: 'env:SUDO' },
+    })),
+    capabilities: { recorder: true },
+    endpoints: {
+      web: {
+        url: url.replace('//', '//admin:written-4711-url@'),
+        login,
+        headers: { 'X-Token': 'env:HEADER' },
+        body: 'env:BODY',
+      },
+      cli: { command: 'echo $PGPASSWORD redis://:written-4711-endpoint@db' },
+    },
+    versionCommand: careless('version'),
+    power: { driver: 'commands', status: 'echo on # ipmitool -P written-4711-power', on: ':', off: ':' },
+    onNodes: {
+      // The password in C is also the name of the node, and of a file that the undo removes.
+      env: { A: 'env:NODE', B: 'file:~/password', C: 'env:WEAK' },
+      isPrimary: `${careless('isPrimary')}; test -e /run/primary`,
+      ...Object.fromEntries(['healthCheck', 'stop', 'start', 'afterBoot'].map(key => [key, careless(key)])),
+    },
+    faults: {
+      stuck: {
+        do: `${careless('do')}; touch /run/vagrant`,
+        prove: `${careless('prove')}; test -e /run/vagrant`,
+        undo: `${careless('undo')}; test -e /run/repaired; rm -f /run/vagrant; echo $DB_PASSWORD >/run/undone`,
+      },
+    },
+    inSync: { settings: { command: `${careless('sync')}; cat /run/redis.conf` } },
+    checks: {
+      cli: { command: careless('check') },
+      client: { clientCommand: 'echo $PGPASSWORD $SUDO $HAYWIRE_WEBHOOK' },
+      api: { url, login },
+      gui: { page: `${url}form`, loginSteps: [{ fill: 'Password', with: 'env:FORM', enter: true }], expect: 'Hello' },
+    },
+  }
+}
+
+test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`, { timeout: 300_000 }, async () => {
+  const home = temporaryFolder()
+  const [node, standby] = [await startNode('127.0.0.2'), await startNode('127.0.0.3')]
+  await node.sh('touch /run/primary')
+  const posts: string[] = []
+  const url = await startSite(posts)
+  writeFileSync(join(home, 'password'), '\uFEFFreferred-4711-file\r\n', 'utf16le')
+  writeFileSync(join(home, 'lab.yaml'), JSON.stringify(targetAt({ vagrant: node.ssh, standby: standby.ssh }, url)))
+  writeFileSync(join(home, 'stuck.ts'), scenario)
+  const env = {
+    ...process.env,
+    ...variables,
+    WEAK: 'vagrant',
+    HOME: home,
+    XDG_STATE_HOME: join(home, 'state'),
+    HAYWIRE_TEST_PASSWORD: 'right',
+    HAYWIRE_WEBHOOK: `${url}hook/referred-4711-hook`,
+  }
+  const outputs = new Map<string, string>()
+  const haywire = async (words: string, exitCode: number): Promise<void> => {
+    const { code, printed } = await new Promise<{ code: unknown; printed: string }>(resolve => {
+      execFile(
+        process.execPath,
+        [join(projectRoot, 'app/cli/main.ts'), ...words.split(' ')],
+        { cwd: home, env },
+        (error, stdout, stderr) => resolve({ code: error?.code ?? 0, printed: stderr + stdout }),
+      )
+    })
+    expect(code, printed).toBe(exitCode)
+    outputs.set(words, printed)
+    for (const path of globSync('out/**', { cwd: home }))
+      outputs.set(`${path} after ${words}`, contentOf(join(home, path)))
+  }
+  const onThisHost = watchCommandLines()
+
+  await haywire('target check lab.yaml --json', 0)
+  await haywire('run stuck.ts --target lab.yaml --plan', 0)
+  await haywire('run stuck.ts --target lab.yaml --yes lab --out out/run --json', 5)
+  await haywire('acceptance-report out/run --out out/acceptance', 0)
+  await haywire('heal --json', 5)
+  expect(await node.sh('stat -c %a /run/haywire-*.env; sh /run/haywire-*.undo || :')).toBe(
+    '600\nreferred-4711-NODE referred-4711-file written-4711-undo',
+  )
+  await node.sh('touch /run/repaired')
+  await haywire('heal', 0)
+  expect(await node.sh('cat /run/undone; ls /run/vagrant /run/haywire-* 2>&- || :')).toBe('written-4711-undo')
+  expect(globSync('state/haywire/unhealed/*', { cwd: home })).toEqual([])
+
+  const history = readFileSync(join(home, 'out/run/history.jsonl'), 'utf8')
+  expect(history + globSync('out/run/**', { cwd: home }).join()).not.toContain('vagrant')
+  expect(posts.join()).toContain('heal.failed')
+  expect(history).toMatch(/"probe":"flight".*"holds":true/)
+  const commandLines = `${[...onThisHost].join()} ${await node.sh("tr '\\0' '\\n' </run/ps | sort -u")}`
+  expect(commandLines).toContain('flight-recorder.py')
+  expect(commandLines).not.toMatch(/referred-4711|"holds"/)
+  outputs.set('the webhook', posts.join())
+  expect(
+    [...outputs].flatMap(([name, output]) => [...new Set(output.match(planted))].map(found => `${found} in ${name}`)),
+  ).toEqual([])
+})
+
+/** Its sudo asks for a password, and drops the environment. */
+async function startNode(host: string): Promise<Sandbox & { ssh: SshAccess }> {
+  const node = await sandbox()
+  await node.sh(`mount -t tmpfs lib /var/lib; echo requirepass referred-4711-redis >/run/redis.conf
+printf '%s\\n' '#!/bin/sh' 'printf %s "$3" >&2; read -r _; shift 3; exec env -i PATH="$PATH" "$@"' >/run/bin/sudo
+chmod +x /run/bin/sudo`)
+  const server = await startSshServer({ host, launcher: node.launcher, rcFile: 'PATH=/run/bin:$PATH' })
+  onTestFinished(async () => server[Symbol.asyncDispose]())
+  return { ...node, ssh: server.to }
+}
+
+/** A site that repeats whatever it is sent, and a webhook. */
+async function startSite(posts: string[]): Promise<string> {
+  const site = createServer((request, response) => {
+    void text(request).then(
+      body => {
+        if (request.url?.startsWith('/hook')) posts.push(body)
+        response
+          .setHeader('content-type', 'text/html')
+          .end(
+            request.url === '/form' && body === ''
+              ? '<form method=post><label>Password <input type=password name=p></label></form>'
+              : `Hello ${body} ${String(request.headers['x-token'])} ${atob(request.headers.authorization?.slice(6) ?? '')}`,
+          )
+      },
+      () => response.destroy(),
+    )
+  })
+  return `http://127.0.0.1:${await portOf(site)}/`
+}
+
+/** Collects the command lines with a planted password until the test ends. */
+function watchCommandLines(): Set<string> {
+  const seen = new Set<string>()
+  const timer = setInterval(() => {
+    for (const pid of readdirSync('/proc').filter(Number))
+      for (const found of readIfThere(`/proc/${pid}/cmdline`)?.match(planted) ?? []) seen.add(found)
+  }, 1000)
+  onTestFinished(() => clearInterval(timer))
+  return seen
+}
+
+function contentOf(path: string): string {
+  if (!statSync(path).isFile()) return ''
+  const bytes = readFileSync(path)
+  return String(path.endsWith('.docx') ? Buffer.concat(Object.values(unzipSync(bytes))) : bytes)
+}
