@@ -65,7 +65,10 @@ export async function doomed({
 export async function poweredByFile(folder: string, on?: string): Promise<{ target: Target; power: string }> {
   const power = join(folder, 'power')
   writeFileSync(power, 'off')
-  const server = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')
+  const server = createServer(socket => socket.on('error', () => undefined).end('SSH-2.0-test\r\n')).listen(
+    0,
+    '127.0.0.1',
+  )
   await once(server, 'listening')
   onTestFinished(() => {
     server.close()

@@ -5,7 +5,7 @@ import { AccessError } from '../access.ts'
 import type { SecretRef } from '../target.ts'
 import { decoded } from '../text/saved-text.ts'
 
-/** The secret's value, without the trailing line breaks that editors add to a file. */
+/** The secret's value, without the blank lines that editors add to a file. */
 export function readSecret(ref: SecretRef): string {
   const [, kind, place = ''] = /^(env|file):(.+)$/.exec(ref) ?? []
   if (kind === 'env') {
@@ -20,7 +20,7 @@ export function readSecret(ref: SecretRef): string {
   if (kind !== 'file')
     throw new AccessError('missing', `${JSON.stringify(ref)} does not refer to a secret; write env:NAME or file:/path`)
   try {
-    return decoded(readFileSync(fileOf(ref)))[0].replace(/[\r\n]+$/, '')
+    return decoded(readFileSync(fileOf(ref)))[0].replace(/[\r\n]\s*$/, '')
   } catch (cause) {
     throw new AccessError('missing', `the secret file ${place} cannot be read: ${(cause as Error).message}`, { cause })
   }
