@@ -27,6 +27,8 @@ export interface Lane {
   marked?: boolean
   /** draw every sample with its latency; for endpoints, which are probed every few milliseconds */
   every?: true
+  /** a slow source, which is shown only if nothing else samples `name`, because it would lag behind the others */
+  fallback?: true
 }
 
 export type Style = 'active' | 'standby' | 'down' | 'good' | 'warning' | 'bad'

@@ -62,6 +62,11 @@ export function takeSample(
   const before = key === undefined ? undefined : words.get(key)
   // Ignore late samples: flight records arrive after the last heal, and a timeout is recorded only when it expires.
   if (!lane || key === undefined || (before && before.t > t)) return undefined
+  for (const [otherKey, other] of words) {
+    if (other.name !== lane.name || other.fallback === lane.fallback) continue
+    if (other.fallback) words.delete(otherKey)
+    else if (other.t > now - freshMs) return undefined
+  }
   const same = before?.text === lane.text && before.holder === lane.holder
   words.set(key, { ...lane, t, sinceT: same ? before.sinceT : t })
   const news = same ? undefined : { about: lane }

@@ -10,6 +10,7 @@ export interface Row {
   by: string
   /** whether every sample is drawn, as for endpoints */
   every: boolean
+  fallback?: Lane['fallback']
   samples: SampleEvent[]
   /** in order of time; adjacent stretches differ */
   stretches: Stretch[]
@@ -25,7 +26,8 @@ export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'upstream' | 'm
 export function rowsOf(history: History, { present }: Pick<Presentation, 'present'>, nodes: string[]): Row[] {
   const samples = history.filter((event): event is SampleEvent => event.type === 'sample')
   const groups = Map.groupBy(samples, probeOf)
-  const rows = [...groups.values()].flatMap(group => rowsOfProbe(group, present, nodes))
+  const all = [...groups.values()].flatMap(group => rowsOfProbe(group, present, nodes))
+  const rows = all.filter(row => !row.fallback || all.every(other => other.fallback || other.name !== row.name))
   const order = ['door', 'node', 'replication', 'cluster']
   // The sort is stable, so equal rows keep the order of their first sample.
   return rows.sort(
@@ -71,11 +73,19 @@ function rowsOfProbe(all: SampleEvent[], present: Presentation['present'], nodes
   return [...byName].flatMap(([name, group]) => {
     const first = known.find(lane => lane.name === name)
     if (!first) return []
-    const { about, by, every = false } = first
+    const { about, by, every = false, fallback } = first
     const samples = group.map(({ sample }) => sample)
     const lanes = group.map(({ lane }) => lane)
     const stretches = every ? [] : stretchesOf(samples, lanes, nodes)
-    return { about, name: oneLine(first.name), by: oneLine(by), every, samples, stretches }
+    return {
+      about,
+      name: oneLine(first.name),
+      by: oneLine(by),
+      every,
+      samples,
+      stretches,
+      ...(fallback && { fallback }),
+    }
   })
 }
 

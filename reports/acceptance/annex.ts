@@ -1,7 +1,9 @@
 // The annex: every attempt, and each scenario's steps with their evidence. It is made in volumes, one at a time, so
 // that memory and printing time do not grow faster than the number of scenarios.
 import { html, type Markup } from '../html/markup.ts'
+import { blockHtml } from './blocks-html.ts'
 import { entryCriteria, leakedStateSection, runTable } from './cluster.ts'
+import { notice } from './cover.ts'
 import { matrix } from './matrix.ts'
 import { htmlPage } from './page.ts'
 import type { AcceptancePhrase } from './phrases.ts'
@@ -86,6 +88,7 @@ function volumeOf(report: AcceptanceReport, volume: number, sections: Section[])
           html`<li><a href="#${id}"><span>${number}</span><span>${title}</span><span>${pages?.get(id)}</span></a></li>`,
       )
       const body = html`<header><div><p>${t('acceptance-report')} ${report.document}</p><h1>${title}</h1></div></header>
+${notice(report).map(blockHtml)}
 <nav class="contents"><h2>${t('contents')}</h2><ol>${lines}</ol></nav>
 ${sections.map(({ content }) => content)}`
       return htmlPage(report, { title, middle: title, body })

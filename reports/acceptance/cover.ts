@@ -137,7 +137,8 @@ const notices: { kind: ClusterKind; some: AcceptancePhrase; all?: AcceptancePhra
   { kind: 'simulator', some: 'runs-on-simulator' },
 ]
 
-function notice(report: AcceptanceReport): Block[] {
+/** A framed warning, unless all tests ran on real clusters. */
+export function notice(report: AcceptanceReport): Block[] {
   const { t } = report.words
   const { twin } = report.verdict
   if (twin === 'none') return []

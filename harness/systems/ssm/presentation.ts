@@ -3,6 +3,7 @@ import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './endpoints.ts'
+import type { HaStatus } from './parse/ha-status.ts'
 import { accounts, registrations } from './writes.ts'
 
 export const presentation: Presentation = {
@@ -13,7 +14,7 @@ export const presentation: Presentation = {
   addresses: ({ vip }) => (vip === undefined ? [] : [{ name: 'VIP', address: vip }]),
 }
 
-const presenters: Record<string, (sample: SampleEvent) => Lane> = { flight, sql, gui }
+const presenters: Record<string, (sample: SampleEvent) => Lane> = { flight, sql, console, gui }
 
 /** The node's flight record. It is fetched after the last heal, so the dashboard rarely shows it. */
 function flight({ node = '', value, error }: SampleEvent): Lane {
@@ -54,6 +55,17 @@ function sql({ node = '', value, error }: SampleEvent): Lane {
     text: inRecovery ? 'standby' : 'primary',
     more: `timeline ${timeline ?? '?'}, ${inRecovery ? received : sent}`,
   }
+}
+
+function console({ node = '', value, error }: SampleEvent): Lane {
+  const lane = { about: 'node', name: node, by: 'by console', fallback: true } as const
+  if (error !== undefined)
+    return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
+  const role = (value as HaStatus).replication?.role
+  if (role === 'master') return { ...lane, style: 'active', text: 'primary' }
+  if (role === 'slave') return { ...lane, style: 'standby', text: 'standby' }
+  if (role === 'down') return { ...lane, style: 'down', text: message('state.no-database', 'no database') }
+  return { ...lane, style: 'warning', text: 'HA is not enabled' }
 }
 
 function gui({ value, error }: SampleEvent): Lane {
