@@ -1,6 +1,6 @@
 // Keeps the secrets of every target that a command has read out of all that it prints.
 import { homedir } from 'node:os'
-import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
+import { isDistinctive, passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
 import type { Target } from '../../harness/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
@@ -15,11 +15,11 @@ let redact = redactor([])
 export function hideSecretsOf(target: Target): void {
   const texts = textsIn(target)
   const written = texts.flatMap(passwordsIn)
-  const names = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv].join(
-    '\n',
-  )
-  for (const secret of allSecretsOf(target))
-    if (secret.length >= shortestSecret && !names.includes(secret)) hidden.add(secret)
+  const needed = [...texts.map(redactor(written)), 'haywire password', homedir(), process.cwd(), ...process.argv]
+  // In a command, only a plain word may be a name.
+  const isName = (secret: string): boolean =>
+    needed.some(text => text.includes(secret) && !(isDistinctive(secret) && /\s/.test(text)))
+  for (const secret of allSecretsOf(target)) if (secret.length >= shortestSecret && !isName(secret)) hidden.add(secret)
   redact = redactor([...hidden])
 }
 

@@ -59,13 +59,13 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
     power: { driver: 'commands', status: 'echo on # ipmitool -P written-4711-power', on: ':', off: ':' },
     onNodes: {
       // The password in C is also the name of the node, and of a file that the undo removes.
-      env: { A: 'env:NODE', B: 'file:~/password', C: 'env:WEAK' },
+      env: { A: 'env:NODE', B: 'file:~/password', C: 'env:WEAK', D: 'env:COPIED' },
       isPrimary: `${careless('isPrimary')}; test -e /run/primary`,
       ...Object.fromEntries(['healthCheck', 'stop', 'start', 'afterBoot'].map(key => [key, careless(key)])),
     },
     faults: {
       stuck: {
-        do: `${careless('do')}; touch /run/vagrant`,
+        do: `${careless('do')}; : written-4711-copy; touch /run/vagrant`,
         prove: `${careless('prove')}; test -e /run/vagrant`,
         undo: `${careless('undo')}; test -e /run/repaired; rm -f /run/vagrant; echo $DB_PASSWORD >/run/undone`,
       },
@@ -92,6 +92,7 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
   const env = {
     ...process.env,
     ...variables,
+    COPIED: 'written-4711-copy',
     WEAK: 'vagrant',
     HOME: home,
     XDG_STATE_HOME: join(home, 'state'),

@@ -74,5 +74,6 @@ async function failuresAfterMistyping(mistyped: Target): Promise<number> {
 
 async function onEach(reached: Target, command: string): Promise<string[]> {
   const access = accessTo(reached)
-  return Promise.all(nodes.map(name => output(access.root(name), command))).finally(() => access.close())
+  await using _access = { [Symbol.asyncDispose]: () => access.close() }
+  return await Promise.all(nodes.map(name => output(access.root(name), command)))
 }
