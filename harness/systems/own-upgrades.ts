@@ -86,11 +86,14 @@ export function byOwnCommands<T extends Target>({ consoleIsShell = true } = {}):
   const canRun = ({ upgrade, nodes }: Target): boolean =>
     consoleIsShell || nodes.every(hasRootShell) || Object.values(upgrade ?? {}).every(part => typeof part !== 'string')
   return {
-    has: target => target.upgrade !== undefined && 'command' in target.upgrade && canRun(target),
+    has: target =>
+      target.nodes.length > 1 && target.upgrade !== undefined && 'command' in target.upgrade && canRun(target),
     called: target =>
-      canRun(target)
-        ? 'upgrade commands (add `upgrade`)'
-        : 'root shell for the `upgrade` commands (add `root` to each node)',
+      target.nodes.length === 1
+        ? 'second node'
+        : canRun(target)
+          ? 'upgrade commands (add `upgrade`)'
+          : 'root shell for the `upgrade` commands (add `root` to each node)',
     remedy: {
       name: 'commands that upgrade a node and print its version (`upgrade`)',
       apply: target => ({ ...target, upgrade: { command: ':', version: ':', back: ':' } }),

@@ -4,7 +4,7 @@ import { scenario } from 'haywire'
 export default scenario(
   {
     title: 'Rolling upgrade: clients are served, no data loss',
-    needs: ['upgrade', 'second-node'],
+    needs: ['upgrade'],
     disruption: { failure: 'upgrade' },
   },
   async t => {
