@@ -10,6 +10,7 @@ import { findProgram } from '../host/programs.ts'
 import { readIfThere } from '../host/read-file.ts'
 import { messageOf } from '../text/error-text.ts'
 import { dockerClient } from './client.ts'
+import { endpointSettings } from './endpoint.ts'
 import { archiveOfFiles, labels, type Engine, type NetworkPlan } from './engine.ts'
 import { freeSubnets, hostOf, hostSubnets } from './subnets.ts'
 
@@ -58,11 +59,11 @@ async function start(engine: Engine, trial: string): Promise<[NetworkPlan, Netwo
     OpenStdin: true,
     Labels: { [labels.ours]: 'container', ...own },
     HostConfig: { NetworkMode: first.name },
-    NetworkingConfig: { EndpointsConfig: { [first.name]: { IPAMConfig: { IPv4Address: addressIn(first) } } } },
+    NetworkingConfig: { EndpointsConfig: { [first.name]: endpointSettings(addressIn(first), { device: 'eth0' }) } },
   })
   await docker
     .getNetwork(second.name)
-    .connect({ Container: name, EndpointConfig: { IPAMConfig: { IPv4Address: addressIn(second) } } })
+    .connect({ Container: name, EndpointConfig: endpointSettings(addressIn(second), { device: 'eth1' }) })
   await engine.start(name)
   return [first, second]
 }

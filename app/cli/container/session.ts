@@ -92,7 +92,8 @@ async function prepare(session: Session): Promise<EndGuardian> {
     '--network=host',
     '--pid=host',
     ...optionsOf(session),
-    `--mount=type=bind,source=${socket},target=${socket}`,
+    // In the image /var/run is a link to /run, and Docker 28 refuses `docker cp` if a mount leads through it.
+    `--mount=type=bind,source=${socket},target=${socket.replace(/^\/var\/run\//, '/run/')}`,
     ...[...inputs.variables, ...own].map(variable => `--env=${variable}`),
   ]
   const terminal = [process.stdin, process.stdout, process.stderr].every(({ isTTY }) => isTTY) ? ['--tty'] : []
