@@ -6,6 +6,7 @@ import type { HistoryWriter } from '../history/history.ts'
 import { listDumps } from '../host/crash-dumps.ts'
 import { readRoutes } from '../host/routes.ts'
 import { databaseDiskOf, type Target } from '../target.ts'
+import { isInSubnet } from '../text/ip-address.ts'
 import { readFirewall } from './firewall-rules.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
@@ -141,17 +142,29 @@ export async function recordNodeState({
     )
     const clock = await timeOfDay(shell, signal)
     const power = target.power ? await access.power(node).status(signal) : 'on'
-    const seen = readSurvey(stdout, lines => productState.read(lines, target), target.ignoreFirewallRules)
+    const seen = readSurvey(stdout, lines => productState.read(lines, target), {
+      ignoredRules: target.ignoreFirewallRules,
+      networks: target.nodes.find(({ name, container }) => name === node && container)?.addresses,
+    })
     const files = seen.files.filter(path => !productState.folders.mayChange.includes(basename(path)))
     return { at, ...seen, files, ...clock, power }
   }
+}
+
+interface SurveyOptions {
+  ignoredRules?: string | undefined
+  /**
+   * A container's addresses by network. Its routes then name the network instead of the device, because Docker 28
+   * numbers the devices anew at each start.
+   */
+  networks?: Record<string, string> | undefined
 }
 
 /** Throws if a section is missing, so that a failed command is not mistaken for an empty result. */
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
-  ignoredRules?: string,
+  { ignoredRules, networks = {} }: SurveyOptions = {},
 ): Pick<
   NodeState,
   'ours' | 'nft' | 'firewall' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'
@@ -173,6 +186,7 @@ export function readSurvey(
     if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
+  const addresses = lines('addresses')
   const ruleset = sections.get('nft')?.at(-1) === 'ok' ? lines('nft').join('\n') : undefined
   return {
     ours: [
@@ -183,10 +197,8 @@ export function readSurvey(
       ),
     ],
     ...(ruleset === undefined ? { nft: null } : readFirewall(ruleset, ignoredRules)),
-    addresses: lines('addresses')
-      .flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? [])
-      .sort(),
-    routes: routesOf(lines('routes')),
+    addresses: addresses.flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? []).sort(),
+    routes: routesOf(lines('routes').map(route => withNetworkNames(route, addresses, networks))),
     usedMb: roomOf(lines('room')),
     enabledUnits: sections.get('units')?.at(-1) === 'none' ? null : lines('units').sort(),
     files: lines('files').sort(),
@@ -195,6 +207,18 @@ export function readSurvey(
       .sort(),
     ...readOwn(lines),
   }
+}
+
+/** `addresses`: the lines of `ip -o addr`. */
+function withNetworkNames(route: string, addresses: string[], networks: Record<string, string>): string {
+  return route.replaceAll(/(?<= dev )\S+/g, device => {
+    // The engine may give the container another address of the same subnet.
+    const subnets = addresses
+      .filter(line => line.split(/[\s@]+/)[1] === device)
+      .flatMap(line => /\sinet6? ([0-9a-f.:]+\/\d+)/.exec(line)?.[1] ?? [])
+    const [network] = Object.entries(networks).find(([, own]) => subnets.some(subnet => isInSubnet(own, subnet))) ?? []
+    return network === undefined ? device : `(${network})`
+  })
 }
 
 /** Ignores link-local and router-advertised routes, which change by themselves. */

@@ -119,6 +119,19 @@ test('Haywire’s own leftovers: tables, files, timers, recorders', () => {
   ])
 })
 
+test.each([
+  ['eth0', 'eth1', 'eth0', 'public'],
+  ['eth1', 'eth0', 'eth1', 'public'],
+  ['eth1', 'eth0', 'eth0', 'backend'],
+])('in a container with the devices %s and %s, a route by %s is on the network %s', (first, second, by, network) => {
+  const text = survey({
+    addresses: `2: ${first}    inet 10.0.0.5/24 scope global\n3: ${second}    inet 10.1.0.5/24 scope global\nok\n`,
+    routes: `10.9.0.0/16 dev ${by} \nok\n`,
+  })
+  const networks = { public: '10.0.0.5', backend: '10.1.0.6' }
+  expect(readAnySurvey(text, () => ({}), { networks }).routes).toEqual([`10.9.0.0/16 dev (${network})`])
+})
+
 describe('the firewall', () => {
   const fingerprint = (nft: string): string | null => readSurvey(survey({ nft })).nft
 
@@ -171,7 +184,7 @@ describe('the firewall', () => {
 }
 ok
 `
-    expect(readAnySurvey(survey({ nft }), () => ({}), 'KUBE-').firewall).toEqual([
+    expect(readAnySurvey(survey({ nft }), () => ({}), { ignoredRules: 'KUBE-' }).firewall).toEqual([
       'inet filter chain input: tcp dport { 22, 80 } accept',
       'inet filter set banned: type ipv4_addr',
     ])

@@ -1,6 +1,5 @@
 // Reads a node's addresses, and tells those that it keeps from those that may be virtual IPs.
-import { BlockList } from 'node:net'
-import { normalized } from '../../text/ip-address.ts'
+import { isInSubnet, normalized } from '../../text/ip-address.ts'
 import type { TargetNode } from '../../target.ts'
 import { familyOf } from './firewall.ts'
 import { Topology } from './topology.ts'
@@ -88,14 +87,11 @@ function isAdded(one: Address, all: Address[]): boolean {
   const byAge = familyOf(one.address) === 'ip' ? onDevice : onDevice.toReversed()
   const precedes = (other: Address, age: number): boolean =>
     other.listed || other.prefix < one.prefix || (other.prefix === one.prefix && age < byAge.indexOf(one))
-  return byAge.some((other, age) => precedes(other, age) && (one.prefix === bitsOf(one.address) || covers(other, one)))
-}
-
-function covers({ address, prefix }: Address, other: Address): boolean {
-  const family = familyOf(address) === 'ip' ? 'ipv4' : 'ipv6'
-  const subnet = new BlockList()
-  subnet.addSubnet(address, prefix, family)
-  return subnet.check(other.address, family)
+  return byAge.some(
+    (other, age) =>
+      precedes(other, age) &&
+      (one.prefix === bitsOf(one.address) || isInSubnet(one.address, `${other.address}/${other.prefix}`)),
+  )
 }
 
 function bitsOf(address: string): number {
