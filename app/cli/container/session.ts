@@ -63,6 +63,7 @@ export async function runSession(plan: Plan): Promise<number> {
     const message = `the results were not copied back, and are in ${project} on the engine's host: ${messageOf(cause)}`
     throw new ExitError(unhealed ? exitCodes.unhealed : exitCodes.inconclusive, message, { cause })
   })
+  plan.say(`any new files of ${project} are now in the current folder`)
   if (!unhealed) await removeCopy()
   return code
 }
