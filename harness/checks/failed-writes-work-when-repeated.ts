@@ -4,8 +4,9 @@ import type { Writes } from '../presentation.ts'
 import { repeats, worthRepeating } from '../workload/repeats.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { sinceFault } from './analysis/faults.ts'
-import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, operationsOf, type Operation } from './analysis/ledger.ts'
+import { waitOf } from './analysis/refusals.ts'
 import { atTime } from './analysis/say.ts'
 
 const storedWithoutAnswer: Tolerance = {
@@ -43,7 +44,10 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
         if (mayBeStored && isStored) unanswered = true
         else if (t === Infinity || (mayBeStored && read && !stored))
           missing.push(finding(`the result of retrying ${String(value)} is unknown`, repeat.invoked))
-        else broken.push(violation(`every retried ${thing} to be stored`, sayRepeat(view, repeat, first), t))
+        else {
+          const found = violation(`every retried ${thing} to be stored`, sayRepeat(view, repeat, first), t)
+          broken.push(repeat.error === 'timeout' ? tooLate(waitOf(repeat), found) : found)
+        }
       }
       return conclude({
         broken,

@@ -1,5 +1,6 @@
 // What became of records: their content, their number, their order, and writes that were repeated.
 import { describe, expect, test } from 'vitest'
+import { judgeBy } from '../../harness/checks/judge.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { describedChecks } from '../../harness/systems/described/checks/index.ts'
 import { ssmChecks } from '../../harness/systems/ssm/checks/index.ts'
@@ -169,4 +170,17 @@ describe('failed-writes-work-when-repeated', () => {
     [write(1, 'a'), write(2, 'b', 'info'), readBack(9, 'clients', 'a', 'b')],
     [['nothing to repeat', [], 'pass: none of 2 writes failed without storing its record, so none was retried']],
   )
+
+  test.each([
+    ['timeout', 2000, 'unknown'],
+    ['timeout', 0, 'fail'],
+    ['http 500', 2000, 'fail'],
+  ])('a retry that ends with %s while the test host stalls for %i ms: %s', (error, lateMs, verdict) => {
+    const retry = repeat(10, 'b', 'fail').map(event => ('error' in event ? { ...event, error } : event))
+    const host: HistoryEvent = { t: 10_100, type: 'sample', probe: 'host', value: { lateMs } }
+    const events = [write(2, 'b', 'fail'), readBack(9, 'clients'), retry, [host], readRepeated(11)].flat()
+    expect(judgeBy(describedChecks, viewOf({}, events), ['failed-writes-work-when-repeated'])).toMatchObject([
+      { verdict },
+    ])
+  })
 })
