@@ -9,7 +9,7 @@ import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
-import { requireBoot, type Boot } from './boot.ts'
+import { patientTimeoutMs, requireBoot, type Boot } from './boot.ts'
 import { awaitBoot, isOff, type FencedNodes } from './fenced-nodes.ts'
 import type { HealReport } from './heal.ts'
 import { noted, openLeases, type BootPhase, type JournalBoot } from './journal.ts'
@@ -56,7 +56,9 @@ export class AfterBoot {
   /** Journals the boots of the healthy cluster, once. No fault may be injected until this has succeeded. */
   async begin(signal: AbortSignal): Promise<void> {
     this.#begun ??= Promise.all(
-      this.#nodes.map(async node => this.#journal(node, 'ready', await requireBoot(this.#parts.access, node, signal))),
+      this.#nodes.map(async node =>
+        this.#journal(node, 'ready', await requireBoot(this.#parts.access, node, signal, patientTimeoutMs)),
+      ),
     ).catch((error: unknown) => {
       this.#begun = undefined
       throw error

@@ -15,7 +15,10 @@ export interface Boot {
   ageMs: number
 }
 
-const timeoutMs = 3000
+/** A poll must soon notice a node that is silent. */
+const pollTimeoutMs = 3000
+/** A node that is known to be up may be busy, and sudo may be slow. */
+export const patientTimeoutMs = 25_000
 /** USER_HZ, the unit of a process's start time, is 100 on Linux. */
 const tickMs = 10
 
@@ -27,15 +30,25 @@ const script = `read -r id < /proc/sys/kernel/random/boot_id; read -r up _ < /pr
 read -r stat < /proc/1/stat; set -- \${stat##*) }; echo "boot $id \${20-0} $up"`
 
 /** Rejects if the node does not answer. Undefined if it answers but does not run Linux. */
-export async function readBoot(access: Access, node: string, signal: AbortSignal): Promise<Boot | undefined> {
+export async function readBoot(
+  access: Access,
+  node: string,
+  signal: AbortSignal,
+  timeoutMs = pollTimeoutMs,
+): Promise<Boot | undefined> {
   const { stdout } = await shellOn(access, node).run(script, { signal, timeoutMs })
   const [, id, ticks, uptimeS] = /^boot ([\da-f-]{36}) (\d+) (\d+\.\d+)\s*$/m.exec(stdout) ?? []
   return id === undefined ? undefined : { id: `${id} ${ticks}`, ageMs: Number(uptimeS) * 1000 - Number(ticks) * tickMs }
 }
 
 /** Also rejects if the node's boots cannot be told apart. */
-export async function requireBoot(access: Access, node: string, signal: AbortSignal): Promise<Boot> {
-  const boot = await readBoot(access, node, signal)
+export async function requireBoot(
+  access: Access,
+  node: string,
+  signal: AbortSignal,
+  timeoutMs?: number,
+): Promise<Boot> {
+  const boot = await readBoot(access, node, signal, timeoutMs)
   if (!boot) throw new Error(`the boot id of ${node} cannot be read from /proc`)
   return boot
 }

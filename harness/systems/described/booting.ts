@@ -1,6 +1,6 @@
 // What `target check` says about a node's return after a boot: `afterBoot` will run, or a service may stay down.
 import { quote, type Access } from '../../access.ts'
-import { requireBoot } from '../../leases/boot.ts'
+import { patientTimeoutMs, requireBoot } from '../../leases/boot.ts'
 import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasContainers } from '../../target.ts'
 import type { Feature } from './feature.ts'
@@ -18,7 +18,7 @@ export const booting: Feature = {
 }
 
 async function tryReadingBoots(access: Access, signal: AbortSignal): Promise<string> {
-  for (const { name } of dataNodesOf(access.target.nodes)) await requireBoot(access, name, signal)
+  for (const { name } of dataNodesOf(access.target.nodes)) await requireBoot(access, name, signal, patientTimeoutMs)
   return 'it will run after each boot of a node (not run now)'
 }
 
