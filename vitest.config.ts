@@ -1,19 +1,11 @@
-// Unit tests need no containers; scenarios are run by the `haywire` command.
-import { availableParallelism } from 'node:os'
+// The tests that need no containers, in the projects that test/projects.ts sorts them into.
 import { defineConfig } from 'vitest/config'
+import { filesByProject } from './test/projects.ts'
+import { sharedOptions } from './test/vitest-options.ts'
 
 export default defineConfig({
   test: {
-    include: ['test/**/*.test.ts'],
-    setupFiles: ['test/setup.ts'],
-    // A process runs many files, one after the other: five times quicker, and no test changes what another one sees.
-    isolate: false,
-    // Node itself loads TypeScript, quicker than Vite transforms it.
-    experimental: { viteModuleRunner: false },
-    // Many tests wait for a timer or a process, so one worker for each CPU would leave CPUs idle.
-    maxWorkers: availableParallelism() + 1,
-    // Only what hangs takes that long, on a slow day as well.
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    ...sharedOptions,
+    projects: Object.entries(filesByProject()).map(([name, include]) => ({ extends: true, test: { name, include } })),
   },
 })

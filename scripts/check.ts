@@ -1,9 +1,6 @@
 // `npm run check`: types, format, lint and unit tests.
+import { runTests } from './run-tests.ts'
 import { script } from './stages.ts'
-import { checkCode, checkUnits } from './steps.ts'
-import { sum } from './summary.ts'
+import { stagesOf } from './test-plan.ts'
 
-await script(async () => {
-  const counts = sum(await checkCode(), await checkUnits({ installed: false }))
-  return { code: counts.failed > 0 ? 1 : 0, counts }
-})
+await script(() => runTests(stagesOf(['quick'])))

@@ -39,17 +39,25 @@ const run = $({
   quiet: true,
 })
 
-/**
- * Runs a script of package.json. At the end it prints the stages' durations, the test counts that CI reads, and `next`,
- * what the user can do now.
- */
-export async function script(work: () => Promise<{ code: number; counts?: Counts; next?: string }>): Promise<void> {
-  const { code, counts, next } = await work().catch((error: unknown) => {
+interface Ending {
+  code: number
+  /** printed as the line that CI reads */
+  counts?: Counts
+  /** the stages that did not run, each with its reason */
+  skipped?: string[]
+  /** what the user can do now */
+  next?: string
+}
+
+/** Runs a script of package.json. At the end it prints the stages' durations, and how the script ended. */
+export async function script(work: () => Promise<Ending>): Promise<void> {
+  const { code, counts, skipped, next } = await work().catch((error: unknown): Ending => {
     if (!(error instanceof Interrupted)) throw error
     say(`\n${error.message}`)
-    return { code: 130, counts: undefined, next: undefined }
+    return { code: 130 }
   })
   say(`\n${times()}`)
+  if (skipped?.length) say([`\nStages that could not run here (${skipped.length}):`, ...skipped].join('\n  '))
   if (counts) {
     say('')
     process.stdout.write(`${summary(counts)}\n`)

@@ -1,4 +1,5 @@
 // Sums up unit tests and scenarios in one plain line.
+import { relative } from 'node:path'
 
 export interface Counts {
   passed: number
@@ -40,6 +41,20 @@ export function skipReasons(report: string): string[] {
     .filter(({ status }) => status === 'skipped')
     .map(test => (groupOf(test) === '' || ran.has(groupOf(test)) ? test.title : groupOf(test)))
   return [...new Set(titles)].map(title => `not run: ${title}`)
+}
+
+/** Lists the ten slowest files in Vitest's JSON report, if it has more than one. */
+export function slowestFiles(report: string): string[] {
+  const { testResults = [] } = (parse(report) ?? {}) as {
+    testResults?: { name: string; startTime: number; endTime: number }[]
+  }
+  if (testResults.length < 2) return []
+  const lines = testResults
+    .map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, 10)
+    .map(({ name, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${relative('.', name)}`)
+  return ['slowest files:', ...lines]
 }
 
 /** Counts the scenarios in the output of `haywire run --json`. Anything but a pass or a skip is a failure. */

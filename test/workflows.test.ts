@@ -1,14 +1,16 @@
 // The GitHub Actions workflows pass actionlint, as they cannot run here, and the scripts that they call exist.
-import { spawnSync } from 'node:child_process'
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, matchesGlob, resolve } from 'node:path'
+import { basename, join, matchesGlob } from 'node:path'
 import { createLinter } from 'actionlint'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
+import { reportCommand } from '../app/cli/report.ts'
 import { allTwins } from '../containers/index.ts'
 import { failuresIn } from '../scripts/failure-table.ts'
+import { defaultTiers, selectTiers, stagesOf, testStages } from '../scripts/test-plan.ts'
 import { synthetic } from './reports/synthetic.ts'
+import { ran } from './reports/verdict/commands.ts'
 
 const lint = await createLinter()
 const files = globSync('.github/workflows/*.yml')
@@ -26,6 +28,22 @@ interface Job {
 }
 
 const jobsIn = (file: string): Job[] => Object.values(parse(readFileSync(file, 'utf8')).jobs)
+/** Each line that the workflow runs, once for each value of the matrix key that it uses. */
+const commandsIn = (file: string): string[] =>
+  jobsIn(file).flatMap(({ steps, strategy }) =>
+    steps
+      .flatMap(({ run = '' }) => run.split('\n'))
+      .flatMap(line => {
+        const [placeholder = '', key = ''] = /\$\{\{ matrix\.(\w+) }}/.exec(line) ?? []
+        return strategy?.matrix[key]?.map(value => line.replaceAll(placeholder, value)) ?? line
+      }),
+  )
+/** The tiers that it runs as root, and so that a skipped stage fails. */
+const tiersIn = (file: string): string[] =>
+  commandsIn(file).flatMap(line => {
+    const words = /^sudo .* CI=true .* npm test -- (.*)/.exec(line)?.[1]
+    return words ? selectTiers(words.split(' ')).wanted : []
+  })
 const nightly = jobsIn('.github/workflows/nightly.yml')
 /** Those that are done for each system. */
 const perSystem = nightly.filter(({ strategy }) => strategy?.matrix.system !== undefined)
@@ -37,7 +55,7 @@ test.each(files)('%s has nothing that actionlint minds', file => {
 
 test.each(files)('%s runs scripts of package.json and options that haywire has', file => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
-  const commands = jobsIn(file).flatMap(({ steps }) => steps.flatMap(({ run = '' }) => run.split('\n')))
+  const commands = commandsIn(file)
   const called = commands.flatMap(command => /npm run (\S+)/.exec(command)?.[1] ?? [])
   expect(called.filter(script => !(script in scripts))).toEqual([])
   const options = commands.flatMap(command => {
@@ -47,7 +65,7 @@ test.each(files)('%s runs scripts of package.json and options that haywire has',
   expect(
     options.filter(([verb, option]) => !readFileSync(`app/cli/${verb}.ts`, 'utf8').includes(`'${option}`)),
   ).toEqual([])
-  expect([...called, ...options, ...commands.filter(command => command.endsWith('npm test'))]).not.toEqual([])
+  expect([...called, ...options, ...tiersIn(file)]).not.toEqual([])
 })
 
 test.each(files)('%s takes actions that run on Node 24: runners have no older one', file => {
@@ -83,21 +101,25 @@ test('a night that is late ends its run, not its job: a cancelled one keeps no r
 test.each(files)('%s ends its scripts before their job, so that their runs are kept', file => {
   const limits = jobsIn(file).flatMap(({ steps, 'timeout-minutes': job = 0 }) =>
     steps
-      .filter(({ run = '' }) => /npm (?:test|run known-failures)/.test(run))
+      .filter(({ run = '' }) => /npm (?:test|run known-failures)|matrix\.command/.test(run))
       .map(({ run = '', 'timeout-minutes': step = Infinity }) => {
         const ends = Number(/timeout --signal=INT (\d+)m /.exec(run)?.[1])
         return { healsInTime: ends + 10 <= step, uploadsInTime: step + 10 <= job }
       }),
   )
-  expect(limits).toEqual([{ healsInTime: true, uploadsInTime: true }])
+  expect(limits).not.toEqual([])
+  expect(limits).toEqual(limits.map(() => ({ healsInTime: true, uploadsInTime: true })))
 })
 
-test('every push to any branch, and every pull request, runs npm test as root', () => {
+test('every push to any branch, and every pull request, runs each tier of npm test', () => {
   const file = '.github/workflows/test.yml'
   expect(parse(readFileSync(file, 'utf8')).on).toEqual({ push: null, pull_request: null })
-  expect(jobsIn(file).flatMap(({ steps }) => steps.map(({ run }) => run))).toContainEqual(
-    expect.stringMatching(/^sudo .* npm test$/),
-  )
+  expect(tiersIn(file)).toEqual(defaultTiers)
+})
+
+test('every stage runs either in npm test or every night', () => {
+  const covered = [...stagesOf(selectTiers([]).wanted), ...stagesOf(tiersIn('.github/workflows/nightly.yml'))]
+  expect(covered.map(({ name }) => name).toSorted()).toEqual(testStages.map(({ name }) => name).toSorted())
 })
 
 test('every night is for every system that has a twin', () => {
@@ -105,7 +127,7 @@ test('every night is for every system that has a twin', () => {
   expect(perSystem.map(({ strategy }) => strategy?.matrix.system)).toEqual(perSystem.map(() => systems))
 })
 
-test('what is kept of each night is enough to compare the nights', () => {
+test('what is kept of each night is enough to compare the nights', async () => {
   const kept = nightly
     .flatMap(({ steps }) => steps)
     .find(step => step.with?.name?.startsWith('results-'))
@@ -119,9 +141,7 @@ test('what is kept of each night is enough to compare the nights', () => {
       if (kept?.split('\n').some(pattern => matchesGlob(`runs/tonight/${name}`, pattern)))
         writeFileSync(join(nights, night, name), content)
   }
-  const { stdout, stderr } = spawnSync(process.execPath, [resolve('app/cli/main.ts'), 'report', '--summary', nights], {
-    encoding: 'utf8',
-  })
+  const { stdout, stderr } = await ran(reportCommand(), '--summary', nights)
   expect(stderr).toBe('')
   expect(stdout).toContain('2 runs')
   expect(globSync(`${nights}/*/*`).map(path => basename(path))).toEqual(['run.json', 'run.json'])

@@ -117,6 +117,35 @@ jobs:
           path: runs/upgrades
           retention-days: 7
 
+  # The stages that are too slow for every push, and Haywire on a current host as an ordinary user.
+  tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 115
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [npm test -- nightly, npm run hosts]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: ${{ matrix.command }}
+        timeout-minutes: 100
+        run: sudo env "PATH=$PATH" CI=true timeout --signal=INT 90m ${{ matrix.command }}
+      - name: Make the runs readable
+        if: ${{ failure() }}
+        run: if [ -d runs ]; then sudo chown -R "$USER" runs; fi
+      - name: Keep the runs
+        if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: tests-${{ strategy.job-index }}
+          path: runs
+          if-no-files-found: ignore
+          retention-days: 7
+
   # Clusters that Haywire has no code for fail as it is known of them, and pass with the better setting.
   known-failures:
     runs-on: ubuntu-latest

@@ -1,4 +1,5 @@
-# Every change: `npm test`, as root, because the tests of partitions and disks are skipped without it.
+# Every change: the tiers of `npm test`, in parallel. They run as root, which the tests of partitions and disks need.
+# sudo drops CI, without which a skipped stage would pass.
 name: test
 
 on:
@@ -16,6 +17,10 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 75
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [quick, integration, contracts, scenarios]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -24,7 +29,7 @@ jobs:
           cache: npm
       - name: npm test
         timeout-minutes: 60
-        run: sudo env "PATH=$PATH" timeout --signal=INT 50m npm test
+        run: sudo env "PATH=$PATH" CI=true timeout --signal=INT 50m npm test -- ${{ matrix.tier }}
       - name: Make the runs readable
         if: ${{ failure() }}
         run: if [ -d runs ]; then sudo chown -R "$USER" runs; fi
@@ -32,7 +37,7 @@ jobs:
         if: ${{ failure() }}
         uses: actions/upload-artifact@v7
         with:
-          name: runs
+          name: runs-${{ matrix.tier }}
           path: runs
           if-no-files-found: ignore
           retention-days: 7

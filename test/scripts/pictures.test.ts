@@ -1,10 +1,11 @@
 // The pictures stay small, and the runs that they show still open and keep their verdicts.
-import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempDisposableSync, readFileSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { judgeCommand } from '../../app/cli/judge.ts'
 import { unpackRecording } from '../../scripts/pictures/recording.ts'
+import { ran } from '../reports/verdict/commands.ts'
 
 test('the pictures take less than 600 KB together', () => {
   const sizes = globSync('docs/images/*').map(path => statSync(path).size)
@@ -15,11 +16,11 @@ test('the pictures take less than 600 KB together', () => {
 test.each([
   ['failover', 0],
   ['data-loss', 1],
-] as const)('the recorded %s exits %i, and holds no private key or home directory', (name, exitCode) => {
+] as const)('the recorded %s exits %i, and holds no private key or home directory', async (name, exitCode) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-test-'))
   const runDir = unpackRecording(name, folder.path)
   const files = globSync(`${runDir}/**/*.*`)
   expect(files.filter(file => /PRIVATE KEY|\/(?:root|home)\//.test(readFileSync(file, 'utf8')))).toEqual([])
-  const { status, stderr } = spawnSync(process.execPath, ['app/cli/main.ts', 'judge', runDir], { encoding: 'utf8' })
-  expect(status, stderr).toBe(exitCode)
+  const { code, stderr } = await ran(judgeCommand(), runDir)
+  expect(code, stderr).toBe(exitCode)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countScenarios, countUnitTests, skipReasons, sum, summary } from '../../scripts/summary.ts'
+import { countScenarios, countUnitTests, skipReasons, slowestFiles, sum, summary } from '../../scripts/summary.ts'
 
 describe('the last line', () => {
   test('sums up unit tests and scenarios', () => {
@@ -38,4 +38,17 @@ test('what was skipped is listed once per skipped group, and by its own title in
     'not run: by Python 2.7',
     'not run: sudo (skipped: none here)',
   ])
+})
+
+test('the slowest files come first', () => {
+  const testResults = [
+    { name: `${process.cwd()}/test/a.test.ts`, startTime: 1000, endTime: 1300 },
+    { name: `${process.cwd()}/test/b.test.ts`, startTime: 0, endTime: 12_000 },
+  ]
+  expect(slowestFiles(JSON.stringify({ testResults }))).toEqual([
+    'slowest files:',
+    '   12.0 s  test/b.test.ts',
+    '    0.3 s  test/a.test.ts',
+  ])
+  expect(slowestFiles('')).toEqual([])
 })
